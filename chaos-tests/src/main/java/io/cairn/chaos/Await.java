@@ -40,7 +40,7 @@ public final class Await {
         }
         lastFailure = "";
       } catch (Exception e) {
-        lastFailure = "; the last try: " + e;
+        lastFailure = "; the last try failed with " + e;
       }
       long pause = (System.nanoTime() - begun) / PAUSE_DIVISOR;
       LockSupport.parkNanos(Math.min(LONGEST_PAUSE_NANOS, Math.max(SHORTEST_PAUSE_NANOS, pause)));

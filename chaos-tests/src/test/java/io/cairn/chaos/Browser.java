@@ -28,7 +28,7 @@ import org.openqa.selenium.support.ui.Select;
 
 /**
  * A headless Chromium of its own, found by what its pages show: texts, buttons, labels. It draws
- * anew whenever an event arrives, so whatever is looked for is looked for again until it is there.
+ * again whenever an event arrives, so each search for an element is repeated until it succeeds.
  *
  * <p>It is the machine's own browser, with the driver of the same version beside it: a build
  * downloads neither.
@@ -45,7 +45,7 @@ final class Browser implements AutoCloseable {
 
   /**
    * The page asks every 5 s as well. Without those timers only the stream of events can bring what
-   * is new; and a page that was loaded anew has lost the mark.
+   * is new; and a page that was reloaded has lost the mark.
    */
   private static final String ONLY_EVENTS =
       """
@@ -138,7 +138,7 @@ final class Browser implements AutoCloseable {
     driver.switchTo().window(tabs.get(0));
   }
 
-  /** Another page of the dashboard, without loading it anew; returns when it has its data. */
+  /** Another page of the dashboard, without reloading; returns when it has its data. */
   void go(String hash) {
     driver.executeScript("location.hash = arguments[0]", hash);
     await(
@@ -183,7 +183,7 @@ final class Browser implements AutoCloseable {
             -1));
   }
 
-  /** Marks this page; {@link #isMarked} is false once it was loaded anew. */
+  /** Marks this page; {@link #isMarked} is false once it has been reloaded. */
   void mark() {
     driver.executeScript("window.cairnTestMark = true");
   }
@@ -258,7 +258,7 @@ final class Browser implements AutoCloseable {
     driver.get(url);
   }
 
-  /** Loads the page anew, as a person does. */
+  /** Reloads the page, as a person does. */
   void reload() {
     driver.navigate().refresh();
   }
@@ -439,7 +439,7 @@ final class Browser implements AutoCloseable {
     return String.valueOf(driver.executeScript("return document.body.innerText"));
   }
 
-  /** Until it holds; what was found may be drawn anew at any moment. */
+  /** Waits until the condition holds. A found element may be redrawn at any moment. */
   void await(Await.Condition condition, String what) {
     Await.until(BOUND, condition, () -> what + "; the page shows:\n" + text());
   }

@@ -130,7 +130,7 @@ class DashboardForLongIT {
     } while (system.getCpuLoad() > CALM_LOAD && ++looks < LOOKS);
   }
 
-  /** Figures for people; a test on a busy machine can say nothing of them. */
+  /** Measurements for people to read. A test on a busy machine cannot assert them. */
   @Test
   void pagesAreThereSoon() throws Exception {
     Browser.assumeInstalled();

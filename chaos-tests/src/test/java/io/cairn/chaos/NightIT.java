@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the cause, and what it advises ends it.
  */
 class NightIT {
-  /** Three times what is promised where silence is the only sign: other work may hold this one. */
+  /** Three times the documented delay for faults that show only by silence, for busy machines. */
   private static final Duration TOLD_WITHIN = Duration.ofSeconds(90);
 
   private static final int PAIRS = 12;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("full")
 class OnCallIT {
 
-  /** More than is promised: other work may hold this machine. */
+  /** More than the documented delay, because other work may slow this machine down. */
   private static final Duration NO_HANG = Duration.ofSeconds(30);
 
   private static final int PEOPLE = 6;

@@ -34,7 +34,7 @@ final class Lookout {
     return TimeUnit.MICROSECONDS.toNanos(world.micros());
   }
 
-  /** Waits anew. */
+  /** Restarts the wait. */
   void restart() {
     long patience = TimeUnit.NANOSECONDS.toMicros(watch.patience().nanos(nanos()));
     dueAt(world.micros() + patience + world.delay(0, 150 * World.MILLI));

@@ -30,7 +30,7 @@ final class Peers {
     heardOf.replaceAll((peer, at) -> now);
   }
 
-  /** Itself, and those that it has heard of lately. */
+  /** This node, and the peers that it has heard from recently. */
   Set<String> alive(String self, long now) {
     Set<String> alive = new HashSet<>(Set.of(self));
     heardOf.forEach(

@@ -11,7 +11,7 @@ import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.scaffold.TypeValidation;
 import net.bytebuddy.pool.TypePool;
 
-/** Loads the product and the simulator anew, some of their classes with a bug in them. */
+/** Reloads the product and the simulator, with a bug planted in some of their classes. */
 final class PlantedClassLoader extends ClassLoader {
   private final Map<String, AsmVisitorWrapper> bugs;
   private final ClassLoader original = PlantedClassLoader.class.getClassLoader();
@@ -22,7 +22,7 @@ final class PlantedClassLoader extends ClassLoader {
   /**
    * Makes a loader.
    *
-   * @param all whether the API of jobs and the stores are loaded anew, too
+   * @param all whether the API of jobs and the stores are reloaded too
    */
   PlantedClassLoader(Map<String, AsmVisitorWrapper> bugs, boolean all) {
     super(PlantedClassLoader.class.getClassLoader());

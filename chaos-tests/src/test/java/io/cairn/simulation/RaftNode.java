@@ -88,7 +88,7 @@ final class RaftNode {
     world.after(TICK, life, this::tick);
   }
 
-  /** Itself, and those that it has heard of lately. */
+  /** This node, and the peers that it has heard from recently. */
   Set<String> alive() {
     return known.alive(id, world.micros());
   }
@@ -135,7 +135,7 @@ final class RaftNode {
     long dueBefore = lookout.due();
     observe(term);
     if (followed) {
-      lookout.dueAt(dueBefore); // only who gets its vote makes it wait anew
+      lookout.dueAt(dueBefore); // only a granted vote restarts the wait
     }
     boolean free = disk.voted.isEmpty() || disk.voted.equals(candidate);
     if (disk.isRebuilding()) {
@@ -370,7 +370,7 @@ final class RaftNode {
     }
   }
 
-  /** Whether it leads, and has heard of all the others but one lately. */
+  /** Whether this node leads, and has recently heard from all other nodes but one. */
   boolean hearsAllBut(String lost) {
     Set<String> needed = disk.voters().all();
     needed.remove(lost);

@@ -341,7 +341,7 @@ final class SimCoordinator {
     return disk.isRebuilding();
   }
 
-  /** It leads, and has heard of all the others but one lately. */
+  /** Whether this coordinator leads, and has recently heard from all others but one. */
   boolean hearsAllBut(String lost) {
     return isReady() && running.raft.hearsAllBut(lost);
   }

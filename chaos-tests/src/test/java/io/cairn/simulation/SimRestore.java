@@ -103,7 +103,7 @@ final class SimRestore {
     return new Restored(isAsBefore() ? state : begun(state), lists(state));
   }
 
-  /** Whether all tasks go on where they were: the others count anew. */
+  /** Whether all tasks go on where they were: the others count from the start. */
   private boolean isAsBefore() {
     if (!deploy.getRestoreStore().isEmpty()) {
       return false;

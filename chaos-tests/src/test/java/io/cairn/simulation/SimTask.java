@@ -106,7 +106,7 @@ final class SimTask implements TaskSnapshots {
   }
 
   private void see(SimRecord record) {
-    // A job that goes on from another one's cut may drop the state of some tasks: they begin anew.
+    // A job that goes on from another one's cut may drop the state of some tasks: they start empty.
     // That may show only in a later attempt, if the first one ends before a record has come.
     boolean startsOver =
         (!seen.containsKey(record.from()) && (attempt.isOfAnotherJob() || attempt.wasDropped(task)))

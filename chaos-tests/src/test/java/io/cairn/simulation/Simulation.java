@@ -98,7 +98,7 @@ public final class Simulation {
   }
 
   /**
-   * The time for it begins anew as long as records that have piled up become fewer. They may pile
+   * Its time limit starts again as long as records that have piled up become fewer. They may pile
    * up only within the first such time, so that the waiting has an end.
    */
   private void until(Supplier<String> missing) {

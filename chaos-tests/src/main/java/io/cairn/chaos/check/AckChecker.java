@@ -46,7 +46,7 @@ public final class AckChecker {
         }
         case "snapshot" -> {
           if (!snapshots.add(key)) {
-            violations.add(agent + ": a second snapshot: " + key);
+            violations.add(agent + ": a task took a second snapshot: " + key);
           }
         }
         default -> {}

@@ -100,7 +100,7 @@ public final class CheckpointAlarmChecker {
         this.jobs.put(id, before.withAlarmMissing(nowMillis));
       } else if (!before.found() && nowMillis - before.alarmMissingMillis() > PATIENCE_MILLIS) {
         violations.add(
-            "%s stood still for %d ms at %d ms, and health said: %s"
+            "%s completed no checkpoint for %d ms, but at %d ms health said: %s"
                 .formatted(
                     job.path("name").asText(), stalledMillis, nowMillis, health.path("alarms")));
         this.jobs.put(id, new JobProgress(completed, before.sinceMillis(), nowMillis, true));
@@ -109,9 +109,10 @@ public final class CheckpointAlarmChecker {
   }
 
   /**
-   * Records that no majority of the coordinators answered. That error informs the operator. The
-   * outage is not counted as time without a checkpoint, because coordinators that were all down
-   * cannot know how long it lasted.
+   * Records that no majority of the coordinators answered. No alarm is required then, because the
+   * failed request itself tells the operator that something is wrong. The outage is not counted as
+   * time without a checkpoint, because coordinators that were all down cannot know how long the
+   * outage lasted.
    */
   public void unanswered() {
     unanswered = true;

@@ -131,8 +131,9 @@ public final class CheckpointReader {
         return; // The checkpoint was subsumed and deleted while it was being read.
       }
       if (damagedFiles.stream().anyMatch(problem.get()::contains)) {
-        // A fault damaged this file. The checkpoint stays unread, so a later checkpoint that does
-        // not need the file must replace it before the run ends.
+        // A fault damaged this file on purpose, so this is no violation yet. The checkpoint stays
+        // unread. Before the run ends, a later checkpoint that does not need the file must replace
+        // it.
         return;
       }
       violations.add("checkpoint %d of %s: %s".formatted(checkpoint, job.name(), problem.get()));

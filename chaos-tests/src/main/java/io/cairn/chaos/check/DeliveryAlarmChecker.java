@@ -149,8 +149,8 @@ public final class DeliveryAlarmChecker {
   }
 
   /**
-   * Records that no majority of the coordinators answered. That error also informs the operator, so
-   * it counts like an alarm.
+   * Records that no majority of the coordinators answered. The failed request itself tells the
+   * operator that something is wrong, so it counts as an alarm.
    */
   public synchronized void unanswered() {
     pauses.values().forEach(pause -> pause.alarmMissingSinceMillis = -1);

@@ -18,11 +18,11 @@ public final class Liveness {
       longest = Math.max(longest, took);
       if (round.recovered() < 0) {
         violations.add(
-            "round %d, %s: not every job completed a checkpoint within %d s after it"
+            "round %d, %s: not every job completed a checkpoint within %d s after healing"
                 .formatted(round.number(), round.nemesis(), boundMillis / 1_000));
       } else if (took > boundMillis) {
         violations.add(
-            "round %d, %s: %d ms until every job had completed a checkpoint, %d are allowed"
+            "round %d, %s: %d ms until every job had completed a checkpoint; the limit is %d ms"
                 .formatted(round.number(), round.nemesis(), took, boundMillis));
       }
     }

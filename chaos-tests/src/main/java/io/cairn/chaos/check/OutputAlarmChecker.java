@@ -28,14 +28,17 @@ public final class OutputAlarmChecker {
 
   /**
    * After steady output for this long, the alarm must have cleared. This is longer than the period
-   * that the alarm considers.
+   * over which the coordinators look for a stall.
    */
   private static final long STEADY_MILLIS = 30_000;
 
   private final OutputChecker output;
   private final Map<String, Long> steadySince = new HashMap<>();
 
-  /** For each stalled job, the time since when all answers have lacked its alarm. */
+  /**
+   * For each stalled job, the time of the first answer in the current run of answers that lack the
+   * job's alarm.
+   */
   private final Map<String, Long> alarmMissingSince = new HashMap<>();
 
   private final Set<String> found = new HashSet<>();
@@ -60,20 +63,20 @@ public final class OutputAlarmChecker {
       boolean stalls = alarm.path("kind").asText().equals(KIND);
       stallAlarms += stalls ? 1 : 0;
       if (stalls && steady > STEADY_MILLIS) {
-        find(job, "its output comes, and at %d ms health said: %s", nowMillis, alarm);
+        find(job, "its output is steady, but at %d ms health said: %s", nowMillis, alarm);
       }
       if (!alarm.isMissingNode() || job.millis() <= job.allowedMillis()) {
         alarmMissingSince.remove(job.job());
       } else if (nowMillis - alarmMissingSince.computeIfAbsent(job.job(), first -> nowMillis)
           > PATIENCE_MILLIS) {
-        find(job, "it stands still, and at %d ms health said: %s", nowMillis, health);
+        find(job, "it has no output, but at %d ms health said: %s", nowMillis, health);
       }
     }
   }
 
   /**
-   * Records that no majority of the coordinators answered. That error also informs the operator, so
-   * it counts like an alarm.
+   * Records that no majority of the coordinators answered. The failed request itself tells the
+   * operator that something is wrong, so it counts as an alarm.
    */
   public void unanswered() {
     alarmMissingSince.clear();

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Checks that a job keeps producing output as long as it has input and its operators return,
+ * Checks that a job keeps producing output as long as it has input and its operators do not block,
  * whether or not checkpoints complete. The checker measures the output by its own clock and does
  * not rely on what Cairn reports. This class is thread-safe.
  */
@@ -26,7 +26,7 @@ public final class OutputChecker {
   private long looks;
   private long longest;
 
-  /** Which missing output the current fault explains. */
+  /** The kinds of output that are allowed to be missing because of the current fault. */
   public enum Excuse {
     /** There is no fault, so all output must appear. */
     NONE,

@@ -60,7 +60,8 @@ public final class StoreContents {
               task ->
                   task.snapshot().segments().forEach(segment -> files.add(root + "/" + segment)));
     } catch (CorruptSnapshotException missing) {
-      // The metadata file is already in the set, so the check reports it if it is missing.
+      // The metadata file is missing or damaged. Its path is already among the needed files, so the
+      // check reports the file if it is missing.
     }
     return files;
   }

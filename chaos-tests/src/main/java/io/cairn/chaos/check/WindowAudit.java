@@ -52,7 +52,7 @@ public final class WindowAudit {
             new Result(event.key(), start, 1, event.number()),
             (a, b) -> new Result(a.key(), start, a.count() + b.count(), a.sum() + b.sum()));
       } else if (isPunctual(event, allowedDelay)) {
-        wronglyLate.add(event + " was punctual, and is in the late output");
+        wronglyLate.add(event + " was punctual, but is in the late output");
       }
     }
     unmatched.forEach(number -> wronglyLate.add("the late event " + number + " was never sent"));

@@ -135,7 +135,7 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
           }
           return members.size() == processes.coordinators().size();
         },
-        () -> "all coordinators as members, there are " + members.keySet());
+        () -> "all coordinators become members; the members are " + members.keySet());
     everStarted.addAll(members.keySet());
     admin = AdminClient.of(adminAddresses());
   }
@@ -254,12 +254,13 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
   public void stop(String name) throws Exception {
     ProcessHandle process =
         ProcessHandle.of(pid(name))
-            .orElseThrow(() -> new IOException(name + " does not run, so it cannot be ended"));
+            .orElseThrow(() -> new IOException(name + " is not running, so it cannot be stopped"));
     process.destroy();
     try {
       var unused = process.onExit().get(BOUND.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      throw new IOException(name + " lives " + BOUND.toSeconds() + " s after SIGTERM", e);
+      throw new IOException(
+          name + " is still running " + BOUND.toSeconds() + " s after SIGTERM", e);
     }
     kill(name); // This waits until the process has been reaped.
   }
@@ -338,7 +339,7 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
           state[0] = admin.post("members/" + removed + "/replace", body).path("state").asText();
           return state[0].equals("DONE");
         },
-        () -> added + " in the place of " + removed + "; last answer " + state[0]);
+        () -> added + " replaces " + removed + "; last answer " + state[0]);
     members.remove(removed);
     members.put(added, addresses);
     everStarted.add(added);

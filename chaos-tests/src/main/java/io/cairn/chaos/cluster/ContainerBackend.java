@@ -55,7 +55,7 @@ final class ContainerBackend implements Backend {
   static ContainerBackend of(ChaosClusterPlan plan, Path work) throws IOException {
     Prerequisites.requireAll(plan);
     Set<Path> seen = new LinkedHashSet<>(List.of(work));
-    // The jobs' input is there.
+    // Also mount Cairn's home directory, because it contains the jobs' input.
     seen.add(Path.of(System.getProperty("cairn.home", work.toString())));
     ContainerBackend backend =
         new ContainerBackend(
@@ -107,7 +107,9 @@ final class ContainerBackend implements Backend {
     return new Address(bind, front);
   }
 
-  /** Allows unencrypted connections, because only the run's containers are in their network. */
+  /**
+   * Allows unencrypted connections, because the Docker network contains only this run's containers.
+   */
   @Override
   public String settings() {
     return "security: {allowInsecure: true}\n";
@@ -153,7 +155,8 @@ final class ContainerBackend implements Backend {
     try {
       close();
     } catch (IOException e) {
-      System.err.println("chaos: containers or a network " + name + " may be left: " + e);
+      System.err.println(
+          "chaos: the containers or the network " + name + " may not have been removed: " + e);
     }
   }
 

@@ -16,7 +16,7 @@ final class Docker {
     try {
       var unused = run("docker", "version");
     } catch (IOException e) {
-      return Optional.of("no engine answers to the command docker");
+      return Optional.of("the docker command cannot reach a Docker engine");
     }
     try {
       var unused = run("docker", "image", "inspect", IMAGE);

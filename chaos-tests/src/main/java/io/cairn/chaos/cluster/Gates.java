@@ -36,8 +36,8 @@ public final class Gates {
           Failpoint.AFTER_SINK_COMMIT);
 
   /**
-   * The failpoints at which the leader can be held. All are on threads that access the blob store,
-   * so a held leader keeps its leadership.
+   * The failpoints at which the leader can be held. All of them are on threads that access the blob
+   * store, not on Raft's threads, so a held leader keeps its leadership.
    */
   public static final List<Failpoint> OF_LEADERS =
       List.of(

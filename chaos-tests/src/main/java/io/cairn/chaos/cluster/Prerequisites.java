@@ -28,7 +28,7 @@ public record Prerequisites(boolean inContainers, boolean onHdfs) {
         case NETWORK -> Optional.empty();
         case SERVERS -> Servers.missing();
         case HDFS ->
-            onHdfs ? Optional.empty() : Optional.of("the store is a directory; say --store hdfs");
+            onHdfs ? Optional.empty() : Optional.of("the store is a directory; use --store hdfs");
         case CLOCKS ->
             FakeClock.missing().map(why -> "there are no " + need.description() + ": " + why);
         case DISKS ->
@@ -53,20 +53,20 @@ public record Prerequisites(boolean inContainers, boolean onHdfs) {
           .ifPresent(
               why -> {
                 throw new IllegalArgumentException(
-                    why + "; cure that, or leave out " + String.join(", ", faultsOf(need)));
+                    why + "; fix that, or leave out " + String.join(", ", faultsOf(need)));
               });
     }
     if (!plan.inContainers()) {
       return;
     }
     if (plan.onHdfs()) {
-      throw new IllegalArgumentException("containers do not reach HDFS; say --store file");
+      throw new IllegalArgumentException("containers cannot reach HDFS; use --store file");
     }
     containers()
         .ifPresent(
             why -> {
               throw new IllegalArgumentException(
-                  "there can be no containers: " + why + "; cure that, or say --backend processes");
+                  "containers cannot run: " + why + "; fix that, or use --backend processes");
             });
   }
 

@@ -46,10 +46,11 @@ final class ProcessDisks implements AutoCloseable {
       disks.put(process, SmallDisk.create(directory.resolve(process), MEGABYTES));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("no disk for " + process);
+      throw new InterruptedIOException("interrupted while creating the disk for " + process);
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          "there is no disk for " + process + ": " + String.valueOf(e.getMessage()).strip(), e);
+          "cannot create the disk for " + process + ": " + String.valueOf(e.getMessage()).strip(),
+          e);
     }
   }
 

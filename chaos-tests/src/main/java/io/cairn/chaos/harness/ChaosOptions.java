@@ -49,9 +49,10 @@ public record ChaosOptions(
       Usage: bin/chaos [options]
 
         --suite short|full|servers
-                             short (the default): six faults, a minute or two. full: every fault
-                             of the cluster against its workloads, on HDFS. servers: faults of
-                             Kafka and PostgreSQL, and kills, against the workload kafka-windows
+                             short (the default) injects six faults and takes a minute or two.
+                             full injects every fault of the cluster, with HDFS as the store.
+                             servers injects kills and faults of Kafka and PostgreSQL, and runs
+                             the workload kafka-windows.
         --nemesis A,B+C,…    faults to inject, in random order; B+C injects both at once;
                              A@MOMENT injects A at that moment
         --workload W,…       workloads, which all run at the same time
@@ -61,13 +62,16 @@ public record ChaosOptions(
         --coordinators N     3 (the default) or 5
         --agents N           default 3
         --backend processes|containers
-                             default processes: all on the loopback address. containers: of the
-                             image that deploy/docker/build makes, on a network of their own
+                             processes (the default) runs the cluster on the loopback address.
+                             containers runs it in its own Docker network, with the image that
+                             deploy/docker/build makes.
         --interval MILLIS    each job's checkpoint interval; default 1000
-        --store hdfs|file    where checkpoints go; default hdfs for full in processes, else file
+        --store hdfs|file    the blob store; the default is hdfs for --suite full without
+                             containers, and file otherwise
         --json FILE          writes a summary as JSON
         --report FILE.html   writes a report with a timeline
-        --keep DIR           for logs and histories; default chaos-tests/target/chaos/SEED
+        --keep DIR           the directory for logs and histories;
+                             default chaos-tests/target/chaos/SEED
 
       The exit code is 1 if an invariant was violated or a fault never took effect.
       """;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of a chaos run. It does not change any more, because nothing writes to the run's
- * history after the run.
+ * The result of a chaos run. The record is effectively immutable, because nothing writes to {@code
+ * runHistory} after the run has ended.
  *
  * @param faultsHit how often each fault took effect; 0 for a requested fault that never did
  * @param histories each coordinator's history by the coordinator's name

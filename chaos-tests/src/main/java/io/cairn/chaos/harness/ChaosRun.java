@@ -138,7 +138,8 @@ public final class ChaosRun {
       workloads.add(workload);
     }
     for (ChaosJob job : jobs()) {
-      job.awaitCompletedAbove(1); // By then the job has state, and uploads are incremental.
+      // After its second checkpoint, a job has state and uploads it incrementally.
+      job.awaitCompletedAbove(1);
     }
   }
 
@@ -151,7 +152,7 @@ public final class ChaosRun {
   /**
    * Runs rounds until the time or the number of rounds is used up, and then runs the last round.
    *
-   * <p>A fault that did not take effect gets one more round. This can happen because its moment
+   * <p>A fault that did not take effect gets one more round. A fault can miss because its moment
    * never came, for example when a job ended before its checkpoint had the awaited acks.
    *
    * @return false if the cluster did not recover from a fault

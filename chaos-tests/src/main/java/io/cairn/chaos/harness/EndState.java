@@ -60,7 +60,7 @@ final class EndState {
             health[0] = cluster.admin().get("health");
             return health[0].path("status").asText().equals("ok");
           },
-          () -> "equal states; health says " + health[0]);
+          () -> "all replicas have the same state; health says " + health[0]);
     } catch (AssertionError e) {
       wrong.add(String.valueOf(e.getMessage()));
     }
@@ -104,7 +104,7 @@ final class EndState {
             last[0] = Optional.of(verdict);
             return verdict.holds();
           },
-          () -> "the store as it should be");
+          () -> "the store holds exactly the retained files");
     } catch (AssertionError e) {
       return last[0].orElseGet(
           () -> Verdict.of("the blob store can be read", 0, List.of(String.valueOf(e))));
@@ -129,7 +129,7 @@ final class EndState {
           swept[0] = cluster.admin().postSlow("gc/run", body);
           return swept[0].path("left").asLong() == 0;
         },
-        () -> "a sweep of orphans; the last said " + swept[0]);
+        () -> "a sweep leaves no orphans; the last answer was " + swept[0]);
     return swept[0];
   }
 }

@@ -76,7 +76,7 @@ final class Moments {
     try {
       if (moment.equals(TIME) || jobs.isEmpty()) {
         int millis = random.nextInt(LONGEST_WAIT_MILLIS);
-        // The delay defines the moment.
+        // There is no condition to wait for: the moment is simply the end of this random delay.
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
         return "after " + millis + " ms";
       }

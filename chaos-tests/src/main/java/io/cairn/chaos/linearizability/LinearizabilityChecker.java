@@ -188,8 +188,9 @@ public final class LinearizabilityChecker<S, I, O> {
   }
 
   /**
-   * Links all calls and answers in time order, and returns the head of the list. At equal times
-   * calls come first, which allows more orders.
+   * Links all calls and answers in time order, and returns the head of the list. At equal times,
+   * calls come before answers. The operations then count as concurrent, so the search may try both
+   * orders.
    */
   private Event events() {
     List<Event> events = new ArrayList<>();

@@ -17,7 +17,8 @@ public record Operation<I, O>(I input, @Nullable O output, long invoked, long re
   public Operation {
     if (returned < invoked || (output == null) != (returned == NEVER)) {
       throw new IllegalArgumentException(
-          "from %d to %d with the answer %s".formatted(invoked, returned, output));
+          "an operation cannot last from %d to %d and have the answer %s"
+              .formatted(invoked, returned, output));
     }
   }
 

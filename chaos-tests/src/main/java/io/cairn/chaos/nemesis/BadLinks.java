@@ -13,8 +13,8 @@ import java.util.Set;
 /** Faults that degrade all links between the processes, in both directions, for a few seconds. */
 enum BadLinks implements NetworkNemesis {
   /**
-   * Loses up to 5 % of the packets. More loss could end an agent's lease, because a heartbeat that
-   * is lost four times in a row arrives three seconds late.
+   * Loses up to 5 % of the packets. More loss could make an agent's lease expire, because a
+   * heartbeat that is lost four times in a row arrives three seconds late.
    */
   LOSS {
     @Override

@@ -23,12 +23,15 @@ enum Clocks implements Nemesis {
       Duration fast = hours(random);
       clock.set(fast);
       try {
-        Await.until(SEEN_WITHIN, () -> victim.goesBy(fast), () -> victim + " fast by " + fast);
+        Await.until(
+            SEEN_WITHIN,
+            () -> victim.goesBy(fast),
+            () -> victim + " uses a clock that is ahead by " + fast);
       } catch (AssertionError e) {
         clock.set(Duration.ZERO);
         throw new InjectionFailed(String.valueOf(e.getMessage()));
       }
-      String evidence = "%s, which led, wrote its history by a clock that is %s";
+      String evidence = "the leader %s wrote its history with a clock that is %s";
       return new InjectedFault(
           evidence.formatted(victim, describe(fast)),
           true,
@@ -53,9 +56,9 @@ enum Clocks implements Nemesis {
         throw new InjectionFailed(
             "too few jumps of the clock of " + victim + ": " + e.getMessage());
       }
-      String evidence = "%s, which led, went by %d jumps of its clock, which is %s";
+      String evidence = "the leader %s followed %d jumps of its clock, which is %s";
       return new InjectedFault(
-          evidence.formatted(victim, strobe.jumps(), describe(width) + " and right in turn"),
+          evidence.formatted(victim, strobe.jumps(), describe(width) + " and correct in turn"),
           true,
           Links.drawn(LEAST_MILLIS, random),
           strobe::close);
@@ -102,7 +105,10 @@ enum Clocks implements Nemesis {
    * The coordinator whose clock is changed. The timestamps in its history show which time it uses.
    */
   private static final class Victim {
-    /** How old the newest event in the history may be. This is much less than any jump. */
+    /**
+     * How much the timestamp of the newest event in the history may differ from the expected time.
+     * This is much less than any jump of the clock.
+     */
     private static final Duration TOLERANCE = Duration.ofSeconds(30);
 
     private final String name;

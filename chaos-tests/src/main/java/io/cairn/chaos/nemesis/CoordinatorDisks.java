@@ -15,7 +15,10 @@ import java.util.Set;
 
 /** Faults that fill the coordinators' disks or make them fail. */
 enum CoordinatorDisks implements Nemesis {
-  /** Fills the disk of one coordinator, which must then halt. Half of the time it is the leader. */
+  /**
+   * Fills the disk of one coordinator, which must then halt. Half of the time, that coordinator is
+   * the leader.
+   */
   DISK_FULL {
     @Override
     public Fault inject(Cluster cluster, Random random) throws Exception {
@@ -23,8 +26,8 @@ enum CoordinatorDisks implements Nemesis {
       SmallDisk disk = disk(cluster, victim);
       String how = "%d kB filled the disk".formatted(disk.fill() / 1_000);
       cluster.openGates();
-      // The log file is preallocated, so appends may still succeed. A transfer of leadership forces
-      // the coordinator to write a new term.
+      // The log file is preallocated, so appends may still succeed on the full disk. A transfer of
+      // leadership forces the coordinator to store a new term, and that write fails.
       List<String> others = new ArrayList<>(cluster.coordinators());
       others.removeAll(List.of(victim, cluster.leader()));
       boolean unused = MaintenanceOperations.transferred(cluster, others.get(0));
@@ -66,7 +69,7 @@ enum CoordinatorDisks implements Nemesis {
         cluster.kill(each);
       }
       return new InjectedFault(
-          "the disks of " + all + " took no write any more; then SIGKILL",
+          "the disks of " + all + " were shut down, and then the processes got SIGKILL",
           false,
           () -> {
             for (String each : all) {
@@ -77,7 +80,10 @@ enum CoordinatorDisks implements Nemesis {
     }
   };
 
-  /** This is longer than the interval between two Raft snapshots, which also write to the disk. */
+  /**
+   * How long a coordinator may take to halt. This is longer than the interval between two Raft
+   * snapshots, so the coordinator is certain to write to its disk within this time.
+   */
   private static final Duration HALTS_WITHIN = Duration.ofSeconds(90);
 
   @Override
@@ -120,7 +126,7 @@ enum CoordinatorDisks implements Nemesis {
         cluster.log(victim).stream().filter(line -> line.startsWith("DISK " + victim)).toList();
     if (code[0].getAsInt() != ExitCode.DISK_FAILED || diskLines.isEmpty()) {
       throw new AssertionError(
-          "%s ended with code %d instead of %d when %s; of its disk it says %s"
+          "%s ended with code %d instead of %d when %s; its log lines about the disk are %s"
               .formatted(victim, code[0].getAsInt(), ExitCode.DISK_FAILED, how, diskLines));
     }
     return new InjectedFault(how + ": " + diskLines.get(diskLines.size() - 1), true, healing);

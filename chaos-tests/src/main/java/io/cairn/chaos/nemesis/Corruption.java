@@ -62,7 +62,13 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
       awaitEqual(cluster, victim + " serves after " + damage + " in " + file);
     }
     throw new InjectionFailed(
-        "none of " + TRIES + " damages to " + target + " of " + victim + " counted");
+        "none of "
+            + TRIES
+            + " attempts to damage "
+            + target
+            + " of "
+            + victim
+            + " prevented its start");
   }
 
   /**
@@ -77,7 +83,7 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
           code[0] = cluster.exitCode(victim);
           return code[0].isPresent() || cluster.serves(victim);
         },
-        () -> victim + " serves or ends");
+        () -> victim + " serves or exits");
     if (code[0].isPresent() && code[0].getAsInt() != ExitCode.DATA_DAMAGED) {
       throw new AssertionError(
           "%s, whose disk is damaged, ends with code %d instead of %d: %s"
@@ -116,7 +122,7 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
     List<String> lines = cluster.log(victim);
     return lines.isEmpty()
         ? "its log is empty"
-        // Drop the advice after the semicolon, which can be read in the log.
+        // Omit the advice that follows the semicolon. The full line remains in the log.
         : lines.get(lines.size() - 1).replaceFirst(";.*", "");
   }
 }

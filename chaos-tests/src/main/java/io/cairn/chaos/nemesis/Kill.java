@@ -28,7 +28,7 @@ record Kill(String name, Victims victims) implements Nemesis {
       }
       cluster.kill(victim);
       if (Processes.exists(pid)) {
-        throw new InjectionFailed(victim + ", process " + pid + ", is there after SIGKILL");
+        throw new InjectionFailed(victim + ", process " + pid + ", still exists after SIGKILL");
       }
       seen.add(victim + " (process " + pid + ")");
     }

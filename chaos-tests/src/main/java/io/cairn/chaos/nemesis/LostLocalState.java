@@ -50,8 +50,9 @@ record LostLocalState(String name, Damage damage) implements Nemesis {
   }
 
   /**
-   * Picks an agent that has local snapshots. After a restart, a single agent may hold all of them.
-   * Half of the time, the agent that is held at a gate is tried first.
+   * Picks an agent that has local snapshots. Not every agent has some, because a restart may have
+   * placed all tasks on one agent. Half of the time, the agent that is held at a gate is tried
+   * first.
    */
   private static String withState(Cluster cluster, Random random)
       throws IOException, InjectionFailed {

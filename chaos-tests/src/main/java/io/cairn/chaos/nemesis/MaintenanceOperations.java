@@ -56,7 +56,8 @@ enum MaintenanceOperations implements Nemesis {
   },
 
   /**
-   * Stops each agent with SIGTERM and restarts it. Waits for it to register before the next one.
+   * Stops each agent with SIGTERM and restarts it. Each agent must have registered again before the
+   * next one is stopped.
    */
   ROLLING_RESTART_AGENTS {
     @Override
@@ -121,7 +122,7 @@ enum MaintenanceOperations implements Nemesis {
     long before = cluster.pid(each);
     cluster.stop(each);
     if (Processes.exists(before)) {
-      throw new InjectionFailed(each + ", process " + before + ", is there after SIGTERM");
+      throw new InjectionFailed(each + ", process " + before + ", still exists after SIGTERM");
     }
     cluster.start(each);
     cluster.awaitServing(each);

@@ -20,7 +20,7 @@ enum PartitionShape {
     Cut drawn(Cluster cluster, Random random) {
       String leader = cluster.leader();
       Set<Pair> pairs = Partition.isolate(leader, Links.allProcesses(cluster));
-      return leaderLost(cluster, leader, leader + ", which led, alone", pairs);
+      return leaderLost(cluster, leader, leader + ", the leader, is isolated", pairs);
     }
   },
 
@@ -32,7 +32,7 @@ enum PartitionShape {
       String alone = shuffled(others(cluster, leader), random).get(0);
       Set<Pair> pairs = Partition.isolate(alone, Links.allProcesses(cluster));
       return new Cut(
-          alone + ", a follower, alone",
+          alone + ", a follower, is isolated",
           pairs,
           Set.of(new Pair(leader, alone)),
           others(cluster, alone),
@@ -51,7 +51,7 @@ enum PartitionShape {
       Set<Pair> pairs = Partition.isolate(alone, Links.allProcesses(cluster));
       Set<Pair> busy = Set.of(new Pair(alone, cluster.leader()));
       return new Cut(
-          alone + " alone", pairs, busy, cluster.coordinators(), List.of(), List.of(alone));
+          alone + " is isolated", pairs, busy, cluster.coordinators(), List.of(), List.of(alone));
     }
   },
 
@@ -64,7 +64,7 @@ enum PartitionShape {
     Cut drawn(Cluster cluster, Random random) {
       Set<Pair> pairs = Partition.between(cluster.agents());
       return new Cut(
-          cluster.agents() + " apart",
+          cluster.agents() + " are cut off from each other",
           pairs,
           Set.of(),
           cluster.coordinators(),
@@ -97,7 +97,7 @@ enum PartitionShape {
       side.addAll(lost);
       Set<Pair> pairs = Partition.apart(side, Links.allProcesses(cluster));
       return new Cut(
-          side + " and the others apart",
+          side + " are cut off from the others",
           pairs,
           from(leader, serving, pairs),
           serving,
@@ -115,7 +115,7 @@ enum PartitionShape {
       String bridge = all.stream().filter(each -> !each.equals(leader)).findFirst().orElseThrow();
       Set<Pair> pairs = Partition.bridge(bridge, all);
       return new Cut(
-          bridge + " between halves that do not reach each other",
+          bridge + " bridges two halves that cannot reach each other",
           pairs,
           from(leader, all, pairs),
           all,
@@ -125,9 +125,9 @@ enum PartitionShape {
   },
 
   /**
-   * Arranges the coordinators in a ring in which each one reaches a different majority. A ring of
-   * three would be fully connected. With three coordinators, each therefore receives only from the
-   * next one, and none can be leader.
+   * Arranges the coordinators in a ring in which each one reaches a different majority. A two-way
+   * ring of three coordinators would be fully connected, so that ring is one-way instead: each
+   * coordinator receives only from the next one, and none can be leader.
    */
   MAJORITY_RING(BlastRadius.COORDINATORS) {
     @Override
@@ -137,7 +137,9 @@ enum PartitionShape {
       boolean real = all.size() > SMALLEST;
       Set<Pair> pairs = real ? Partition.ring(all) : Partition.majorityRing(all);
       return new Cut(
-          (real ? "each reaches its neighbours only in the ring " : "each hears the next only in ")
+          (real
+                  ? "each reaches only its neighbours in the ring "
+                  : "each receives only from the next in ")
               + all,
           pairs,
           from(leader, all, pairs),
@@ -155,16 +157,19 @@ enum PartitionShape {
       List<String> all = Links.allProcesses(cluster);
       if (random.nextBoolean()) {
         return leaderLost(
-            cluster, leader, leader + ", which led, is not heard", Partition.mute(leader, all));
+            cluster, leader, leader + ", the leader, cannot send", Partition.mute(leader, all));
       }
       return leaderLost(
-          cluster, leader, leader + ", which led, hears nobody", Partition.deaf(leader, all));
+          cluster, leader, leader + ", the leader, cannot receive", Partition.deaf(leader, all));
     }
   };
 
   private static final int SMALLEST = 3;
 
-  /** This is long enough for several elections and several heartbeats of the agents. */
+  /**
+   * The default minimum duration of a partition. It is long enough for several elections and
+   * several heartbeats of the agents.
+   */
   private static final int LEAST_MILLIS = 1_500;
 
   private static final int LONGER_THAN_PATIENCE_MILLIS = 11_000;

@@ -7,7 +7,7 @@ import java.util.Random;
 
 /**
  * Suspends a process with SIGSTOP until the others have noticed: another coordinator has become
- * leader, or the agent's lease has ended. Healing sends SIGCONT, so the process resumes with an
+ * leader, or the agent's lease has expired. Healing sends SIGCONT, so the process resumes with an
  * outdated view of the cluster.
  */
 record Pause(String name, Victims victims) implements Nemesis {
@@ -24,7 +24,7 @@ record Pause(String name, Victims victims) implements Nemesis {
     for (String victim : chosen) {
       cluster.pause(victim);
       long pid = cluster.pid(victim);
-      Await.until(NOTICED_WITHIN, () -> Processes.stopped(pid), () -> victim + " stands still");
+      Await.until(NOTICED_WITHIN, () -> Processes.stopped(pid), () -> victim + " is suspended");
     }
     InjectedFault.Healing resumed =
         () -> {
@@ -54,7 +54,7 @@ record Pause(String name, Victims victims) implements Nemesis {
               now[0] = cluster.leader();
               return !now[0].equals(victim);
             },
-            () -> "another leader than " + victim);
+            () -> "a leader other than " + victim);
         return "; " + now[0] + " leads meanwhile";
       }
       case AGENT -> {

@@ -41,7 +41,7 @@ record Reset(String name) implements NetworkNemesis {
       reset += network.reset(its);
     }
     return new InjectedFault(
-        "%d connections of %s, which led, were reset in %d bursts".formatted(reset, leader, times),
+        "%d connections of the leader %s were reset in %d bursts".formatted(reset, leader, times),
         true,
         () -> {});
   }

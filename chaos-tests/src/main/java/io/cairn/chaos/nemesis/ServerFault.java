@@ -86,7 +86,7 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
           servers.network().set(Servers.linksOf(server), on ? LinkState.CUT : LinkState.HEALTHY);
       case READ_ONLY -> server.setReadOnly(on);
       case THROTTLED -> server.setThrottled(on);
-      case REFUSES_ONE -> throw new IllegalStateException("a refusal does not last");
+      case REFUSES_ONE -> throw new IllegalStateException("a refusal cannot be switched on or off");
     }
   }
 

@@ -29,8 +29,8 @@ public final class ChaosJob {
   public static final Duration BOUND = Duration.ofSeconds(150);
 
   /**
-   * How many checkpoints a job retains. It is more than complete in the time needed to read one
-   * back from the store.
+   * How many checkpoints a job retains. The number is high enough that a checkpoint is not deleted
+   * while the harness is still reading it back from the store.
    */
   static final int RETAINED = 8;
 

@@ -77,7 +77,7 @@ final class FlightDelaysWorkload implements Workload {
 
   /**
    * Waits until the current job has finished. Faults may delay a job for a long time, so a timeout
-   * counts only after the last fault.
+   * is an error only if the wait began after the last fault.
    */
   private void awaitTurn() {
     while (true) {

@@ -125,7 +125,7 @@ public final class RegisterClients implements AutoCloseable {
               SEARCH_BOUND);
       if (outcome.result() != Result.LINEARIZABLE) {
         violations.add(
-            "%s is %s: of %d operations, after %d this fits nowhere: %s"
+            "%s is %s: of %d operations, %d could be ordered, and then this one is impossible: %s"
                 .formatted(
                     register.getKey(),
                     outcome.result(),
@@ -178,7 +178,9 @@ public final class RegisterClients implements AutoCloseable {
         return;
       }
       if (status == REFUSED) {
-        return; // The API guarantees that nothing has changed. The job may have ended.
+        // The write was refused, perhaps because the job has ended. The API guarantees that nothing
+        // has changed.
+        return;
       }
     } catch (ConnectException refused) {
       return; // The request was not sent, so nothing was written.

@@ -50,7 +50,8 @@ final class RegistersWorkload implements Workload {
                 RecordLedger.RATE, "1"),
             NO_CHECKPOINTS);
     job.set(RegisterClients.REGISTERS);
-    // Only a completed checkpoint resets the count of restarts, and this job takes none.
+    // Allow many restarts. This job takes no checkpoints, so no completed checkpoint resets its
+    // count of restarts.
     job.set(Map.of("maxRestarts", 1_000L));
     clients = new RegisterClients(context.cluster()::adminAddresses, job.id(), PAUSE_MILLIS);
     clients.start(context.seed());

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The job {@code flight-delays} in a {@link FaultyCluster}, and what Cairn promises of it. */
+/** The job {@code flight-delays} in a {@link FaultyCluster}, and Cairn's guarantees for it. */
 final class FlightsUnderFault {
   static final int TASKS = 8;
 

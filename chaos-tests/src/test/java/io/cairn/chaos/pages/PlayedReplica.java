@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A coordinator's view of the {@link PlayedLog}. Any thread. */
+/** A coordinator's view of the {@link PlayedLog}. This class is thread-safe. */
 final class PlayedReplica implements ReplicatedState, ReplicaGroup {
   private final PlayedLog log;
   private final String id;

@@ -52,7 +52,9 @@ public final class Strobe implements AutoCloseable {
         Duration fast = next;
         clock.set(fast);
         Await.until(
-            SEEN_WITHIN, () -> closed || seen.fast(fast), () -> "a process fast by " + fast);
+            SEEN_WITHIN,
+            () -> closed || seen.fast(fast),
+            () -> "a process uses a clock that is ahead by " + fast);
         if (!closed) {
           jumps.incrementAndGet();
         }
@@ -69,12 +71,12 @@ public final class Strobe implements AutoCloseable {
       thread.join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while a strobe ends", e);
+      throw new IOException("interrupted while stopping the clock strobe", e);
     }
     clock.set(Duration.ZERO);
     Throwable failed = failure.get();
     if (failed != null) {
-      throw new IOException("a strobe ended early", failed);
+      throw new IOException("the clock strobe failed", failed);
     }
   }
 }

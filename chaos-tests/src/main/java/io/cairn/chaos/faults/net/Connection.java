@@ -98,7 +98,7 @@ final class Connection {
       try {
         socket.close();
       } catch (IOException e) {
-        throw new IllegalStateException("a socket that cannot be closed", e);
+        throw new IllegalStateException("cannot close a socket", e);
       }
     }
     List<Thread> ending;

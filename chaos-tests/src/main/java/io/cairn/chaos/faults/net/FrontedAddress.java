@@ -25,7 +25,7 @@ public record FrontedAddress(HostPort bind, HostPort front) {
   /** Finds a port that is free on both loopback addresses of the process with this number. */
   public static FrontedAddress free(int number) throws IOException {
     if (number < 1 || number > HIGHEST_NUMBER) {
-      throw new IllegalArgumentException("no address of a process has the number " + number);
+      throw new IllegalArgumentException("the process number is out of range: " + number);
     }
     String bind = "127.0.50." + number;
     String front = "127.0.51." + number;

@@ -22,7 +22,8 @@ public record LinkState(boolean open, Duration delay, double loss, long bytesPer
   /** Checks that the values are in range. */
   public LinkState {
     if (delay.isNegative() || loss < 0 || loss >= 1 || bytesPerSecond < 0) {
-      throw new IllegalArgumentException("no state of a link: " + delay + ", " + loss);
+      throw new IllegalArgumentException(
+          "a link's delay, loss or bandwidth is out of range: " + delay + ", " + loss);
     }
   }
 

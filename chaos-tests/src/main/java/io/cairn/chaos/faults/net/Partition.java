@@ -35,9 +35,9 @@ public final class Partition {
   }
 
   /**
-   * Arranges the processes in a ring in which each one receives only from the processes that follow
-   * it. Each process thus receives from a different majority, counting itself. With an odd number
-   * of processes, no two can exchange messages in both directions, so they cannot agree on
+   * Arranges the processes in a ring in which each one receives only from the half of the ring that
+   * follows it. Each process thus receives from a different majority, counting itself. With an odd
+   * number of processes, no two can exchange messages in both directions, so they cannot agree on
    * anything.
    */
   public static Set<Pair> majorityRing(List<String> all) {

@@ -67,11 +67,12 @@ final class SocketOwners {
 
   /**
    * Formats an address as the kernel's tables do: in hexadecimal, with the bytes reversed. The IPv6
-   * table puts a prefix before an IPv4 address, so callers compare only the end.
+   * table puts a prefix before an IPv4 address, so callers compare the result only with the end of
+   * a table entry.
    */
   private static String hex(InetSocketAddress address) {
     if (!(address.getAddress() instanceof Inet4Address four)) {
-      throw new IllegalArgumentException("no IPv4 address: " + address);
+      throw new IllegalArgumentException("not an IPv4 address: " + address);
     }
     byte[] bytes = four.getAddress();
     return String.format(

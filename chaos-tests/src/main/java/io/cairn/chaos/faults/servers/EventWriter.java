@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventWriter implements AutoCloseable {
   /**
-   * The number of keys. Each key gets an event in every tick, so the job emits this many results
-   * per second.
+   * The number of keys. Each key gets an event in every tick, and thus a result in every one-second
+   * window. The job therefore emits this many results per second.
    */
   public static final int KEYS = 20;
 

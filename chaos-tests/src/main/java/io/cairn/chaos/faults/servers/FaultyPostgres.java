@@ -127,7 +127,7 @@ public final class FaultyPostgres implements FaultyServer {
           "select row_json from cairn_dead_letters", row -> ResultJson.result(row.getString(1)));
     } catch (SQLException e) {
       if (UNDEFINED_TABLE.equals(e.getSQLState())) {
-        return List.of(); // The sink creates the table for its first dead letter.
+        return List.of(); // The sink creates the table only when it writes its first dead letter.
       }
       throw e;
     }
