@@ -94,8 +94,8 @@ public final class CairnMain implements Runnable {
   }
 
   /**
-   * Makes the examples in the help name the right path of the examples' jar. An installation has
-   * the jar in {@code lib}, a checkout in {@code examples/target}.
+   * Sets the path of the examples jar that the help texts show. In an installation that jar is in
+   * {@code lib}, and in a checkout it is in {@code examples/target}.
    */
   private static void nameExamples(String home) {
     if (!home.isEmpty() && Files.isDirectory(Path.of(home, "lib"))) {

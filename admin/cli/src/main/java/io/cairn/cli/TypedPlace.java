@@ -44,7 +44,7 @@ public final class TypedPlace {
       return new URI(
           store.getScheme(), store.getAuthority(), path.isEmpty() ? "/" : path, null, null);
     } catch (URISyntaxException e) {
-      throw new CliException(ExitCode.USAGE, "'" + path + "' is no path in " + store, e);
+      throw new CliException(ExitCode.USAGE, "'" + path + "' is not a valid path in " + store, e);
     }
   }
 }

@@ -60,8 +60,9 @@ final class UsageErrors {
   }
 
   /**
-   * Returns a hint with the plain number to type if the user gave a duration with a unit, such as
-   * {@code 5s}. Otherwise returns an empty string.
+   * Returns a hint for a user who gave a duration with a unit, such as {@code 5s}, to an option
+   * that takes a plain number. The hint names the number to type. For any other error, returns an
+   * empty string.
    */
   private static String inNumbers(String message, @Nullable ArgSpec option) {
     Matcher time = TIME.matcher(message);
@@ -78,7 +79,7 @@ final class UsageErrors {
               default -> 3_600_000L;
             };
     return unit.equals("MILLIS")
-        ? "; it is in milliseconds: " + millis
-        : "; it is in seconds: " + Math.max(1, millis / 1_000);
+        ? "; give the milliseconds without a unit: " + millis
+        : "; give the seconds without a unit: " + Math.max(1, millis / 1_000);
   }
 }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * The second half of docs/cli.md is what the commands say of themselves. To write it anew: {@code
+ * The second half of docs/cli.md is what the commands say of themselves. To regenerate it: {@code
  * mvn -pl :cairn-dev-cluster test -Dtest=CliReferenceTest -Dcairn.reference=write}.
  */
 final class CliReferenceTest {

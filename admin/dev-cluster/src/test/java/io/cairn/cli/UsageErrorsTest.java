@@ -41,7 +41,7 @@ final class UsageErrorsTest {
         errorOf("demo", "--seed", "x"));
     assertEquals(
         "cairn: Invalid value for option '--interval': '10s' is not a whole number;"
-            + " it is in milliseconds: 10000. Try 'cairn job submit --help'.\n",
+            + " give the milliseconds without a unit: 10000. Try 'cairn job submit --help'.\n",
         errorOf("job", "submit", "a.jar", "--class", "A", "--interval", "10s"));
     assertEquals(
         "cairn: Missing required option: '--config=FILE'. Try 'cairn agent --help'.\n",

@@ -24,8 +24,9 @@ import picocli.CommandLine.Option;
     name = "coordinator",
     mixinStandardHelpOptions = true,
     description = {
-      "Three coordinators on the loopback address, simulated agents over the real session",
-      "protocol, and raw jraft and fsync in the same run as the limit.",
+      "Measures three coordinators on the loopback address. Simulated agents load them"
+          + " through the real session protocol. The same run also measures plain jraft and"
+          + " fsync, which set the upper limit.",
       ""
     })
 public final class CoordinatorBench implements Callable<Integer> {
@@ -62,9 +63,9 @@ public final class CoordinatorBench implements Callable<Integer> {
       paramLabel = "BENCHMARK",
       arity = "1..*",
       description = {
-        "Only these: ${COMPLETION-CANDIDATES}. HEAP includes the pause of a snapshot,"
-            + " PAGES needs a Chromium, GONE needs root, PRESSURE takes ten minutes: they are not"
-            + " among those measured by default."
+        "Run only these benchmarks: ${COMPLETION-CANDIDATES}. HEAP also measures the pause"
+            + " for a Raft snapshot. Three benchmarks do not run by default: PAGES needs Chromium,"
+            + " GONE needs root, and PRESSURE takes ten minutes."
       })
   private List<Benchmark> only = List.of();
 
@@ -88,7 +89,7 @@ public final class CoordinatorBench implements Callable<Integer> {
   @Option(
       names = "--coordinator-option",
       paramLabel = "OPTION",
-      description = "A further option of the coordinators' JVMs; %%i is the coordinator's id.")
+      description = "An extra option for the coordinators' JVMs; %%i is the coordinator's id.")
   private List<String> options = List.of();
 
   @Override

@@ -24,8 +24,8 @@ final class Fleet implements AutoCloseable {
   static final int AGENTS = 11;
 
   /**
-   * The slots of each agent, which is the most that the coordinator accepts. Ten jobs of 10,000
-   * tasks leave one agent free.
+   * The number of slots of each agent, which is the maximum that the coordinator accepts. With ten
+   * jobs of 10,000 tasks, one of the eleven agents stays free.
    */
   static final int SLOTS = 10_000;
 

@@ -59,8 +59,8 @@ final class HeapBenchmark {
   }
 
   /**
-   * Takes checkpoints of a one-task job for as long as each replica needs for two Raft snapshots.
-   * Returns their durations in milliseconds.
+   * Keeps taking checkpoints of a one-task job until each replica has had time for two Raft
+   * snapshots. Returns the checkpoints' durations in milliseconds.
    */
   private static List<Double> writesForAWhile(Fleet fleet, long job)
       throws InterruptedException, TimeoutException {

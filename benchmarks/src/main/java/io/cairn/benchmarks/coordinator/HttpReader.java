@@ -90,7 +90,7 @@ final class HttpReader implements Closeable {
       }
     }
     if (length < 0) {
-      throw new IOException("an answer without a length");
+      throw new IOException("the answer has no Content-Length header");
     }
     for (long left = length; left > 0; ) {
       int read = in.read(waste, 0, (int) Math.min(left, waste.length));

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Waits until the processors are mostly idle. A coordinator that has just restarted spends several
- * seconds on JIT compilation. Killing the leader during that time would measure a cluster that
- * effectively lacks two members.
+ * seconds on JIT compilation. If the leader were killed during that time, the cluster would
+ * effectively lack two members, which would distort the failover time.
  */
 final class IdleMachine {
   private static final Path TIMES = Path.of("/proc/stat");

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks the simulated agents' sessions and the completed checkpoints that they have learned of, so
- * that a benchmark can wait for both. This class is thread-safe.
+ * Tracks which simulated agents have a session, and which completed checkpoints the agents have
+ * learned of. A benchmark can wait for sessions or for a checkpoint. This class is thread-safe.
  */
 final class LoadWatch {
   private final Map<Long, Long> completed = new HashMap<>();

@@ -103,7 +103,8 @@ final class MachineLossBenchmark {
   private static void ip(String... words) throws IOException, InterruptedException {
     Finished ip = Launch.of(words).through(List.of("ip")).run(Duration.ofMinutes(1));
     if (!ip.succeeded()) {
-      throw new IOException(ip + "GONE needs root, iproute2 and unshare, and is measured alone");
+      throw new IOException(
+          ip + "GONE needs root, iproute2 and unshare, and must be the only selected benchmark");
     }
   }
 }

@@ -117,7 +117,7 @@ final class OverloadBenchmark {
       throws InterruptedException, TimeoutException {
     while (!condition.holds()) {
       if (System.nanoTime() - begun > START_BOUND.toNanos()) {
-        throw new TimeoutException("there is not " + what + " after " + START_BOUND);
+        throw new TimeoutException("timed out waiting for " + what + " after " + START_BOUND);
       }
       TimeUnit.MILLISECONDS.sleep(500);
     }

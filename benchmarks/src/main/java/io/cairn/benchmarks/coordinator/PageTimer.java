@@ -87,7 +87,8 @@ final class PageTimer implements AutoCloseable {
 
   /** Loads a page from scratch and returns how many milliseconds that took. */
   double open(String url) {
-    // Otherwise only the URL's fragment would change, and the page would not be reloaded.
+    // Leave the dashboard first. Otherwise only the URL's fragment would change, and the page would
+    // not be reloaded.
     driver.get("about:blank");
     driver.get(url);
     try {

@@ -39,8 +39,8 @@ final class ReadBenchmark {
       long job = fleet.job("tasks-" + TASKS, TASKS);
       try (ReadLoad reads = reads(cluster, fleet, job)) {
         // Raise the rate gradually, because requests would pile up before the JIT compiler has run.
-        // A replica must answer thousands of requests of each kind until that code is fully
-        // compiled.
+        // The code for each kind of request is fully compiled only after a replica has answered
+        // thousands of them.
         Duration half = plan.warmup().dividedBy(2);
         for (int rate = 1; rate <= ReadLoad.FULL; rate++) {
           reads.go(rate);

@@ -106,7 +106,7 @@ final class ReadLoad implements AutoCloseable {
     askers.shutdown();
     try {
       if (!askers.awaitTermination(2 * BOUND.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IllegalStateException("a reader still waits, beyond its bound");
+        throw new IllegalStateException("a read is still pending after its timeout");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

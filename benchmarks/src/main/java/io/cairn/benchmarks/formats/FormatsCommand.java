@@ -39,7 +39,8 @@ public final class FormatsCommand implements Callable<Integer> {
   private static final int WARM_UP = 25;
 
   /**
-   * How many files a release processes in each turn. That takes long enough for a precision of 1 %.
+   * How many files a release processes in each turn. That makes a turn long enough to be timed with
+   * a precision of 1 %.
    */
   private static final int FILES = 5;
 

@@ -21,9 +21,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Measures how long a job's open transactions delay other users of a topic.
  *
- * <p>A second producer writes to the job's output topic without transactions. A consumer of
- * committed messages measures how long these messages take to reach it. The second producer's
- * messages have a key, and the job's messages have none.
+ * <p>A second producer writes to the job's output topic without transactions. A {@code
+ * read_committed} consumer measures how long that producer's messages take to arrive. The consumer
+ * recognizes them by their key, because the job's messages have no key.
  */
 final class ConsumerDelay {
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

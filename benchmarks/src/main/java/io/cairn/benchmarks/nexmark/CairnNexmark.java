@@ -34,11 +34,11 @@ final class CairnNexmark {
   private CairnNexmark() {}
 
   /**
-   * Makes the runs.
+   * Runs the query.
    *
-   * @param args the query's number, the number of events in each second of event time, and a
-   *     directory; then, for each run, its number of events and whether it takes a checkpoint each
-   *     second
+   * @param args the query's number, the number of events per second of event time, and a directory.
+   *     Two more arguments follow for each run: the number of events, and whether to take a
+   *     checkpoint every second.
    */
   public static void main(String[] args) throws Exception {
     int query = Integer.parseInt(args[0]);
@@ -95,7 +95,9 @@ final class CairnNexmark {
     };
   }
 
-  @SuppressWarnings("deprecation") // bin/bench release runs this class with an older release's jars
+  // bin/bench release also runs this class with an older release's jars, which lack the newer
+  // methods.
+  @SuppressWarnings("deprecation")
   private static Stream<Event> events(JobBuilder builder, long count, Events events) {
     return builder
         .recordsNeverChange()

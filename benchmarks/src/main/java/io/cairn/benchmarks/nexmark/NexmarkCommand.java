@@ -19,9 +19,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "nexmark",
     description = {
-      "Queries 0, 5, 7, 8, 11 and 20 of Nexmark in a process of their own, and in turn with it",
-      "the same ones on Apache Flink, with RocksDB: events for each second that a",
-      "processor works, without checkpoints and with one each second."
+      "Compares Cairn with Apache Flink (with RocksDB) on the Nexmark queries 0, 5, 7, 8, 11"
+          + " and 20. The two systems take turns, each in its own process. The result is the"
+          + " number of events per second of processor time, both without checkpoints and with a"
+          + " checkpoint every second."
     },
     mixinStandardHelpOptions = true)
 public final class NexmarkCommand implements Callable<Integer> {
@@ -33,35 +34,35 @@ public final class NexmarkCommand implements Callable<Integer> {
       paramLabel = "N",
       split = ",",
       defaultValue = "0,5,7,8,11,20",
-      description = "Which of them (default ${DEFAULT-VALUE}).")
+      description = "The queries to run (default ${DEFAULT-VALUE}).")
   private List<Integer> queries = List.of();
 
   @Option(
       names = "--events",
       paramLabel = "N",
       defaultValue = "3000000",
-      description = "How many a run reads (default ${DEFAULT-VALUE}).")
+      description = "The number of events in each run (default ${DEFAULT-VALUE}).")
   private long events;
 
   @Option(
       names = "--per-second",
       paramLabel = "N",
       defaultValue = "100000",
-      description = "How many happen in a second of their own time (default ${DEFAULT-VALUE}).")
+      description = "The number of events per second of event time (default ${DEFAULT-VALUE}).")
   private long perSecond;
 
   @Option(
       names = "--warmup",
       paramLabel = "N",
       defaultValue = "2",
-      description = "Runs in each process before those that count (default ${DEFAULT-VALUE}).")
+      description = "The number of warm-up runs in each process (default ${DEFAULT-VALUE}).")
   private int warmup;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Processes of each side, in turn; the median counts (default 3).")
+      description = "How often each system is measured; the median is reported (default 3).")
   private int rounds;
 
   @Override

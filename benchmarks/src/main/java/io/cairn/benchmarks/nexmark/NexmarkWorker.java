@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A {@link Worker} that runs a Nexmark query with a checkpoint each second. A request is {@code
- * QUERY EVENTS}, followed by {@code long} for the long form of the job API. The answer is the
- * number of events for each second of processor time.
+ * A {@link Worker} that runs a Nexmark query with a checkpoint every second. A request is {@code
+ * QUERY EVENTS}. If the word {@code long} follows, the query uses the long form of the job API. The
+ * answer is the number of events per second of processor time.
  */
 public final class NexmarkWorker {
   /** How many events happen in a second of event time. */

@@ -9,21 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The measurement of one query. Cairn and Flink each run it in a process of their own.
+ * The measurement of one query. Cairn and Flink each run the query in a separate process.
  *
- * @param perSecond the number of events in each second of event time
- * @param warmup the number of runs before those that count
+ * @param perSecond the number of events per second of event time
+ * @param warmup the number of warm-up runs
  */
 record QueryRun(int query, long events, long perSecond, int warmup) {
   /**
-   * A run with so few events measures the cost of starting and ending a job, which is subtracted.
+   * The number of events in an extra run that measures the cost of starting and ending a job. That
+   * cost is subtracted from the other runs.
    */
   private static final long FEW_EVENTS = 100;
 
   /** The time limit of a process. It is generous, because the slowest query takes minutes. */
   private static final Duration BOUND = Duration.ofHours(2);
 
-  /** The measured rates, in events for each second of processor time, and the number of results. */
+  /** The measured rates, in events per second of processor time, and the number of results. */
   record Rates(double withoutCheckpoints, double withCheckpoints, long results) {}
 
   Rates by(List<String> java, Path work) throws IOException, InterruptedException {

@@ -8,20 +8,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rates of two contenders, measured in pairs of runs. The two take turns to run first, so that
- * a machine that gets faster or slower favours neither.
+ * The rates of two contenders, measured in pairs of runs. The contenders take turns running first,
+ * so that neither benefits if the machine gets faster or slower over time.
  */
 record AlternatingPairs(List<Pair> pairs) {
-  /** Two JVMs compile the same code differently, so new ones are started after this many pairs. */
+  /**
+   * The processes are restarted after this many pairs. Each JVM compiles the same code a little
+   * differently, and using several JVMs averages that out.
+   */
   private static final int PAIRS_PER_PROCESS = 6;
 
-  /** The number of runs in each process before those that count. */
+  /** The number of warm-up runs in each process. */
   private static final int WARM_UP = 2;
 
   /** The command that starts a {@link Worker}, and the request that it runs. */
   record Side(List<String> command, String request) {}
 
-  /** The rates of two runs that followed each other. */
+  /** The rates of two consecutive runs, one of each contender. */
   record Pair(double older, double present) {}
 
   static AlternatingPairs measure(String name, Side older, Side present, int rounds, Path work)
@@ -45,7 +48,7 @@ record AlternatingPairs(List<Pair> pairs) {
     return new AlternatingPairs(List.copyOf(pairs));
   }
 
-  /** Returns the median of the ratios of the present rate to the older one. */
+  /** Returns the median, over all pairs, of the present rate divided by the older rate. */
   double medianRatio() {
     return Contender.median(pairs.stream().map(pair -> pair.present() / pair.older()).toList());
   }

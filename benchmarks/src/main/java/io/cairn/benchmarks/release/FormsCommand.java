@@ -19,8 +19,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "forms",
     description = {
-      "Queries 0, 5 and 7 of Nexmark in the short form of the job API, in turn with",
-      "the long form: the median of the ratios of alternating pairs."
+      "Compares the short and the long form of the job API on the Nexmark queries 0, 5 and 7."
+          + " The two forms run alternately, in pairs. The result is the median ratio of their"
+          + " rates."
     },
     mixinStandardHelpOptions = true)
 public final class FormsCommand implements Callable<Integer> {

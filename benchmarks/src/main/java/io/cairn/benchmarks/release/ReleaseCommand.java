@@ -22,8 +22,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "release",
     description = {
-      "Queries 5, 7 and 11 of Nexmark and the jobs of the Kafka benchmark, in turn with an",
-      "older release: the median of the ratios of alternating pairs."
+      "Compares this build with an older release on the Nexmark queries 5, 7 and 11, and on"
+          + " the jobs of the Kafka benchmark. The two releases run alternately, in pairs. The"
+          + " result is the median ratio of their rates."
     },
     mixinStandardHelpOptions = true)
 public final class ReleaseCommand implements Callable<Integer> {
@@ -45,26 +46,37 @@ public final class ReleaseCommand implements Callable<Integer> {
       names = "--older",
       paramLabel = "DIRECTORY",
       required = true,
-      description = "All jars of an older release: benchmarks/target/lib of its checkout.")
+      description =
+          "The directory with all jars of an older release, which is benchmarks/target/lib in"
+              + " its checkout.")
   private Path older = Path.of("");
 
   @Option(
       names = "--only",
       split = ",",
       defaultValue = "Q5,Q7,Q11,READ,WRITE",
-      description = "Which workloads (default ${DEFAULT-VALUE}).")
+      description = "The workloads to run (default ${DEFAULT-VALUE}).")
   private List<Workload> workloads = List.of();
 
   @Option(names = "--rounds", defaultValue = "12", description = "Pairs of runs (default 12).")
   private int rounds;
 
-  @Option(names = "--events", defaultValue = "3000000", description = "Of a run of a query.")
+  @Option(
+      names = "--events",
+      defaultValue = "3000000",
+      description = "Events in each run of a Nexmark query.")
   private int events;
 
-  @Option(names = "--messages", defaultValue = "4000000", description = "Read in each run.")
+  @Option(
+      names = "--messages",
+      defaultValue = "4000000",
+      description = "Kafka messages to read in each run.")
   private int messages;
 
-  @Option(names = "--written", defaultValue = "12000000", description = "Written in each run.")
+  @Option(
+      names = "--written",
+      defaultValue = "12000000",
+      description = "Kafka messages to write in each run.")
   private int written;
 
   private final BenchReport report = new BenchReport("release");

@@ -69,7 +69,11 @@ final class Backpressure {
           millis.add(checkpoint(cluster, job));
         }
         checkpoints.put(rate, millis.stream().sorted().toList());
-        System.err.println("  sinks take " + rate + " a second: " + checkpoints.get(rate));
+        System.err.println(
+            "  checkpoint durations (ms) at a sink rate of "
+                + rate
+                + " records/s: "
+                + checkpoints.get(rate));
         if (rate == RATES.get(RATES.size() - 1)) {
           operations.put("savepoint", savepoint(cluster, job));
           operations.put("rescale", rescale(cluster, job));
@@ -187,7 +191,7 @@ final class Backpressure {
       throws IOException, InterruptedException {
     await(
         cluster,
-        job + " to go on elsewhere",
+        job + " to run in a new attempt",
         () -> {
           JsonNode now = view(cluster, job);
           return now.path("attempt").asLong() > attempt

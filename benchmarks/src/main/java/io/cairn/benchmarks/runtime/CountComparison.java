@@ -64,7 +64,8 @@ record CountComparison(RuntimeSettings settings, Path older) {
     String name = String.valueOf(progress.getFileName());
     Side side =
         new Side(Launch.of(command).start(name, progress.resolveSibling(name + ".log")), tasks);
-    System.err.printf("  %,.0f records/s at first%n", side.perSecond(settings.warmupSeconds()));
+    System.err.printf(
+        "  %,.0f records/s during the warm-up%n", side.perSecond(settings.warmupSeconds()));
     return side;
   }
 

@@ -14,7 +14,8 @@ final class Kills {
   private static final long INTERVAL_MILLIS = 1_000;
 
   /**
-   * The period after the kill that is searched for pauses. An election takes only half a second.
+   * How long after the kill the benchmark looks for pauses in processing. That is ample, because an
+   * election takes only half a second.
    */
   private static final long LOOKED_AT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -55,7 +56,7 @@ final class Kills {
     cluster.processes().kill(leader);
     cluster.await("another leader", () -> !leader.equals(cluster.leader()));
     long before = cluster.completed();
-    cluster.await("a checkpoint under it", () -> cluster.completed() > before);
+    cluster.await("a checkpoint under the new leader", () -> cluster.completed() > before);
     cluster.await("time to pass", () -> System.nanoTime() - killed > LOOKED_AT_NANOS);
     double gap = longestPauseMillis(cluster, killed, killed + LOOKED_AT_NANOS);
     double calm = longestPauseMillis(cluster, killed - LOOKED_AT_NANOS, killed);

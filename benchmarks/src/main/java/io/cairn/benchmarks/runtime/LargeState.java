@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures an agent with gigabytes of state: how much memory it uses, and how much it uploads
- * compared with what has changed. The job is {@link RandomPages}.
+ * Measures an agent with gigabytes of state: how much memory it uses, and how many bytes it uploads
+ * compared with the bytes that the job has changed. The job is {@link RandomPages}.
  */
 final class LargeState {
   private static final String JOB = "random-pages";

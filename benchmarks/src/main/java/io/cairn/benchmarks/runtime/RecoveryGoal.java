@@ -129,7 +129,7 @@ final class RecoveryGoal {
         BOUND_SECONDS);
   }
 
-  /** Returns how many restarts all source instances have recorded. */
+  /** Returns the smallest number of restarts that any source instance has recorded. */
   private static int restored(Path directory) {
     try {
       int least = Integer.MAX_VALUE;

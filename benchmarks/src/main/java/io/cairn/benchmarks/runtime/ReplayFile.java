@@ -31,8 +31,9 @@ final class ReplayFile {
   }
 
   /**
-   * Starts the log of a new attempt. If there was a previous attempt, first records for how many
-   * milliseconds it had run beyond {@code position}.
+   * Starts the log of a new attempt. If there was a previous attempt, first records how much input
+   * must be replayed. That amount is the time for which the previous attempt kept running after it
+   * had reached {@code position}.
    *
    * @param position the restored position, or 0 if the attempt starts from the beginning
    */

@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "runtime",
     description = {
-      "A keyed count on RocksDB: with and without checkpoints, and through kills.",
+      "Measures a job that counts records by key in RocksDB: with and without"
+          + " checkpoints, and while processes are killed.",
       "Starts clusters of real processes on the loopback address.",
       ""
     },
@@ -57,8 +58,8 @@ public final class RuntimeCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "BENCHMARK",
       description =
-          "Some of: file, hdfs, shuffle, leader, agent, backpressure, overtaking, goal, large, "
-              + "reads, windows, count. The benchmark overtaking tests unaligned checkpoints.")
+          "Any of: file, hdfs, shuffle, leader, agent, backpressure, overtaking, goal, large, "
+              + "reads, windows, count. The benchmark 'overtaking' tests unaligned checkpoints.")
   private List<String> only = List.of();
 
   @Option(
@@ -76,7 +77,10 @@ public final class RuntimeCommand implements Callable<Integer> {
   @Option(names = "--warmup", defaultValue = "60", description = "Seconds of warm-up (60).")
   private int warmup;
 
-  @Option(names = "--keys", defaultValue = "1000000", description = "Different keys (1000000).")
+  @Option(
+      names = "--keys",
+      defaultValue = "1000000",
+      description = "Number of distinct keys (1000000).")
   private long keys;
 
   @Option(
@@ -88,34 +92,39 @@ public final class RuntimeCommand implements Callable<Integer> {
   @Option(
       names = "--rate",
       defaultValue = "50000",
-      description = "Records per second for leader and agent (50000).")
+      description = "Records per second in the benchmarks 'leader' and 'agent' (50000).")
   private int rate;
 
   @Option(
       names = "--shuffle-tasks",
       defaultValue = "100",
-      description = "Tasks for shuffle; an even number (100).")
+      description = "Number of tasks in the benchmark 'shuffle'; must be even (100).")
   private int shuffleTasks;
 
-  @Option(names = "--kills", defaultValue = "20", description = "Number of kills for goal (20).")
+  @Option(
+      names = "--kills",
+      defaultValue = "20",
+      description = "Number of kills in the benchmark 'goal' (20).")
   private int kills;
 
   @Option(
       names = "--gigabytes",
       defaultValue = "2",
-      description = "State size for large and reads (2).")
+      description = "State size in the benchmarks 'large' and 'reads' (2).")
   private int gigabytes;
 
   @Option(
       names = "--minutes",
       defaultValue = "30",
-      description = "Duration of large and reads (30).")
+      description = "Duration of the benchmarks 'large' and 'reads' (30).")
   private int minutes;
 
   @Option(
       names = "--older",
       paramLabel = "DIRECTORY",
-      description = "All jars of an older release, including the CLI, for reads and count.")
+      description =
+          "The directory with all jars of an older release, including the CLI. The benchmarks"
+              + " 'reads' and 'count' need it.")
   private @Nullable Path older;
 
   @Option(
@@ -146,7 +155,8 @@ public final class RuntimeCommand implements Callable<Integer> {
     if ((only.contains("reads") || only.contains("count")) && older == null) {
       throw new ParameterException(
           spec.commandLine(),
-          "reads and count compare with another release: pass --older DIRECTORY");
+          "the benchmarks 'reads' and 'count' compare with another release:"
+              + " pass --older DIRECTORY");
     }
     RuntimeSettings settings =
         new RuntimeSettings(
@@ -269,7 +279,7 @@ public final class RuntimeCommand implements Callable<Integer> {
 
   private static void goal(BenchReport report, RuntimeSettings settings)
       throws IOException, InterruptedException {
-    System.err.println("a goal for recovery");
+    System.err.println("recovery goal");
     RecoveryGoal.Result result = new RecoveryGoal(settings).measure();
     report.metric(
         "mostReplayedMs",
@@ -299,7 +309,7 @@ public final class RuntimeCommand implements Callable<Integer> {
 
   private static void reads(BenchReport report, RandomReads reads)
       throws IOException, InterruptedException {
-    System.err.println("random reads, beside an older release");
+    System.err.println("random reads, compared with an older release");
     RandomReads.Result result = reads.measure();
     report.metric("readsOverOlder", result.presentOverOlder(), Target.atLeast(0.95));
     report.detail("readsPerSecond", result.present());

@@ -16,14 +16,14 @@ final class ShuffleCheckpoints {
   private static final int KEYS = 1_000;
 
   /**
-   * The number of warm-up checkpoints, which take about 40 s. Before that, JIT compilation in the
-   * five processes accounts for a third of the measured time.
+   * The number of warm-up checkpoints, which take about 40 s. Without this warm-up, JIT compilation
+   * in the five processes would account for a third of the measured time.
    */
   private static final int WARMUP = 400;
 
   /**
-   * The leader measures the durations. Polling more often would add no precision, and would take
-   * processor time from the cluster.
+   * The polling interval. The leader measures the durations, so polling more often would add no
+   * precision, and would take processor time from the cluster.
    */
   private static final int POLL_MILLIS = 50;
 
@@ -56,7 +56,7 @@ final class ShuffleCheckpoints {
         }
       }
       System.err.println(
-          "  one of them: "
+          "  the last checkpoint: "
               + cluster.checkpoint(cluster.checkpoints(1).path(0).path("id").asLong()));
     }
     return millis.stream().sorted().toList();

@@ -24,8 +24,8 @@ final class Throughput {
   private static final long WARMUP_INTERVAL_MILLIS = 100;
 
   /**
-   * A window with checkpoints counts only if at least this many completed per second. With fewer,
-   * checkpoints would look cheaper than they are.
+   * A window with checkpoints is valid only if at least this many checkpoints completed per second.
+   * With fewer, checkpoints would look cheaper than they are.
    */
   private static final double LEAST_COMPLETED_PER_SECOND = 0.95;
 
@@ -90,7 +90,7 @@ final class Throughput {
           "each key to be seen",
           () -> cluster.records() > WARMUP_RECORDS_PER_KEY * settings.keys());
       Thread.sleep(settings.warmupSeconds() * 1_000L);
-      System.err.printf("  %d checkpoints before%n", cluster.completed());
+      System.err.printf("  %d checkpoints during the warm-up%n", cluster.completed());
       cluster.checkpointEvery(INTERVAL_MILLIS);
       for (int round = 0; round < settings.rounds(); round++) {
         // Alternate the order within a pair, because the job keeps getting faster.
@@ -148,12 +148,13 @@ final class Throughput {
         checkpoints ? "with " + compared : "without",
         window.recordsPerSecond(),
         window.completedPerSecond(),
-        window.counts() ? "" : " (too few: does not count)");
+        window.counts() ? "" : " (too few checkpoints, so this period is ignored)");
     return window;
   }
 
   /**
-   * Returns the mean cost of checkpoints that the job itself reported, or NaN if no window counts.
+   * Returns the mean cost of checkpoints that the job itself reported, or NaN if no window is
+   * valid.
    */
   static double reportedCostPercent(List<Window> windows) {
     return windows.stream()
@@ -181,7 +182,10 @@ final class Throughput {
     return (ratios[(ratios.length - 1) / 2] + ratios[ratios.length / 2]) / 2;
   }
 
-  /** Returns the mean throughput of the windows of one kind, or NaN if none of them counts. */
+  /**
+   * Returns the mean throughput of the valid windows with the compared feature, or of those without
+   * it. Returns NaN if there is no such window.
+   */
   static double mean(List<Window> windows, boolean checkpoints) {
     return windows.stream()
         .filter(w -> w.checkpoints() == checkpoints && w.counts())

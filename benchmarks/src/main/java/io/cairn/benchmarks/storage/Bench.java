@@ -18,8 +18,8 @@ import java.util.Arrays;
 record Bench(
     URI hdfs, Path work, HostMemory memory, BenchTasks tasks, int rounds, BenchReport report) {
   /**
-   * The number of rounds before those that count. They let the JIT compiler run, and let a virtual
-   * machine get its memory from the host.
+   * The number of warm-up rounds. They let the JIT compiler run, and let a virtual machine get its
+   * memory from the host.
    */
   static final int ROUNDS_OF_WARMUP = 3;
 

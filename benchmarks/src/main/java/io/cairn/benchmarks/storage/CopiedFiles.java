@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The input for the comparison with Hadoop's shell: the snapshots' bytes, concatenated into one
- * large file for each of the shell's streams. This favours the shell, which then spends its time on
- * copying bytes and not on creating files.
+ * The input for the comparison with Hadoop's shell. The snapshots' files are concatenated into a
+ * few large files, one for each of the shell's parallel streams. This favours the shell, which then
+ * spends its time on copying bytes and not on creating files.
  */
 record CopiedFiles(Path directory, List<Path> list) {
   private static final int FILES = 4;

@@ -67,8 +67,8 @@ final class FullRestores {
   }
 
   /**
-   * Restores both tasks in parallel, as an agent does. If {@code copies} is not null, the state
-   * must come from these local copies.
+   * Restores both tasks in parallel, as an agent does. If {@code copies} is not null, it is a
+   * directory with local copies, and all state must come from there instead of from HDFS.
    */
   private static void restore(
       Bench bench, Path target, @org.jspecify.annotations.Nullable Path copies) throws Exception {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Measures how fast a full snapshot is uploaded to HDFS. The upload takes turns with {@code hdfs
- * dfs -put} and with a raw write to the disk.
+ * Measures how fast a full snapshot is uploaded to HDFS. For comparison, each round also times
+ * {@code hdfs dfs -put} and a raw write to the disk.
  */
 final class FullUploads {
   private FullUploads() {}

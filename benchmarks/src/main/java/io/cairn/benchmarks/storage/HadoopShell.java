@@ -48,7 +48,7 @@ final class HadoopShell {
     int code = ToolRunner.run(new FsShell(conf), command);
     System.setOut(out);
     if (code != 0) {
-      throw new IOException("hdfs dfs " + String.join(" ", command) + " answered " + code);
+      throw new IOException("hdfs dfs " + String.join(" ", command) + " exited with code " + code);
     }
   }
 }

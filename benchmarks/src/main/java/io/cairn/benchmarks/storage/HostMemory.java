@@ -8,14 +8,14 @@ import java.nio.file.Path;
 /**
  * Makes a virtual machine fetch memory for the page cache from its host before a measurement.
  *
- * <p>A host may reclaim a guest's free memory within a second. Writing a gibibyte then takes five
- * to ten times as long, which is more than the transfer that is being measured. This class is not
- * thread-safe.
+ * <p>A host may reclaim a guest's free memory within a second, and the guest must fetch it again
+ * when it writes a file. Writing a gibibyte then takes five to ten times as long, and that delay
+ * would exceed the duration of the transfer that is being measured. This class is not thread-safe.
  */
 final class HostMemory {
   private static final int PIECE_BYTES = 1 << 20;
 
-  /** A pass counts as fast if it takes at most this multiple of the fastest pass. */
+  /** A pass counts as fast if it takes at most this many times as long as the fastest pass. */
   private static final double NEARLY = 1.3;
 
   private static final int FAST_PASSES = 3;

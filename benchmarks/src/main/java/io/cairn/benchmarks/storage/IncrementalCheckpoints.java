@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Measures incremental checkpoints, with 5 % of the keys updated between two of them. It reports
- * the uploaded bytes, the duration, and how long the tasks are blocked.
+ * Measures incremental checkpoints, with 5 % of the keys updated between two checkpoints. It
+ * reports the uploaded bytes, the duration, and how long the tasks are blocked.
  */
 final class IncrementalCheckpoints {
   private static final double SHARE = 0.05;

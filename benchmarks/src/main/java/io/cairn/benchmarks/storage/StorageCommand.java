@@ -20,10 +20,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "storage",
     description = {
-      "Snapshots to a real HDFS and back: two tasks, a NameNode and a DataNode in",
-      "processes of their own, replication 1. Beside it, in the same run, Hadoop's",
-      "own shell (-put and -get, 1 and 4 streams) and a raw disk write of the same",
-      "bytes."
+      "Measures how fast the snapshots of two tasks are uploaded to a real HDFS and restored"
+          + " from it. The NameNode and the DataNode run in separate processes, with replication"
+          + " 1. For comparison, the same run copies the same bytes with Hadoop's shell (-put and"
+          + " -get, with 1 and 4 streams) and writes them to the raw disk."
     },
     mixinStandardHelpOptions = true)
 public final class StorageCommand implements Callable<Integer> {
@@ -34,21 +34,21 @@ public final class StorageCommand implements Callable<Integer> {
       names = "--size-mib",
       paramLabel = "N",
       defaultValue = "1024",
-      description = "State of both tasks together (default ${DEFAULT-VALUE}).")
+      description = "The total state size of the two tasks (default ${DEFAULT-VALUE}).")
   private int sizeMib;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Rounds of each comparison; the median counts (default ${DEFAULT-VALUE}).")
+      description = "Rounds of each comparison; the median is reported (default ${DEFAULT-VALUE}).")
   private int rounds;
 
   @Option(
       names = "--checkpoints",
       paramLabel = "N",
       defaultValue = "30",
-      description = "Incremental checkpoints (default ${DEFAULT-VALUE}).")
+      description = "The number of incremental checkpoints (default ${DEFAULT-VALUE}).")
   private int checkpoints;
 
   @Option(

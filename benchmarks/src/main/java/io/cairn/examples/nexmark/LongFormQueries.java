@@ -13,8 +13,9 @@ import io.cairn.examples.nexmark.Queries.Popularity;
 import java.time.Duration;
 
 /**
- * Queries 0, 5 and 7 of {@link Queries} in the long form of the job API: an operator for each step,
- * and timestamps in the records. {@code bin/bench forms} compares the two forms.
+ * Queries 0, 5 and 7 of {@link Queries}, written in the long form of the job API. In that form,
+ * each step is an explicit operator, and each record carries its timestamp in a field. {@code
+ * bin/bench forms} compares it with the short form, which {@link Queries} uses.
  */
 public final class LongFormQueries {
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
@@ -25,7 +26,7 @@ public final class LongFormQueries {
 
   private record Interest(long auction, long at) {}
 
-  /** Makes the queries with this parallelism for each operator. */
+  /** Creates the queries with this parallelism for each operator. */
   public LongFormQueries(int parallelism) {
     this.parallelism = parallelism;
   }

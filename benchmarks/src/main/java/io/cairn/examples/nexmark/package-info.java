@@ -1,6 +1,7 @@
 /**
- * The long form of some example queries, for a benchmark. It is in the examples' package so that
- * both forms use the same aggregates and result types.
+ * Some example queries, rewritten in the long form of the job API for {@code bin/bench forms}. This
+ * package has the same name as the examples' package, so that the long and the short form can share
+ * their aggregates and result types.
  */
 @NullMarked
 package io.cairn.examples.nexmark;

@@ -29,14 +29,15 @@ import javax.net.ssl.SSLContext;
  */
 public final class AdminClient {
   /**
-   * The default timeout of a call. If a coordinator reports that it is busy, the timeout grows by
-   * the extra time for which the coordinators currently wait for each other.
+   * The default timeout of a call. Busy coordinators extend their own timeouts for each other. If a
+   * coordinator reports such an extension, the call's timeout grows by the same amount.
    */
   public static final Duration BOUND = Duration.ofMillis(4_500);
 
   /**
-   * The default timeout of a call from the command line. A coordinator reports a missing leader
-   * after 2.9 s. Including the start of the JVM, a command then ends within 5 s.
+   * The default timeout of a call from the command line. It is longer than the 2.9 s that a
+   * coordinator needs to report a missing leader. It is short enough that a command ends within 5
+   * s, including the start of the JVM.
    */
   public static final Duration PERSON_BOUND = Duration.ofMillis(3_300);
 
@@ -122,7 +123,7 @@ public final class AdminClient {
   private static AdminClient of(
       List<HostPort> coordinators, String scheme, Optional<SSLContext> tls) {
     if (coordinators.isEmpty()) {
-      throw new IllegalArgumentException("no coordinator is named");
+      throw new IllegalArgumentException("no coordinator address is given");
     }
     Connections http =
         new Connections(scheme.equals(PLAIN) ? Optional.of(ClientTls.unused()) : tls);
@@ -162,7 +163,7 @@ public final class AdminClient {
     }
     if (schemes.size() > 1) {
       throw new IllegalArgumentException(
-          "with --authorities, or https:// before one address, none may begin with http://");
+          "an http:// address cannot be combined with --authorities or with an https:// address");
     }
     return of(parsed, schemes.contains(SECURE) ? SECURE : PLAIN, tls);
   }

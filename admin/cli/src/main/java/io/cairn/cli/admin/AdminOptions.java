@@ -14,9 +14,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
- * The options that every command for a cluster takes: the coordinators' addresses, the credentials,
- * the timeout and the output format. Commands also use this class to send requests and print
- * results.
+ * The options of every command that contacts a cluster: the coordinators' addresses, the
+ * credentials, the timeout and the output format. Commands also use this class to send requests and
+ * print results.
  */
 public final class AdminOptions {
   private static final Pattern JOB_PREFIX = Pattern.compile("(id|name):");
@@ -144,9 +144,9 @@ public final class AdminOptions {
   /**
    * Returns the API path of a resource below the job that the user named, for use in a GET request.
    *
-   * <p>A number could be one job's id and another job's name. In that case the path gets the
-   * parameter {@code typed=true}, which makes the coordinator refuse an ambiguous request, as it
-   * does for POST requests.
+   * <p>A number could be one job's id and another job's name. So if the user typed a number, the
+   * path gets the parameter {@code typed=true}. The coordinator then refuses the request if the
+   * number is ambiguous. For POST requests, it does so without the parameter.
    */
   public static String ofJob(String typed, String rest) {
     String path = job(typed) + rest;

@@ -58,12 +58,12 @@ public final class AgentDrainCommand implements Callable<Integer> {
       return "agent " + agent + " may get tasks again";
     }
     return tasks == 0
-        ? "agent " + agent + " has no tasks, and gets none"
+        ? "agent " + agent + " has no tasks, and gets no new ones"
         : "agent "
             + agent
             + " is draining, "
             + tasks
-            + " tasks are to move; see 'cairn agent list'";
+            + " tasks still have to move; see 'cairn agent list'";
   }
 
   private JsonNode awaitEmpty(String agent) throws InterruptedException {

@@ -39,7 +39,7 @@ public final class AgentVerbs {
   @Command(
       name = "remove",
       description = {
-        "Remove a lost agent that will not come back. This ends its alarm.",
+        "Remove a lost agent that will not come back. This clears its alarm.",
         "",
         "If the agent starts again after all, it joins like a new agent."
       },

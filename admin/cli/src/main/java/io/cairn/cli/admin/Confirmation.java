@@ -43,7 +43,8 @@ public final class Confirmation {
       spec.commandLine().getErr().println(); // This ends the line of the question.
       throw new CliException(
           ExitCode.USAGE,
-          "standard input has no answer; give --yes to continue without confirmation");
+          "no answer could be read from standard input;"
+              + " give --yes to continue without confirmation");
     }
     String word = answer.strip().toLowerCase(Locale.ROOT);
     if (!word.equals("y") && !word.equals("yes")) {

@@ -37,7 +37,8 @@ final class Connections {
 
   /**
    * Returns the client for calls that enforce their own timeout. This client has no connect
-   * timeout, because the JDK would count the client's own share of the TLS handshake towards it.
+   * timeout. The JDK would count the time that this process spends computing the TLS handshake
+   * towards that timeout, so a busy machine could make a call fail.
    */
   HttpClient client() {
     return unlimited;
@@ -49,8 +50,8 @@ final class Connections {
   }
 
   /**
-   * Starts a clock that does not count the time that this process spends on its own work, up to
-   * {@code maxUncounted}.
+   * Starts a clock that measures the wait for coordinators. The clock leaves out the time that this
+   * process spends on its own work, but at most {@code maxUncounted}.
    */
   WaitClock startClock(Duration maxUncounted) {
     return new WaitClock(System::nanoTime, work::isBusy, maxUncounted);

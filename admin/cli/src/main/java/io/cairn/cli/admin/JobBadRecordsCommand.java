@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "bad-records",
     description = {
-      "Get a source or a sink past records that it cannot handle.",
+      "Set what a source or a sink does with records that it cannot handle.",
       "",
       "The action replaces the one in the job's code, and the job restarts from its",
       "newest checkpoint. The action stays until it is set to 'default', or until the",
@@ -83,7 +83,7 @@ final class JobBadRecordsCommand implements Callable<Integer> {
           "give an operator and one of these actions: " + String.join(", ", ACTIONS));
     }
     if (limit != null && limit < 1) {
-      throw new CliException(ExitCode.USAGE, "--limit is 1 or more, not " + limit);
+      throw new CliException(ExitCode.USAGE, "--limit must be 1 or more, but is " + limit);
     }
     ObjectNode body =
         RequestBodies.byPerson().put("operator", operator).put("action", chosen.replace('-', '_'));

@@ -79,8 +79,8 @@ public final class JobCommand implements Runnable {
       @Mixin AdminOptions admin,
       @Parameters(
               paramLabel = "JOB",
-              // JOB is optional for picocli, because in '--savepoint JOB' the option consumes the
-              // job's name.
+              // JOB is declared optional, because picocli parses '--savepoint JOB' as an option
+              // with a value. StopArguments resolves that case.
               arity = "0..1",
               hideParamSyntax = true,
               description = "The job's name or id.")
@@ -96,7 +96,8 @@ public final class JobCommand implements Runnable {
           @Nullable String typedSavepoint,
       @Option(
               names = "--take-back",
-              description = "Withdraw a stop whose savepoint is not yet complete.")
+              description =
+                  "Withdraw a stop with --savepoint, if that savepoint is not yet complete.")
           boolean takeBack,
       @Mixin Confirmation confirmation)
       throws InterruptedException {
@@ -135,7 +136,7 @@ public final class JobCommand implements Runnable {
     admin.show(
         spec,
         admin.ask(client -> client.post(AdminOptions.job(job) + "/stop", body)),
-        answer -> List.of(job + " goes on"));
+        answer -> List.of(job + " keeps running"));
     return ExitCode.OK;
   }
 

@@ -16,8 +16,8 @@ final class JobHealthLines {
   private JobHealthLines() {}
 
   /**
-   * Renders the response of the route {@code movement}. The result is empty if the coordinator is
-   * too old to report a job's health.
+   * Renders the response of {@code GET jobs/JOB/movement}. The result is empty if the coordinator's
+   * version is too old to report a job's health.
    */
   static List<String> of(JsonNode movement) {
     List<String> lines = new ArrayList<>();
@@ -62,7 +62,7 @@ final class JobHealthLines {
     long bytes = sink.path("waitingBytes").asLong();
     long millis = sink.path("waitingMillis").asLong();
     if (bytes > 0) {
-      parts.add(Words.bytes(bytes) + " wait, the oldest for " + Words.millis(millis));
+      parts.add(Words.bytes(bytes) + " waiting, the oldest output for " + Words.millis(millis));
     } else {
       parts.add(millis > 0 ? "waiting for " + Words.millis(millis) : "nothing waits");
     }

@@ -47,7 +47,10 @@ import picocli.CommandLine.Spec;
 final class JobLogsCommand implements Callable<Integer> {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
-  /** The most lines that the API returns, which is more than the leader keeps. */
+  /**
+   * The maximum number of lines that one API request may ask for. The leader keeps fewer lines, so
+   * this limit returns all of them.
+   */
   private static final int ALL_LINES = 1_000;
 
   /** The levels of log lines, the least severe first. */
@@ -69,7 +72,7 @@ final class JobLogsCommand implements Callable<Integer> {
       names = "--limit",
       paramLabel = "N",
       defaultValue = "100",
-      description = "The most lines to show (default ${DEFAULT-VALUE}).")
+      description = "The maximum number of lines to show (default ${DEFAULT-VALUE}).")
   private int limit;
 
   @Option(
@@ -109,9 +112,11 @@ final class JobLogsCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the lines that are not yet known and have at least the wanted level. A line can carry
-   * the number of lines that its agent dropped before it. If such a line is filtered out, the
-   * number moves to that agent's next line, because the dropped lines may have been errors.
+   * Returns the lines that have not been seen before and have at least the wanted level.
+   *
+   * <p>A line can carry a count of the earlier lines that its agent dropped. The user must see that
+   * count, because the dropped lines may have been errors. So if such a line is filtered out, its
+   * count is added to the next line of the same agent.
    */
   private List<JsonNode> select(JsonNode answer, Set<JsonNode> known) {
     List<JsonNode> selected = new ArrayList<>();
@@ -157,7 +162,7 @@ final class JobLogsCommand implements Callable<Integer> {
   private static List<String> text(JsonNode line, Look look) {
     List<String> lines = new ArrayList<>();
     if (line.path("leftOut").asLong() > 0) {
-      lines.add("(" + line.path("leftOut").asLong() + " lines of this agent are left out here)");
+      lines.add("(" + line.path("leftOut").asLong() + " lines from this agent were dropped here)");
     }
     Instant at = Instant.ofEpochMilli(line.path("atMillis").asLong());
     String from = line.path("task").asText();

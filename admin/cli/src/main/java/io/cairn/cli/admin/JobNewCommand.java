@@ -62,7 +62,7 @@ final class JobNewCommand implements Callable<Integer> {
     Path target = directory == null ? Path.of(name) : directory;
     if (Files.exists(target)) {
       throw new CliException(
-          ExitCode.USAGE, target + " already exists; give --directory with a new one");
+          ExitCode.USAGE, target + " already exists; choose a new directory with --directory");
     }
     Path home = Path.of(System.getProperty("cairn.home", "")).toAbsolutePath().normalize();
     try {
@@ -75,7 +75,7 @@ final class JobNewCommand implements Callable<Integer> {
     out.println("wrote " + target);
     if (!Files.isDirectory(home.resolve("repository"))) {
       out.println(
-          "this Cairn is a source checkout; first run once: mvn -f "
+          "Cairn runs from a source checkout, so install its libraries first: mvn -f "
               + home
               + " install -DskipTests");
     }

@@ -27,8 +27,8 @@ final class JobProgress {
       try {
         shown.set("movement", client.get("jobs/id:" + job.path("id").asLong() + "/movement"));
       } catch (AdminException unknown) {
-        // The coordinator is too old for this route, or there is no leader. The job is shown
-        // without its progress.
+        // The coordinator's version does not have this route, or there is no leader. The job is
+        // shown without its progress.
       }
     }
     return job;

@@ -50,8 +50,8 @@ final class JobRescaleCommand implements Callable<Integer> {
       names = "--parallelism",
       paramLabel = "N",
       description =
-          "The parallelism of every operator that --operator does not name, unless the job"
-              + " fixes it.")
+          "The parallelism of all operators, except those named with --operator and those"
+              + " whose parallelism is fixed in the job's code.")
   private @Nullable Integer parallelism;
 
   @Option(
@@ -118,9 +118,9 @@ final class JobRescaleCommand implements Callable<Integer> {
       if (System.nanoTime() - until > 0) {
         throw new AdminException(
             job
-                + " is not rescaled after "
+                + " has not finished rescaling after "
                 + wait.seconds()
-                + " s, it is "
+                + " s; its state is "
                 + state
                 + "; the rescale continues, see 'cairn job show "
                 + job

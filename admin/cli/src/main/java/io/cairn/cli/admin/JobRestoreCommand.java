@@ -41,8 +41,8 @@ final class JobRestoreCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "DIRECTORY",
       description =
-          "The URI of the job's directory, of one of its checkpoints or savepoints, or of a"
-              + " copied savepoint.")
+          "The URI of a directory: the job's own directory, one of its checkpoints or"
+              + " savepoints, or a copied savepoint.")
   private String directory = "";
 
   @Option(

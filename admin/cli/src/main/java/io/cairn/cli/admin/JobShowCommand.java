@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
       "Show a job's state, its operators, and the placement and progress of its tasks.",
       "",
       "The line 'pace' names the task that causes backpressure, and says when the job will"
-          + " have caught up. A line 'sink' says how much output a store has accepted and how"
-          + " much waits for it. '!!' and '!' mark alarms."
+          + " have caught up. Each 'sink' line says how much output has been delivered, and how"
+          + " much is still waiting. '!!' and '!' mark alarms."
     },
     footer = {"", "Example:  cairn job show word-count"},
     mixinStandardHelpOptions = true)
@@ -130,7 +130,8 @@ final class JobShowCommand implements Callable<Integer> {
       return List.of();
     }
     if (job.path("state").asText().equals("RUNNING")) {
-      // The cluster keeps the reason after the job has recovered, so it describes the past.
+      // The cluster keeps the reason after the job has recovered. For a running job, the reason
+      // therefore describes an earlier problem.
       long at = job.path("reasonAt").asLong();
       return List.of(
           "earlier problem, " + (at > 0 ? look.since(at) : "time unknown") + ": " + reason);

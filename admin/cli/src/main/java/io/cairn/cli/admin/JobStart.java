@@ -10,24 +10,25 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Watches a newly submitted job for a few seconds, to tell the user whether it really runs. That
- * the cluster has accepted a job does not prove that the job's code works.
+ * Watches a newly submitted job for a few seconds, to tell the user whether it really runs. The
+ * cluster can accept a job whose code does not work.
  *
- * <p>Two cases count as success although the job does not run at once. Its first attempt may fail
- * and its second succeed. Or it may wait for slots of agents that a script starts next.
+ * <p>Two cases count as success although the job does not run at once. A job whose first attempt
+ * has failed may succeed in its second attempt. A job that lacks slots may get them from agents
+ * that the user's script is about to start.
  *
  * <p>Only one thread may use an instance.
  */
 final class JobStart {
   /**
    * How long a job without restored state is watched. That is enough to load a class path of 200
-   * MB, and as long as a user wants to wait.
+   * MB, and a user would not want to wait longer.
    */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
-   * How long a job with restored state is watched. Incompatible state is detected only when the
-   * agents open it.
+   * How long a job with restored state is watched. It is watched longer, because incompatible state
+   * is detected only after the agents have fetched and opened it.
    */
   static final Duration LONGEST_RESTORE = Duration.ofSeconds(30);
 
@@ -38,8 +39,8 @@ final class JobStart {
   private static final long STEADY_MILLIS = 1_000;
 
   /**
-   * How long a job must lack slots before that is reported. A job that was just stopped frees its
-   * slots sooner.
+   * How long a job must lack slots before the shortage is reported. A shorter shortage is normal,
+   * because a job that was just stopped needs a moment to free its slots.
    */
   private static final long SLOTS_MILLIS = 2_000;
 
@@ -128,7 +129,7 @@ final class JobStart {
     long failures = job.path("restarts").asLong();
     String name = job.path("name").asText();
     if (failures >= FAILURES || (late && failures > 1)) {
-      String end = "'cairn job cancel " + name + "' ends that";
+      String end = "'cairn job cancel " + name + "' stops the retries";
       String line = who + " failed " + failures + " times, and is tried again (" + end + "): ";
       return new Outcome(false, line + reason);
     }
@@ -143,7 +144,7 @@ final class JobStart {
                 + job.path("state").asText()
                 + "; 'cairn job show "
                 + name
-                + "' tells more"
+                + "' has the details"
             : who + " failed once, and is tried again: " + reason);
   }
 }

@@ -121,7 +121,8 @@ public record JobSubmission(
     try {
       return client.post("jobs", request);
     } catch (AdminException refused) {
-      // Coordinators before 0.4.0 refuse the fields of edges that they do not know.
+      // Coordinators before 0.4.0 refuse a graph whose edges have the newer fields. Retry without
+      // those fields.
       if (refused.isRefusal()
           && String.valueOf(refused.getMessage()).contains("is not a known field")
           && GraphJson.removeEdgeDetails(request.path("graph"))) {
@@ -163,7 +164,8 @@ public record JobSubmission(
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     try (URLClassLoader loader = new URLClassLoader(classPath, Job.class.getClassLoader())) {
-      // The job's libraries use the context class loader, so it is set as on an agent.
+      // The job's libraries use the context class loader, so set it to the job's class loader, as
+      // an agent does.
       thread.setContextClassLoader(loader);
       Object job = Class.forName(entryClass, true, loader).getConstructor().newInstance();
       if (!(job instanceof Job defined)) {

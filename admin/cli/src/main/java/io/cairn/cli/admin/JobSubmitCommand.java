@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
       "If a job with the same name has ended, the new job continues from that job's newest"
           + " checkpoint, unless --fresh or --from-savepoint is given. The parallelism comes from"
           + " the submitted code and arguments, not from an earlier 'job rescale'. The command"
-          + " prints a note if the two differ.",
+          + " prints a note if the parallelism changes as a result.",
       "",
       "The command waits up to 10 s, or 30 s if state is restored, and reports whether the"
           + " job runs, waits for slots, or fails. The exit code is 1 if the job fails."
@@ -106,7 +106,8 @@ final class JobSubmitCommand implements Callable<Integer> {
       names = "--drop-state",
       paramLabel = "OPERATOR[/STATE]",
       description =
-          "Do not restore this operator's state, or this one state of it; may be repeated.")
+          "Do not restore the states of OPERATOR. With /STATE, drop only that one state. May be"
+              + " repeated.")
   private List<String> dropState = new ArrayList<>();
 
   @Option(
@@ -122,7 +123,7 @@ final class JobSubmitCommand implements Callable<Integer> {
     }
     if (fresh && (savepoint != null || !dropState.isEmpty())) {
       throw new CliException(
-          ExitCode.USAGE, "--fresh goes with neither --from-savepoint nor --drop-state");
+          ExitCode.USAGE, "--fresh cannot be combined with --from-savepoint or --drop-state");
     }
     JobSubmission submission =
         new JobSubmission(
@@ -155,7 +156,8 @@ final class JobSubmitCommand implements Callable<Integer> {
       JsonNode earlier = admin.client().get("jobs/id:" + origin.path("jobId").asLong());
       ParallelismChange.between(earlier, job).ifPresent(spec.commandLine().getErr()::println);
     } catch (AdminException forgotten) {
-      // The job is submitted. A note that cannot be made is no reason to report a failure.
+      // The job has been submitted, so the command must not fail just because the note cannot be
+      // printed.
     }
   }
 

@@ -25,8 +25,8 @@ final class JobVerbs {
         "Restart a job at once from its newest completed checkpoint.",
         "",
         "The input since that checkpoint is processed again. A job that has FAILED or was"
-            + " cancelled runs again under a new id, with its old code and arguments. To run"
-            + " another job that has ended, use 'job submit' with the same name.",
+            + " cancelled runs again under a new id, with its old code and arguments. To continue"
+            + " a job that has ended in any other way, use 'job submit' with the same name.",
         "",
         "A job is HELD if its newest checkpoint is damaged. Either repair the checkpoint"
             + " and restart the job, or use --from to give up the newer checkpoints. With --from,"
@@ -58,7 +58,7 @@ final class JobVerbs {
       String path = AdminOptions.job(job) + "/restart";
       if (from != null && from < 1) {
         throw new CliException(
-            ExitCode.USAGE, "--from is the id of a checkpoint, 1 or more, not " + from);
+            ExitCode.USAGE, "--from must be a checkpoint id of 1 or more, but is " + from);
       }
       ObjectNode body = RequestBodies.byPerson();
       String where = "its newest completed checkpoint";
@@ -94,7 +94,7 @@ final class JobVerbs {
         "",
         "A job that is submitted under the same name continues from the newest checkpoint."
             + " It runs with the submitted parallelism, not with that of an earlier 'job"
-            + " rescale'. Cancelling a FAILED job ends its alarm."
+            + " rescale'. Cancelling a FAILED job clears its alarm."
       },
       footer = {"", "Example:  cairn job cancel word-count --yes"},
       mixinStandardHelpOptions = true)

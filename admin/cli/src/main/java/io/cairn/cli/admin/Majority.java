@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 
 /**
- * Distinguishes a busy cluster from a cluster that has lost its majority. Neither confirms a read
- * in time, but the members of a busy cluster still respond to health probes.
+ * Distinguishes a busy cluster from a cluster that has lost its majority. In both cases a
+ * linearizable read times out, but the members of a busy cluster still respond to health probes.
  */
 public final class Majority {
   private static final Set<String> SILENT = Set.of("UNREACHABLE", "FOREIGN", "EMPTY");

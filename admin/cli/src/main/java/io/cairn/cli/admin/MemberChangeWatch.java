@@ -25,10 +25,11 @@ import picocli.CommandLine.Model.CommandSpec;
 record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, String added) {
   private static final String DONE = "DONE";
   private static final String AGAIN =
-      "give the same command again: it does what is left, and 'cairn member list' shows it";
+      "repeat the command to complete the remaining steps; 'cairn member list' shows the progress";
 
   /**
-   * How long to wait for a new leader. The loss of the old leader may have interrupted the change.
+   * How long requests are retried while there is no leader. The loss of the leader may be the
+   * reason why an earlier attempt at this change was interrupted.
    */
   private static final long ELECTION_MILLIS = 15_000;
 
@@ -99,7 +100,7 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, S
       return "no coordinator reports the progress";
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return "it goes on";
+      return "the change continues";
     }
   }
 
@@ -109,7 +110,7 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, S
     if (!added.isEmpty()) {
       JsonNode member = find(members, added);
       if (member.isMissingNode()) {
-        parts.add(added + " is no member yet");
+        parts.add(added + " is not a member yet");
       } else if (votes(member)) {
         parts.add(added + " votes");
       } else {

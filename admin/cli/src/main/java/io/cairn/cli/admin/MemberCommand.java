@@ -40,8 +40,8 @@ public final class MemberCommand implements Runnable {
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn member list -o json"})
   int list(@Mixin AdminOptions admin) throws InterruptedException {
-    // The stale read runs at the same time as the confirmed read. Otherwise a slow address would
-    // delay the command twice.
+    // A stale read is the fallback if the linearizable read fails. Both reads run at the same time,
+    // so that a slow coordinator delays the command only once.
     AdminClient client = admin.client();
     CompletableFuture<JsonNode> known =
         CompletableFuture.supplyAsync(
@@ -63,9 +63,9 @@ public final class MemberCommand implements Runnable {
       throw new CliException(
           ExitCode.FAILED,
           Majority.answers(answer.path("members"))
-              ? "a majority is up, but too busy to confirm this in time; ask again"
-              : "there is no leader, or no majority of the coordinators is up; this may be out of"
-                  + " date");
+              ? "a majority is up, but too busy to confirm this list in time; try again"
+              : "there is no leader, or no majority of the coordinators is up; this list may be"
+                  + " out of date");
     }
     return ExitCode.OK;
   }
@@ -112,8 +112,8 @@ public final class MemberCommand implements Runnable {
       description = {
         "Remove a coordinator, whether it is running or not.",
         "",
-        "The remaining coordinators must have a majority without it. A leader transfers"
-            + " leadership first. The process of the removed coordinator exits."
+        "The remaining coordinators must have a majority without it. If it is the leader, it"
+            + " transfers leadership first. The process of the removed coordinator exits."
       },
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn member remove c2"})

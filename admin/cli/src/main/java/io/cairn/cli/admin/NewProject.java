@@ -46,7 +46,8 @@ record NewProject(String name, String packageName, String version, Path reposito
   private void file(String template, Path target) throws IOException {
     try (InputStream in = NewProject.class.getResourceAsStream(TEMPLATES + template)) {
       if (in == null) {
-        throw new FileNotFoundException("this Cairn lacks " + TEMPLATES + template);
+        throw new FileNotFoundException(
+            "this Cairn installation lacks the template " + TEMPLATES + template);
       }
       String text =
           new String(in.readAllBytes(), UTF_8)

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells the user when a submitted job has another parallelism than the job whose state it
- * continues. A submission takes the parallelism from the job's code and arguments, so it undoes an
- * earlier {@code cairn job rescale}. This class has no side effects.
+ * Tells the user when the parallelism of a submitted job differs from that of the job whose state
+ * it restores. A submission takes the parallelism from the job's code and arguments, so it undoes
+ * an earlier {@code cairn job rescale}. This class has no side effects.
  */
 final class ParallelismChange {
   private ParallelismChange() {}

@@ -50,7 +50,7 @@ final class RequestTimeoutOption {
     if (number < 1 || number > MAX_SECONDS) {
       throw new CliException(
           ExitCode.USAGE,
-          source + " should be 1 to " + MAX_SECONDS + " whole seconds, is '" + text + "'");
+          source + " should be 1 to " + MAX_SECONDS + " whole seconds, but is '" + text + "'");
     }
     return Duration.ofSeconds(number);
   }

@@ -45,14 +45,15 @@ record SlowCall(
   /**
    * The timeouts of a slow call.
    *
-   * @param silence the longest time without progress and without a response to a probe
+   * @param silence the maximum time without progress and without a response to a probe
    * @param look the interval at which progress is checked
-   * @param working the longest time from the last byte sent to the response
+   * @param working the maximum time between sending the last byte and receiving the response
    */
   record Patience(Duration silence, Duration look, Duration working) {
     /**
-     * The default timeouts. The 35 minutes let 2 MiB drain from the operating system's buffers at
-     * the lowest speed that a coordinator accepts.
+     * The default timeouts. After the last byte is sent, 2 MiB may still be in the operating
+     * system's buffers. Transferring them takes 35 minutes at the lowest speed that a coordinator
+     * accepts.
      */
     static final Patience USUAL =
         new Patience(Duration.ofSeconds(60), Duration.ofSeconds(5), Duration.ofMinutes(35));
@@ -97,8 +98,9 @@ record SlowCall(
         return attempt(address, new Moving(bytes), clock);
       } catch (ExecutionException e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
-        // After a connect timeout nothing has been sent. The call is repeated if this process spent
-        // much of the timeout on its own work.
+        // After a connect timeout nothing has been sent, so a retry is safe. The call is retried if
+        // this process spent much of the timeout on its own work, because then the coordinator is
+        // not to blame.
         if (!(cause instanceof HttpConnectTimeoutException)
             || clock.waitedNanos() >= connectNanos * 3 / 4) {
           return failed(address, StaggeredCall.words(address, cause));

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Sends one request to the first coordinator, and also to the next one whenever a coordinator fails
  * or is slow. The first response that is not "503 Unavailable" is the result.
  *
- * <p>A slow coordinator is also asked whether it is only busy. If it is, the timeout grows by the
- * extra time for which that coordinator waits for the other coordinators.
+ * <p>A slow coordinator is also asked whether it is only busy. A busy coordinator extends its own
+ * timeouts for the other coordinators, and reports by how much. The timeout of this call then grows
+ * by the same amount.
  *
  * <p>An instance is used once, by one thread.
  */
@@ -41,8 +42,8 @@ final class StaggeredCall {
    *
    * @param bound the time to wait for a response, unless a coordinator reports that it is busy
    * @param stagger the time after which the request is also sent to the next coordinator
-   * @param maxUncounted the most time for this process's own work that is left out of both
-   *     timeouts; see {@link WaitClock}
+   * @param maxUncounted how much time this process may spend on its own work before that time
+   *     counts towards the two timeouts above; see {@link WaitClock}
    * @param advice the text that ends the error message after a timeout
    */
   record Limits(Duration bound, Duration stagger, Duration maxUncounted, String advice) {
@@ -65,8 +66,8 @@ final class StaggeredCall {
   static final long MAX_LONGER_MILLIS = 30_000;
 
   /**
-   * After this many stagger periods, the next coordinator is tried even if the client is still
-   * busy. The client may be stuck resolving a host name.
+   * After this many stagger periods of real time, the next coordinator is tried even if the HTTP
+   * client is still doing its own work. The HTTP client may be stuck resolving a host name.
    */
   private static final int MAX_STAGGERS = 4;
 
@@ -147,8 +148,8 @@ final class StaggeredCall {
   }
 
   /**
-   * Asks the previous coordinator, which has not responded, whether it is busy. Returns {@code
-   * next}, which is the previous coordinator of the following round.
+   * Asks the previously tried coordinator, which has not responded, whether it is busy. Returns
+   * {@code next}, which the caller passes as {@code slow} in its following call.
    */
   private HostPort askWhetherBusy(@Nullable HostPort slow, HostPort next) {
     if (slow != null) {

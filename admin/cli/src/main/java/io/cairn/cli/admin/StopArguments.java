@@ -10,8 +10,8 @@ import picocli.CommandLine.Model.ArgSpec;
  * Resolves an ambiguity in the arguments of {@code cairn job stop}.
  *
  * <p>The value of {@code --savepoint} is optional. So in {@code cairn job stop --savepoint
- * flights}, picocli takes {@code flights} for the savepoint's name. But the command needs a job, so
- * the word must be the job's name.
+ * flights}, picocli parses {@code flights} as the savepoint's name. But the command needs a job, so
+ * {@code flights} must be the job's name.
  *
  * @param savepoint the savepoint's name, an empty string for the default name, or null to stop
  *     without a savepoint

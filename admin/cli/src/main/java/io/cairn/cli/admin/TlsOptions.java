@@ -47,7 +47,7 @@ final class TlsOptions {
     Optional<Path> shown = Optional.ofNullable(certificate).or(config::certificate);
     Optional<Path> secret = Optional.ofNullable(key).or(config::key);
     if (shown.isPresent() != secret.isPresent()) {
-      throw wrong("a certificate and its key are given together, or neither");
+      throw wrong("a client certificate and its key must be given together");
     }
     if (trusted.isEmpty() && shown.isPresent()) {
       throw wrong("a client certificate needs HTTPS; give --authorities too");

@@ -33,7 +33,7 @@ public final class TypedJars {
     if (meant.size() != 1) {
       throw new CliException(
           ExitCode.USAGE,
-          "a job has one jar; which of these is it: "
+          "a job has exactly one jar; which of these is the job's jar: "
               + typed.stream().map(Path::toString).collect(Collectors.joining(" "))
               + "?");
     }

@@ -17,8 +17,8 @@ final class WaitClock {
   static final Duration TICK = Duration.ofMillis(50);
 
   /**
-   * The most time that is left out. The limit ensures that a command ends even if its process
-   * hardly ever gets a processor.
+   * The maximum time that the clock leaves out. The limit ensures that a command ends even if its
+   * process hardly ever gets a processor.
    */
   static final Duration MAX_UNCOUNTED = Duration.ofSeconds(60);
 

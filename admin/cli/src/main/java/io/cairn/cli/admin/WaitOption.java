@@ -18,7 +18,7 @@ final class WaitOption {
   int seconds() {
     if (seconds < 0) {
       throw new CliException(
-          ExitCode.USAGE, "--timeout should be 0 or more seconds, is " + seconds);
+          ExitCode.USAGE, "--timeout should be 0 or more seconds, but is " + seconds);
     }
     return seconds;
   }

@@ -58,7 +58,7 @@ public final class CheckpointCommand implements Runnable {
               names = "--limit",
               paramLabel = "N",
               defaultValue = "20",
-              description = "The most checkpoints to list (default ${DEFAULT-VALUE}).")
+              description = "The maximum number of checkpoints to list (default ${DEFAULT-VALUE}).")
           int limit)
       throws InterruptedException {
     String path = AdminOptions.ofJob(job, "/checkpoints?limit=" + limit);

@@ -25,8 +25,9 @@ final class CheckpointLines {
   private CheckpointLines() {}
 
   /**
-   * Returns whether to show a checkpoint as completed although its state has another name. To a
-   * reader, DISCARDED looks like a failure. Pipes and wide output get the API's name of the state.
+   * Returns whether to show a checkpoint as COMPLETED although its state is SUBSUMED or DISCARDED.
+   * A user would mistake DISCARDED for a failure. Output to a pipe and wide output keep the state
+   * that the API reports.
    */
   private static boolean showsAsCompleted(JsonNode checkpoint, Look look) {
     return look.wraps()

@@ -35,7 +35,7 @@ final class CheckpointWatch {
 
   /**
    * How long to keep polling without a response. An election takes less than a second, so a cluster
-   * that is away this long will not be back soon.
+   * that is unreachable for this long is unlikely to recover soon.
    */
   private static final long PATIENCE_MILLIS = 30_000;
 
@@ -119,13 +119,13 @@ final class CheckpointWatch {
     String how =
         now == null
             ? ""
-            : " (it is "
+            : " (the job is "
                 + now.path("state").asText()
-                + ", periodic ones are "
+                + ", periodic checkpoints are "
                 + now.path("checkpointing").asText()
                 + ")";
     String line = "no checkpoint of " + job + " is in progress" + how + "; waiting " + seconds;
-    spec.commandLine().getErr().println(line + " s for the next");
+    spec.commandLine().getErr().println(line + " s for the next one");
   }
 
   private @Nullable JsonNode ask(String path) throws InterruptedException {

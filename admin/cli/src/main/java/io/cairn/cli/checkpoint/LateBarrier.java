@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds out whose barrier delays a checkpoint. A task with a long alignment is only waiting, and
- * the cause is upstream of it.
+ * Finds the task or operator whose barrier delays a checkpoint. A task with a long alignment is
+ * only waiting, and the cause is upstream of it.
  *
- * <p>While a task is aligning, the leader reports the task that it waits for. After the alignment
- * only its duration is known, so the late operator is inferred from the job's graph. This class has
- * no side effects.
+ * <p>While a task is aligning, the leader reports which upstream task it waits for. After the
+ * alignment only its duration is known, so the late operator is inferred from the job's graph. This
+ * class has no side effects.
  */
 final class LateBarrier {
-  /** A shorter alignment is normal, and needs no explanation. */
+  /** The shortest alignment that is explained to the user. A shorter one is normal. */
   private static final long NOTABLE_MILLIS = 100;
 
   private LateBarrier() {}
@@ -76,7 +76,8 @@ final class LateBarrier {
           task.path("operator").asText(), task.path("alignMillis").asLong(), Math::max);
     }
     List<String> suspects = lastInputs(waiting.path("operator").asText(), edges);
-    // An input that waited at least half as long only passed the delay on from further upstream.
+    // If an input operator itself waited at least half as long for a barrier, it only passed the
+    // delay on. Continue the search with that operator's inputs.
     for (int step = 0; step < edges.size(); step++) {
       Optional<List<String>> upstream =
           suspects.stream()
@@ -97,8 +98,9 @@ final class LateBarrier {
   }
 
   /**
-   * Returns the inputs of an operator whose barrier can be the last to arrive. An input that also
-   * feeds another input is left out, because the other input must wait for its barrier too.
+   * Returns those inputs of an operator whose barrier can be the last to arrive. If input A is also
+   * upstream of input B, then A is left out, because B sends its barrier only after it has received
+   * A's.
    */
   private static List<String> lastInputs(String operator, JsonNode edges) {
     Set<String> inputs = inputs(operator, edges);

@@ -7,8 +7,8 @@ import java.util.OptionalLong;
  * Picks the checkpoint to watch when the user names none: the one in progress, or else the next
  * one. This class has no side effects.
  *
- * <p>Many checkpoints begin and end between two polls. Ids only grow, so such a checkpoint is
- * recognized by an id above the newest id of the previous poll.
+ * <p>A short checkpoint can begin and end between two polls, so it is never seen in progress. Ids
+ * only grow, so such a checkpoint is recognized by an id above the newest id of the previous poll.
  *
  * @param seen the newest id of the previous poll, or a negative number before the first poll
  */

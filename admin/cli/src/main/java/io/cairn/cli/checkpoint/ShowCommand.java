@@ -47,7 +47,8 @@ final class ShowCommand implements Callable<Integer> {
       names = "--limit",
       paramLabel = "N",
       defaultValue = "20",
-      description = "The most tasks to list; -o wide lists all (default ${DEFAULT-VALUE}).")
+      description =
+          "The maximum number of tasks to list (default ${DEFAULT-VALUE}); -o wide lists all.")
   private int limit;
 
   @Override

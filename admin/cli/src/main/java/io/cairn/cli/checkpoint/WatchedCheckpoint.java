@@ -148,8 +148,8 @@ record WatchedCheckpoint(
       startKnown = true;
     }
     if (row.path("since").isNumber()) {
-      // Both times come from the coordinator's clock, which may differ from the clock of this
-      // process.
+      // Subtract two times from the coordinator's clock, because the clock of this process may
+      // differ from it.
       long there = answer.path("requestedAt").asLong() + answer.path("durationMillis").asLong();
       inPhase = Math.max(0, there - row.path("since").asLong());
       startKnown = true;

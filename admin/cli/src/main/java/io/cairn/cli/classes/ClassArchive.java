@@ -42,15 +42,16 @@ final class ClassArchive {
   private static final long BOUND_SECONDS = 1_800;
 
   /**
-   * The archive is created with low priority so that it does not slow down a coordinator or an
-   * agent. That does not apply when a user waits for {@code cairn prepare}.
+   * The program that lowers the priority of the process that creates the archive, so that this
+   * process does not slow down a coordinator or an agent. It is not used for {@code cairn prepare},
+   * because a user waits for that command.
    */
   private static final Path NICE = Path.of("/usr/bin/nice");
 
   /**
    * A shell script that creates the archive and then moves it into place. The child process does
-   * the move, because its parent may be killed before the archive is ready. Each start would then
-   * have to begin again.
+   * the move, because its parent may be killed before the archive is ready. If the parent did the
+   * move, the finished archive would be lost, and the next start would have to create it again.
    */
   private static final String FINISH =
       "part=$0 archive=$1; shift; PATH=$PATH:/usr/bin:/bin;"
@@ -88,7 +89,9 @@ final class ClassArchive {
     Path directory = archive.toAbsolutePath().getParent();
     if (directory == null || !Files.isWritable(directory)) {
       throw new AccessDeniedException(
-          String.valueOf(directory), null, "cannot be written; run this as its owner");
+          String.valueOf(directory),
+          null,
+          "cannot be written; run this command as the directory's owner");
     }
     Path lock = directory.resolve("classes.lock");
     try (FileChannel channel =

@@ -87,7 +87,8 @@ public final class ShowFileCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (rows < 0 || rows > MOST_ROWS) {
-      throw new CliException(ExitCode.USAGE, "--rows is " + rows + ", not 0 to " + MOST_ROWS);
+      throw new CliException(
+          ExitCode.USAGE, "--rows is " + rows + ", but must be 0 to " + MOST_ROWS);
     }
     URI uri = TypedPlace.uri(file);
     String typed = uri.getPath().substring(uri.getPath().lastIndexOf('/') + 1);
@@ -121,7 +122,7 @@ public final class ShowFileCommand implements Callable<Integer> {
         .min(
             Comparator.comparing((BlobInfo one) -> one.length() == 0).thenComparing(BlobInfo::name))
         .map(BlobInfo::path)
-        .orElseThrow(() -> new IOException("it has no files"));
+        .orElseThrow(() -> new IOException("the directory has no data files"));
   }
 
   private static ObjectNode json(String name, FileContent content) {

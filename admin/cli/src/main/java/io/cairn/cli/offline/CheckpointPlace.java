@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The location of a checkpoint or savepoint in a blob store.
  *
  * @param root the root of the blob store
- * @param jobRoot the directory below the root that segment paths are relative to; for a checkpoint
- *     that is the job's directory, such as {@code jobs/7}, and for a savepoint its own directory
+ * @param jobRoot the directory that segment paths are relative to, as a path below the root. For a
+ *     checkpoint it is the job's directory, such as {@code jobs/7}. For a savepoint it is the
+ *     savepoint's own directory.
  * @param directory the checkpoint's directory below the root
  */
 record CheckpointPlace(URI root, String jobRoot, String directory) {
@@ -84,7 +85,7 @@ record CheckpointPlace(URI root, String jobRoot, String directory) {
   static String unknown(String typed) {
     return "'"
         + typed
-        + "' is no checkpoint's directory; it should end in /jobs/JOB/checkpoints/ID or"
+        + "' is not a checkpoint directory; give a path that ends in /jobs/JOB/checkpoints/ID or"
         + " /jobs/JOB/savepoints/NAME-ID, or give JOB ID";
   }
 

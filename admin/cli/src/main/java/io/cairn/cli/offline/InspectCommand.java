@@ -68,7 +68,7 @@ public final class InspectCommand implements Callable<Integer> {
       names = "--limit",
       paramLabel = "N",
       defaultValue = "20",
-      description = "The most keys to show for each task (default ${DEFAULT-VALUE}).")
+      description = "The maximum number of keys to show for each task (default ${DEFAULT-VALUE}).")
   private int limit;
 
   @Override
@@ -77,7 +77,8 @@ public final class InspectCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     boolean inside = states || keys != null;
     if (inside && output.format().isForPrograms()) {
-      throw new CliException(ExitCode.USAGE, "--states and --keys are shown as a table only");
+      throw new CliException(
+          ExitCode.USAGE, "--states and --keys cannot be combined with JSON or YAML output");
     }
     return offline.run(
         (store, checkpoint) -> {

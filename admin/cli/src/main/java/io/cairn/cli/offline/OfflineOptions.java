@@ -23,7 +23,10 @@ import picocli.CommandLine.Parameters;
  * checkpoint and say how to reach its blob store.
  */
 final class OfflineOptions {
-  /** Matches a job that is given by its number, which needs no cluster to look it up. */
+  /**
+   * Matches a job that is given by its number. Unlike a name, a number need not be looked up in a
+   * cluster.
+   */
   private static final Pattern JOB_NUMBER = Pattern.compile("(?:job-|id:)?([0-9]{1,18})");
 
   /** Matches {@code JOB/ID} with a job's name, which could also be a relative path. */
@@ -35,8 +38,8 @@ final class OfflineOptions {
       index = "0",
       paramLabel = "JOB",
       description =
-          "The job's name or id. Without ID: the directory of a checkpoint or savepoint, as"
-              + " a URI or a local path, or JOB/ID together with --root.")
+          "The job's name or id. If ID is omitted, give the URI or local path of a"
+              + " checkpoint's or savepoint's directory instead, or give JOB/ID and --root.")
   private String jobOrDirectory = "";
 
   @Parameters(
@@ -109,7 +112,10 @@ final class OfflineOptions {
         : CheckpointPlace.parse(jobOrDirectory, root);
   }
 
-  /** Locates a job's checkpoint. The cluster is asked only for a job's name or a missing root. */
+  /**
+   * Locates a job's checkpoint. The cluster is contacted only if the job is given by name, or if
+   * the store's root is not given.
+   */
   private CheckpointPlace place(String job, String checkpoint) throws InterruptedException {
     if (!checkpoint.matches(CheckpointPlace.ID_OR_NAME)) {
       throw new CliException(

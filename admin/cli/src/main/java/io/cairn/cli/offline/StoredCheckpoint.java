@@ -43,7 +43,7 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
     byte[] file;
     try (BlobInput in = store.open(path)) {
       if (in.length() > MAX_METADATA_BYTES) {
-        throw corrupt(path, MAX_METADATA_BYTES, "is too long for metadata");
+        throw corrupt(path, MAX_METADATA_BYTES, "is too large to be a metadata file");
       }
       file = new byte[(int) in.length()];
       in.readFully(0, file, 0, file.length);
@@ -70,7 +70,10 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
         tasks.add(new Task(graph.taskName(i), snapshot(metadata.handles().get(i))));
       } catch (IllegalArgumentException e) {
         throw new CorruptSnapshotException(
-            StorePaths.metadata(directory), 0, graph.taskName(i), "its handle: " + e.getMessage());
+            StorePaths.metadata(directory),
+            0,
+            graph.taskName(i),
+            "the task's snapshot handle is invalid: " + e.getMessage());
       }
     }
     return tasks;

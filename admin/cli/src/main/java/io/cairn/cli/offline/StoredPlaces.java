@@ -21,7 +21,7 @@ final class StoredPlaces {
       Pattern.compile("(?<job>jobs/[0-9]+)/(?<kind>checkpoints|savepoints)/(?<name>[^/]+)");
   private static final Pattern SAVEPOINT = Pattern.compile("(?<name>.+)-(?<id>[0-9]{1,18})");
 
-  /** The most checkpoints, and the most savepoints, that an error message lists. */
+  /** An error message lists at most this many checkpoints, and at most this many savepoints. */
   private static final int MOST_NAMED = 5;
 
   private StoredPlaces() {}
@@ -86,7 +86,7 @@ final class StoredPlaces {
               + ": there was no"
               + " such job, or it has ended, and its checkpoints were deleted");
     }
-    String there = "; there are " + named(kept, savepoints);
+    String there = "; the store has " + named(kept, savepoints);
     long id = typed.group("kind").equals("checkpoints") ? idOf("-" + name) : -1;
     if (id < 0) {
       return failed(
@@ -105,7 +105,7 @@ final class StoredPlaces {
                     + number
                     + " "
                     + id
-                    + "' knows")
+                    + "' tells which")
             + there);
   }
 

@@ -81,8 +81,8 @@ public final class VerifyCommand implements Callable<Integer> {
                   + " is damaged: "
                   + (found.damagedTasks > 0
                       ? lost + " would not restore"
-                      : "it would restore, but its files are damaged in places that it does"
-                          + " not use"));
+                      : "it can still be restored, because the damage is in parts of its files"
+                          + " that it does not use"));
         });
   }
 

@@ -97,7 +97,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (keep < 1) {
-      throw new CliException(ExitCode.USAGE, "--keep should be 1 or more, is " + keep);
+      throw new CliException(ExitCode.USAGE, "--keep should be 1 or more, but is " + keep);
     }
     List<String> failed = new ArrayList<>();
     ObjectNode answer = JsonNodeFactory.instance.objectNode();

@@ -68,8 +68,8 @@ final class ClusterFiles {
     String token = Token.create();
     StoredToken admin =
         StoredToken.made("admin", Role.ADMIN, token, Instant.now(), Optional.empty());
-    // A job can read any token that is sent to its agent. So agents accept only a token with the
-    // viewer role.
+    // A job can read any token that is sent to its agent. So agents get a separate token for
+    // metrics, which has only the viewer role.
     String metricsToken = Token.create();
     StoredToken metrics =
         StoredToken.made("metrics", Role.VIEWER, metricsToken, Instant.now(), Optional.empty());

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Copies savepoints and their jobs' jars to a backup store. The paths stay the same, so a job is
- * restored from the backup as from the store of a lost cluster. Only one thread may use an
- * instance.
+ * Copies savepoints and their jobs' jars to a backup store. The paths stay the same, so restoring a
+ * job from the backup works like restoring it from the store of a lost cluster. Only one thread may
+ * use an instance.
  */
 final class JobBackup {
   /**

@@ -90,7 +90,7 @@ public final class NewCommand implements Callable<Integer> {
       throw new CliException(ExitCode.USAGE, "--store: " + e.getMessage(), e);
     }
     if (Files.exists(directory)) {
-      throw usage(directory + " is there already, and is left as it is; name another");
+      throw usage(directory + " already exists, and was not changed; give a new directory");
     }
     try {
       new ClusterFiles(directory, coordinators, agents, store).write();
@@ -108,7 +108,9 @@ public final class NewCommand implements Callable<Integer> {
       }
     }
     if (new HashSet<>(hosts).size() < hosts.size()) {
-      throw usage(option + ": a machine is named twice; it has one process of each kind");
+      throw usage(
+          option
+              + ": a machine is named twice; each machine can have only one process of each kind");
     }
   }
 
@@ -120,8 +122,11 @@ public final class NewCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     Stream.concat(coordinators.stream(), agents.stream())
         .distinct()
-        .forEach(host -> out.println(directory + "/machines/" + host + "  to its /etc/cairn"));
-    out.println(directory + "/client  to your ~/.config/cairn");
+        .forEach(
+            host ->
+                out.println(
+                    directory + "/machines/" + host + "  copy to /etc/cairn on that machine"));
+    out.println(directory + "/client  copy to your ~/.config/cairn");
     out.println(directory + "/authority  is secret: keep it away from the machines");
     out.flush();
   }

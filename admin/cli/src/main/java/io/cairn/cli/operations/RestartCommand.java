@@ -53,7 +53,7 @@ public final class RestartCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "300",
       description =
-          "How long the cluster may take to be healthy after each restart (default"
+          "How long the cluster may take to become healthy after each restart (default"
               + " ${DEFAULT-VALUE}).")
   private int seconds;
 
@@ -96,7 +96,7 @@ public final class RestartCommand implements Callable<Integer> {
               + id
               + " on "
               + host
-              + " ended with "
+              + " exited with code "
               + code
               + "; fix the cause, check 'cairn status', and run this command again");
     }

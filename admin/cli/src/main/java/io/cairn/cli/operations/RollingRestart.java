@@ -74,8 +74,8 @@ final class RollingRestart {
         () -> find(id).path("usedSlots").asInt() == 0,
         "agent "
             + id
-            + " still has tasks, as other agents lack free slots; it was not restarted:"
-            + " 'cairn agent undrain "
+            + " was not restarted: it still has tasks, because other agents lack free slots;"
+            + " to end the drain, run 'cairn agent undrain "
             + id
             + "'");
     restart.of("agent", id, before.path("host").asText());
@@ -84,7 +84,7 @@ final class RollingRestart {
         () -> find(id).path("incarnation").asLong() > old,
         "agent "
             + id
-            + " does not come back; look at its log, then 'cairn agent undrain "
+            + " has not registered again; check its log, then run 'cairn agent undrain "
             + id
             + "'");
     admin.ask(client -> client.post("agents/" + id + "/undrain", RequestBodies.byPerson()));
@@ -126,7 +126,7 @@ final class RollingRestart {
         this::isWell,
         "the cluster is not healthy after "
             + restarted
-            + " was restarted; the others were left as they are;"
+            + " was restarted; the rolling restart stops here;"
             + " see 'cairn status'");
     progress.accept(restarted);
   }

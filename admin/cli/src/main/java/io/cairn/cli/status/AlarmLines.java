@@ -16,7 +16,10 @@ final class AlarmLines {
 
   private AlarmLines() {}
 
-  /** Renders the problems of reading the status, and the first {@code shown} alarms. */
+  /**
+   * Renders any problems that occurred while the status was read, followed by the first {@code
+   * shown} alarms.
+   */
   static List<String> of(ClusterStatus status, int shown, Look look) {
     List<String> lines = new ArrayList<>(problems(status, look));
     List<ReportedAlarm> alarms = status.alarms();

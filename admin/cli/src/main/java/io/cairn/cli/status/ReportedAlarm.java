@@ -21,16 +21,16 @@ record ReportedAlarm(JsonNode fields) {
   }
 
   /**
-   * Returns the alarm that no majority responds. The client creates this alarm, because only the
-   * client knows that its read was not confirmed.
+   * Returns the alarm for a cluster in which no majority responds. The CLI creates this alarm
+   * itself, because only the CLI knows that its linearizable read has failed.
    */
   static ReportedAlarm noMajority() {
     return ofCluster("critical", "no-leader", "no majority answers");
   }
 
   /**
-   * Returns the alarm that a leader and a majority are running, but did not confirm the read in
-   * time.
+   * Returns the alarm for a cluster that has a leader and a majority, but was too busy to answer a
+   * linearizable read in time.
    */
   static ReportedAlarm busy() {
     return ofCluster("warning", "coordinator", "the coordinators are too busy to answer in time");

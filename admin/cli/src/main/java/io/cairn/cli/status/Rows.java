@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * The numbers of alarms, agents and jobs that {@code cairn status} lists, chosen so that the output
- * fits on one screen. Alarms get their room first. An alarm is shown completely or not at all, and
- * the most severe alarm is always shown. With {@code -o wide} there is no limit.
+ * fits on one screen. Alarms take priority over agents and jobs. An alarm is shown completely or
+ * not at all, and the most severe alarm is always shown. With {@code -o wide} there is no limit.
  */
 record Rows(int alarms, int agents, int jobs) {
   private static final int MIN_AGENTS = 1;
@@ -14,7 +14,10 @@ record Rows(int alarms, int agents, int jobs) {
   private static final int MAX_ALARMS = 6;
   private static final int MAX_AGENTS = 6;
 
-  /** Output to a pipe has no screen to fill, so it shows this many alarms in any case. */
+  /**
+   * Output to a pipe need not fit on a screen, so it lists up to this many alarms even if they
+   * exceed the usual number of rows.
+   */
   private static final int MIN_ALARMS_IN_PIPE = 3;
 
   /** The rows for headings, blank lines, notes such as "and 12 more", and the shell's prompt. */

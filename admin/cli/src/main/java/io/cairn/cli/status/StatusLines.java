@@ -60,8 +60,8 @@ final class StatusLines {
   }
 
   /**
-   * Returns a note on the format level while an older coordinator or agent keeps the cluster from
-   * using the newest level. Otherwise returns an empty string.
+   * Returns a note with the cluster's format level if that level is not the newest. This happens
+   * while a coordinator or an agent runs an older version. Otherwise returns an empty string.
    */
   private static String format(JsonNode cluster) {
     int level = cluster.path("formatLevel").asInt();

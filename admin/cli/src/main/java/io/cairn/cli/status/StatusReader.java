@@ -18,9 +18,9 @@ import java.util.concurrent.Future;
 /**
  * Reads the status of a cluster from the admin API.
  *
- * <p>Each request is sent twice at the same time: as a read that a majority must confirm, and as a
- * stale read that one coordinator answers alone. If there is no majority, the stale response is
- * ready as soon as the confirmed read has failed.
+ * <p>Each request is sent twice at the same time: as a linearizable read, which a majority must
+ * confirm, and as a stale read, which one coordinator answers alone. If there is no majority, the
+ * stale response is ready as soon as the linearizable read has failed.
  */
 final class StatusReader implements AutoCloseable {
   /** The number of jobs whose recent checkpoints are read. One screen has no room for more. */
@@ -62,10 +62,10 @@ final class StatusReader implements AutoCloseable {
       answers = alone(known, noMajority);
       problems.add(
           (Majority.answers(answers.health().path("members"))
-                  ? "a majority is too busy to confirm this: "
-                  : "no majority confirms this: ")
+                  ? "a majority is too busy to confirm this status: "
+                  : "no majority confirms this status: ")
               + answers.cluster().path("id").asText()
-              + " knows it by itself; it may be out of date");
+              + "'s local view may be out of date");
     }
     List<ReportedAlarm> alarms = new ArrayList<>(ReportedAlarm.of(answers.health()));
     if (!problems.isEmpty() && alarms.stream().noneMatch(ReportedAlarm::isCritical)) {
@@ -88,7 +88,7 @@ final class StatusReader implements AutoCloseable {
 
   /**
    * Returns the responses to the stale reads. If those failed too, throws the error of the
-   * confirmed read, because that error is more informative.
+   * linearizable read, because that error is more informative.
    */
   private static Answers alone(Asked known, AdminException noMajority) throws InterruptedException {
     try {

@@ -94,7 +94,10 @@ public record Look(
     return Words.clock(epochMillis) + " (" + relative + ")";
   }
 
-  /** Returns whether long lines are wrapped. They are wrapped only on a terminal, unless wide. */
+  /**
+   * Returns whether long lines are wrapped. They are wrapped only on a terminal, and never with
+   * {@code -o wide}.
+   */
   public boolean wraps() {
     return terminal && !wide;
   }

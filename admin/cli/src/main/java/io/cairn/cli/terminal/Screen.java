@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The writer through which every command prints. It keeps text from users and jobs from controlling
- * the terminal, by replacing control characters with visible codes.
+ * The writer through which every command prints. It replaces control characters with visible codes,
+ * so that text that comes from users or jobs cannot control the terminal.
  *
  * <p>{@code println} treats its argument as one line, and shows a line break in it as {@code \n}.
  * On a terminal it wraps a line that is too long. For a pipe or a file it never wraps, so scripts
@@ -43,7 +43,10 @@ public final class Screen extends PrintWriter {
     out.flush();
   }
 
-  /** Prints a text with its line breaks, and without adding one. A terminal gets it wrapped. */
+  /**
+   * Prints a text with its own line breaks, and adds no line break at the end. On a terminal, long
+   * lines are wrapped.
+   */
   public static void printWrapped(PrintWriter out, String text) {
     List<String> rows = new ArrayList<>();
     for (String line : text.split("\n", -1)) {

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 /**
  * Creates the escape sequences that colour text and move the cursor.
  *
- * <p>A string does not record which of its characters came from Cairn and which from a user. So
- * Cairn's own sequences begin with an unpredictable marker instead of the escape character. {@link
- * Screen} first makes all control characters visible, and then replaces each marker with the escape
- * character.
+ * <p>Cairn's own escape sequences must reach the terminal, but those in a user's text must not. To
+ * tell them apart, Cairn's sequences begin with an unpredictable marker instead of the escape
+ * character. {@link Screen} first makes all control characters visible, and then replaces each
+ * marker with the escape character.
  */
 public final class Sequence {
   private static final String MARK =
@@ -19,8 +19,9 @@ public final class Sequence {
   private static final Pattern WHOLE = Pattern.compile(MARK + "(\\[[?0-9;]*[A-Za-z]|\\|)");
 
   /**
-   * Follows a table cell that contains Hebrew or Arabic. Without it, a terminal would treat the
-   * cell and a number in the next cell as one text, and draw the number first.
+   * A marker that is written after a table cell with Hebrew or Arabic text. Without it, a terminal
+   * would treat that cell and a number in the next cell as one right-to-left text, and draw the
+   * number first.
    */
   static final String EDGE = MARK + "|";
 

@@ -39,7 +39,7 @@ final class AuthorityDirectory {
   void create(CertificateAuthority authority) throws IOException {
     if (Files.exists(authorities()) || Files.exists(authorityKey())) {
       throw new FileAlreadyExistsException(
-          directory + " holds an authority already; take another directory");
+          directory + " already contains a certificate authority; choose another directory");
     }
     Files.createDirectories(directory);
     PemFiles.writeKey(authorityKey(), authority.self().keyPem());

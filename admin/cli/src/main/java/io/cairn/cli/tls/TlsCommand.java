@@ -107,7 +107,7 @@ public final class TlsCommand implements Runnable {
         "Issue a certificate to a coordinator, an agent or a person.",
         "",
         "The command writes ID.pem and ID.key. If they exist, it replaces them and uses a"
-            + " new key. List as HOST every name and address by which others connect to the"
+            + " new key. Give as HOST every name and address by which others connect to the"
             + " process: those in the configuration, and those that people use."
       },
       mixinStandardHelpOptions = true,
@@ -155,7 +155,8 @@ public final class TlsCommand implements Runnable {
     }
     if (!id.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
       throw new CliException(
-          ExitCode.USAGE, "'" + id + "' should be 1 to 64 of A-Z a-z 0-9 . _ @ -");
+          ExitCode.USAGE,
+          "'" + id + "' is not a valid id; use 1 to 64 characters from A-Z a-z 0-9 . _ @ -");
     }
     PeerName peer = new PeerName(kind.name().toLowerCase(Locale.ROOT), id);
     AuthorityDirectory directory = place.open();
@@ -170,7 +171,8 @@ public final class TlsCommand implements Runnable {
     } catch (IOException e) {
       throw failed(e);
     } catch (TlsFileException e) {
-      throw new CliException(ExitCode.FAILED, e.getMessage() + "; 'cairn tls init' makes one", e);
+      throw new CliException(
+          ExitCode.FAILED, e.getMessage() + "; 'cairn tls init' creates an authority", e);
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
@@ -179,7 +181,7 @@ public final class TlsCommand implements Runnable {
   private static Validity validity(int days) {
     if (days < 1 || days > LONGEST_DAYS) {
       throw new CliException(
-          ExitCode.USAGE, "--days should be in 1.." + LONGEST_DAYS + ", is " + days);
+          ExitCode.USAGE, "--days should be in 1.." + LONGEST_DAYS + ", but is " + days);
     }
     Instant now = Instant.now();
     return new Validity(now.minus(EARLIER), now.plus(Duration.ofDays(days)));

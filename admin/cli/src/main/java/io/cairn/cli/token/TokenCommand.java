@@ -89,7 +89,8 @@ public final class TokenCommand implements Runnable {
               description = "The token expires after N days (default: valid until it is revoked).")
           @Nullable Integer days) {
     if (days != null && (days < 1 || days > MAX_DAYS)) {
-      throw new CliException(ExitCode.USAGE, "--days should be 1 to " + MAX_DAYS + ", is " + days);
+      throw new CliException(
+          ExitCode.USAGE, "--days should be 1 to " + MAX_DAYS + ", but is " + days);
     }
     String token = Token.create();
     StoredToken stored;
@@ -116,7 +117,7 @@ public final class TokenCommand implements Runnable {
 
   @Command(
       name = "list",
-      description = "List the owners of the tokens in a file. The file holds only their hashes.",
+      description = "List the owners of the tokens in a file. It holds only the tokens' hashes.",
       footer = {"", "Examples:", "  cairn token list --file /etc/cairn/tokens"},
       mixinStandardHelpOptions = true)
   int list(@Mixin TokenFile of) {
@@ -200,7 +201,7 @@ public final class TokenCommand implements Runnable {
       SharedSecret.create(file);
     } catch (FileAlreadyExistsException e) {
       throw new CliException(
-          ExitCode.USAGE, file + " is there already, and is left as it is; name another", e);
+          ExitCode.USAGE, file + " already exists, and was not changed; give a new file", e);
     } catch (IOException e) {
       throw new CliException(ExitCode.FAILED, file + ": cannot be written: " + e.getMessage(), e);
     }

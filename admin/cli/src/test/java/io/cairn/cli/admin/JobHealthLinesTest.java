@@ -21,7 +21,7 @@ class JobHealthLinesTest {
     assertEquals(
         List.of(
             "sink table to jdbc:postgresql://db:5432/shop: 1,204 records delivered, now"
-                + " 0.0/s; 2.0 KiB wait, the oldest for 21.0 s",
+                + " 0.0/s; 2.0 KiB waiting, the oldest output for 21.0 s",
             "sink files: waiting for 900 ms; last error: safe mode",
             "late records dropped: 7 at daily, now 0.5/s",
             "timestamps far ahead of the clock: 1 at orders, now 0.0/s",

@@ -68,7 +68,7 @@ final class JobNewCommandTest {
     assertEquals(ExitCode.USAGE, run("orders", "--package", "com.new"));
     assertEquals(
         List.of(
-            "cairn: " + directory + " already exists; give --directory with a new one",
+            "cairn: " + directory + " already exists; choose a new directory with --directory",
             "cairn: 'Orders' is not a valid project name; give one like word-count",
             "cairn: 'com.new' is not a valid package name; give one like com.example.words"),
         output.toString().lines().toList());

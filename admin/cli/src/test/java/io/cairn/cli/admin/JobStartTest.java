@@ -81,7 +81,8 @@ class JobStartTest {
     assertEquals(
         new JobStart.Outcome(
             false,
-            "job-7 count failed 3 times, and is tried again ('cairn job cancel count' ends that):"
+            "job-7 count failed 3 times, and is tried again"
+                + " ('cairn job cancel count' stops the retries):"
                 + " read/0 failed: no"),
         look(5_000, "RESTARTING", 3, 3, "read/0 failed: no", ""));
   }
@@ -113,7 +114,7 @@ class JobStartTest {
     assertNull(look(0, "DEPLOYING", 1, 0, "", ""));
     assertEquals(
         new JobStart.Outcome(
-            true, "job-7 count is still DEPLOYING; 'cairn job show count' tells more"),
+            true, "job-7 count is still DEPLOYING; 'cairn job show count' has the details"),
         look(10_000, "DEPLOYING", 1, 0, "", ""));
     assertEquals(
         new JobStart.Outcome(true, "job-7 count failed once, and is tried again: no disk"),
@@ -130,7 +131,8 @@ class JobStartTest {
         assertThrows(
             CliException.class, () -> TypedJars.chosen(List.of(job, Path.of("job-2.0.jar"))));
     assertEquals(
-        "a job has one jar; which of these is it: target/job-1.0.jar job-2.0.jar?",
+        "a job has exactly one jar; which of these is the job's jar:"
+            + " target/job-1.0.jar job-2.0.jar?",
         many.getMessage());
   }
 

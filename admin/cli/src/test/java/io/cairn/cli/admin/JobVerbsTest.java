@@ -127,7 +127,7 @@ class JobVerbsTest {
         """);
     assertEquals(ExitCode.OK, run("job", "logs", "count", "--level", "warn", "--limit", "2"));
     assertEquals(
-        "WARN   slow\n(7 lines of this agent are left out here)\nERROR  refused\n",
+        "WARN   slow\n(7 lines from this agent were dropped here)\nERROR  refused\n",
         out.toString().replaceAll("(?m)^[0-9:.]+ ", ""));
   }
 
@@ -214,6 +214,6 @@ class JobVerbsTest {
     assertEquals(
         ExitCode.USAGE,
         run("job", "submit", "no.jar", "--class", "X", "--fresh", "--from-savepoint", "a/b"));
-    assertTrue(err.toString().contains("--fresh goes with neither"), err.toString());
+    assertTrue(err.toString().contains("--fresh cannot be combined with"), err.toString());
   }
 }

@@ -101,7 +101,7 @@ final class MemberCommandsTest {
         .record("GET /api/v1/members?consistency=stale", 200, "{\"members\":" + MEMBERS + "}");
     assertEquals(ExitCode.FAILED, run("member", "list"));
     assertEquals(TABLE, out.toString());
-    assertTrue(err.toString().contains("this may be out of date"), err.toString());
+    assertTrue(err.toString().contains("this list may be out of date"), err.toString());
   }
 
   @Test
@@ -111,7 +111,7 @@ final class MemberCommandsTest {
         .record("GET /api/v1/members?consistency=stale", 200, "{\"members\":" + healthy + "}");
     assertEquals(ExitCode.FAILED, run("member", "list"));
     assertEquals(
-        "cairn: a majority is up, but too busy to confirm this in time; ask again\n",
+        "cairn: a majority is up, but too busy to confirm this list in time; try again\n",
         err.toString());
   }
 
@@ -144,7 +144,7 @@ final class MemberCommandsTest {
   void whatGoesOnIsAskedForAgainUntilTheTimeIsUp() {
     api.record("POST /api/v1/members", 202, "{\"state\":\"IN_PROGRESS\"}");
     assertEquals(ExitCode.FAILED, run(words("member", "add", "c4", "--timeout", "0")));
-    assertTrue(err.toString().contains("give the same command again"), err.toString());
+    assertTrue(err.toString().contains("repeat the command"), err.toString());
   }
 
   @Test

@@ -78,7 +78,7 @@ final class RequestTimeoutTest {
   void aWrongValueIsRefusedWithItsSource() {
     Map<String, String> variable = Map.of("CAIRN_REQUEST_TIMEOUT", "10s");
     assertEquals(
-        "CAIRN_REQUEST_TIMEOUT should be 1 to 3600 whole seconds, is '10s'",
+        "CAIRN_REQUEST_TIMEOUT should be 1 to 3600 whole seconds, but is '10s'",
         assertThrows(CliException.class, () -> option().find(variable, Optional.empty()))
             .getMessage());
   }

@@ -102,8 +102,8 @@ final class WatchCommandTest {
     assertEquals("cairn: no checkpoint of words has begun within 0 s\n", err.toString());
     assertEquals(ExitCode.FAILED, run("checkpoint", "watch", "words", "--timeout", "1"));
     String waits =
-        "no checkpoint of words is in progress (it is RUNNING, periodic ones are PAUSED);"
-            + " waiting 1 s for the next\n";
+        "no checkpoint of words is in progress (the job is RUNNING, periodic checkpoints are"
+            + " PAUSED); waiting 1 s for the next one\n";
     assertTrue(err.toString().contains(waits), err.toString());
   }
 

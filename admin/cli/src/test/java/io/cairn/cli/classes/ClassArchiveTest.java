@@ -36,6 +36,8 @@ class ClassArchiveTest {
   void whoMayNotWriteThereIsTold() {
     Path nowhere = directory.resolve("missing").resolve("classes-1.jsa");
     IOException e = assertThrows(IOException.class, () -> new ClassArchive(nowhere).make());
-    assertTrue(String.valueOf(e.getMessage()).contains("run this as its owner"), e.toString());
+    assertTrue(
+        String.valueOf(e.getMessage()).contains("run this command as the directory's owner"),
+        e.toString());
   }
 }

@@ -20,7 +20,7 @@ class ClassListTest {
         gone.size() < FEW * names.size(),
         () ->
             gone.size()
-                + " are gone; make the list anew, as ClassArchive says: "
+                + " are gone; regenerate the list, as ClassArchive says: "
                 + gone.subList(0, 10));
     assertEquals(names.stream().distinct().sorted().toList(), names);
   }

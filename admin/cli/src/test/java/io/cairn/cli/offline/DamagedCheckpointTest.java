@@ -146,7 +146,7 @@ final class DamagedCheckpointTest {
     assertFalse(isRefused());
     StringWriter output = new StringWriter();
     assertEquals(ExitCode.FAILED, run(output, "verify", directory()));
-    assertTrue(output.toString().contains("it would restore"), output.toString());
+    assertTrue(output.toString().contains("it can still be restored"), output.toString());
   }
 
   @Test

@@ -51,11 +51,11 @@ class StoredPlacesTest {
   @Test
   void whatIsNotThereIsNotCalledDamaged() {
     refused("7/12", "checkpoint 12 of job 7 was retired");
-    refused("7/12", "there are 22, 20, before-upgrade-13");
+    refused("7/12", "the store has 22, 20, before-upgrade-13");
     refused("7/21", "it was aborted, or is lost");
     refused("7/23", "checkpoint 23 of job 7 is not in " + ROOT);
     refused("7/other", "no savepoint 'other'");
     refused("8/1", "there was no such job, or it has ended");
-    refused(ROOT + "/nothing", "is no checkpoint's directory");
+    refused(ROOT + "/nothing", "is not a checkpoint directory");
   }
 }

@@ -90,7 +90,8 @@ final class NewCommandTest {
             + " an odd number",
         type("--coordinators-on=m1,m2", "--agents-on=m1", STORE));
     assertEquals(
-        "2 cairn: --agents-on: a machine is named twice; it has one process of each kind",
+        "2 cairn: --agents-on: a machine is named twice; each machine can have only one process"
+            + " of each kind",
         type("--coordinators-on=m1", "--agents-on=m1,m1", STORE));
     assertEquals(
         "2 cairn: --agents-on: 'm 1' is not a host name or an address",
@@ -104,7 +105,7 @@ final class NewCommandTest {
   void whatIsThereIsLeftAsItIs() throws Exception {
     Files.createDirectories(directory.resolve("prod"));
     assertEquals(
-        "2 cairn: " + directory + "/prod is there already, and is left as it is; name another",
+        "2 cairn: " + directory + "/prod already exists, and was not changed; give a new directory",
         type("--coordinators-on=m1", "--agents-on=m1", STORE));
   }
 }

@@ -147,7 +147,7 @@ final class StatusCommandTest {
     assertEquals(ExitCode.FAILED, run("status"));
     String shown = out.toString();
     assertTrue(shown.contains("!! cluster: no majority answers"), shown);
-    assertTrue(shown.contains(" ? no majority confirms this: c1 knows it by itself"), shown);
+    assertTrue(shown.contains(" ? no majority confirms this status: c1's local view"), shown);
     assertTrue(shown.contains("flight-delays  RUNNING"), shown);
     assertEquals("cairn: the status is incomplete or may be out of date\n", err.toString());
   }
@@ -161,7 +161,8 @@ final class StatusCommandTest {
     assertEquals(ExitCode.FAILED, run("status"));
     String shown = out.toString();
     assertTrue(shown.contains(" ! cluster: the coordinators are too busy to answer"), shown);
-    assertTrue(shown.contains(" ? a majority is too busy to confirm this: c1 knows it"), shown);
+    assertTrue(
+        shown.contains(" ? a majority is too busy to confirm this status: c1's local view"), shown);
     assertEquals(1, run("status", "--check"));
   }
 

@@ -69,7 +69,8 @@ final class TlsCommandTest {
     run("tls", "init", ca);
     String key = Files.readString(directory.resolve("ca/authority.key"));
     assertEquals(ExitCode.FAILED, run("tls", "init", ca));
-    assertTrue(told.toString().contains("holds an authority already"), told::toString);
+    assertTrue(
+        told.toString().contains("already contains a certificate authority"), told::toString);
     assertEquals(key, Files.readString(directory.resolve("ca/authority.key")));
   }
 

@@ -85,8 +85,9 @@ public final class ChaosCommand implements Callable<Integer> {
       defaultValue = "output",
       description =
           "The job's argument that names its output directory (default ${DEFAULT-VALUE})."
-              + " Each run gets a directory of its own. With NAME, the argument names a topic or"
-              + " a table, and each run gets a new one modelled on NAME.")
+              + " Each run gets a directory of its own. If the argument names a topic or a table"
+              + " instead, give an existing one as NAME; each run then gets a new one modelled"
+              + " on NAME.")
   private String output = "";
 
   @Option(
@@ -130,13 +131,13 @@ public final class ChaosCommand implements Callable<Integer> {
           ExitCode.USAGE,
           minutes < 0
               ? "--minutes should not be negative"
-              : "--set " + output + ": each run gets a place of its own; leave it out");
+              : "--set " + output + ": remove this option; each run gets its own output location");
     }
     PrintWriter out = spec.commandLine().getOut();
     TrialPage page = new TrialPage(entryClass);
     int code = ExitCode.FAILED;
     try (LoadedJob loaded = LoadedJob.of(jar, entryClass)) {
-      say(out, "tasks fail at random moments, in this process");
+      say(out, "running the job in this process, and failing its tasks at random moments");
       Proof proof = trial(loaded).check();
       page.proof(proof);
       say(out, proof.toString());

@@ -27,12 +27,12 @@ final class ClusterTrial {
 
   private static final long LOOK_MILLIS = 50;
 
-  /** How much longer than the run without faults a run may take before it counts as stuck. */
+  /** A run counts as stuck if it takes this much longer than the run without faults. */
   private static final long PATIENCE_MILLIS = 180_000;
 
   /**
-   * The longest gap between two faults. If the shortest run was shorter than this, its duration is
-   * the limit instead.
+   * The maximum time between two faults. If the shortest run so far took less than this, that run's
+   * duration is the maximum instead, so that short runs get faults too.
    */
   private static final long LONGEST_REST_MILLIS = 5_000;
 
@@ -44,8 +44,8 @@ final class ClusterTrial {
   private long usualMillis;
 
   /**
-   * The duration of the shortest run so far. The first run is no good measure, because it can take
-   * ten times as long before the JIT has compiled the code.
+   * The duration of the shortest run so far. The duration of the first run is not used instead,
+   * because that run can take ten times as long while the JIT compiles the code.
    */
   private long shortestMillis = Long.MAX_VALUE;
 

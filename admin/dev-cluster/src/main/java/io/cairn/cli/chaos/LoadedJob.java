@@ -39,7 +39,8 @@ final class LoadedJob implements Closeable {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
-        // DriverManager searches for JDBC drivers only once, and may already have done so.
+        // Load the jar's JDBC drivers, so that they register themselves. DriverManager searches for
+        // drivers only once, and may already have done so.
         ServiceLoader.load(Driver.class, loader).forEach(registered -> {});
         return new LoadedJob(loader, before, job);
       }

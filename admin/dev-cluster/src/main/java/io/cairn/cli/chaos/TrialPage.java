@@ -102,7 +102,7 @@ final class TrialPage {
         .append(metric(kills, "processes killed"))
         .append(metric(faults.size() - kills, "processes stopped"))
         .append(metric(seconds(still), "longest without output"))
-        .append("</div><p>A bar is one run; in its red parts a process was away.</p>");
+        .append("</div><p>Each bar is one run. Red marks the times when a process was down.</p>");
   }
 
   private static String metric(Object value, String what) {
@@ -111,9 +111,9 @@ final class TrialPage {
 
   private static String proves(boolean exact) {
     return exact
-        ? "Whatever was done to it, the job committed the same records as without failures: none is"
+        ? "In every run with faults, the job committed the same records as without faults: none is"
             + " missing, none is there twice."
-        : "What the job has committed depends on failures.";
+        : "With faults, the job did not commit the same output as without faults.";
   }
 
   private static void row(StringBuilder page, int number, Round round) {

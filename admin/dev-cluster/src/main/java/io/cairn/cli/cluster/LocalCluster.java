@@ -141,7 +141,8 @@ public final class LocalCluster implements Closeable {
     List<String> nodes = new ArrayList<>(plan.coordinators());
     nodes.addAll(plan.agents());
     watch.await(() -> nodes.stream().filter(id -> !child(id).ready()).toList(), "serve");
-    // A job that is submitted earlier would be placed only on the agents that registered first.
+    // Wait for all agents to register. Otherwise a job would be placed only on the agents that
+    // registered first.
     watch.await(this::unregistered, "register");
   }
 
@@ -419,8 +420,8 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * Returns whether this process is shutting down. In that case, it is not a failure that its
-   * children end.
+   * Returns whether this process is shutting down. In that case, its child processes are expected
+   * to end.
    */
   public boolean interrupted() {
     return interrupted;

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary directory that is removed at the end, even if this process is killed. For that case a
- * shell process reads from a pipe that only this process holds open, and removes the directory when
- * the pipe closes.
+ * A temporary directory that is removed at the end, even if this process is killed. To handle a
+ * kill, a helper shell reads from a pipe that only this process holds open. The pipe closes when
+ * this process dies, and the shell then removes the directory.
  */
 final class ScratchDirectory implements Closeable {
   /**
-   * The script of that shell process. It ignores the terminal's signals, and waits a moment so that
+   * The script of the helper shell. It ignores the terminal's signals, and waits a moment so that
    * the other child processes can end first.
    */
   private static final String REAPER =

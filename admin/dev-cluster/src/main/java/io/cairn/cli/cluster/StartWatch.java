@@ -16,9 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Waits for starting processes, and regularly prints what it is waiting for. There is no fixed
+ * Waits for processes to start, and regularly prints what it is waiting for. There is no fixed
  * timeout, because a start can take minutes on a busy machine. The wait fails only if a process
- * ends, or no process uses or waits for a processor any more. Only one thread may use an instance.
+ * ends, or if all processes have become idle. A process that is waiting for a processor does not
+ * count as idle. Only one thread may use an instance.
  */
 final class StartWatch {
   private static final long POLL_MILLIS = 50;
@@ -31,8 +32,8 @@ final class StartWatch {
   private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /**
-   * The processor time, used or waited for, that counts as work. An idle JVM needs less than this
-   * within the standstill timeout.
+   * A process counts as working once it has spent this much time running or waiting for a
+   * processor. An idle JVM stays below this amount during {@link #STANDSTILL_NANOS}.
    */
   private static final long WORK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -75,7 +76,7 @@ final class StartWatch {
       if (now - moved > STANDSTILL_NANOS) {
         throw new ChildFailedException(
             String.join(", ", rest)
-                + " did not get to "
+                + " failed to "
                 + what
                 + " in "
                 + seconds(now - begun)
@@ -107,8 +108,8 @@ final class StartWatch {
   }
 
   /**
-   * Returns a new measurement if the process has done enough work since its last measurement, and
-   * otherwise the last one.
+   * Returns a new measurement if the process has done enough work since its previous measurement.
+   * Otherwise returns the previous measurement.
    */
   private static Work next(ChildProcess child, Map<Long, Work> before, long now) {
     long nanos = workNanos(child.pid());

@@ -22,15 +22,15 @@ import picocli.CommandLine.TypeConversionException;
  * creates, or an existing store.
  *
  * @param made the kind of store to create; it is ignored if {@code at} is set
- * @param at a directory in an existing store, in which each run creates a subdirectory, or an empty
- *     string
+ * @param at a directory in an existing store, or an empty string if a store is created; each run
+ *     creates its own subdirectory there
  */
 public record StoreChoice(ClusterPlan.Store made, String at) {
 
   /** The help text of the option. */
   public static final String OPTION =
-      "Where snapshots go: hdfs or file, which are made for the run, or the address of a directory"
-          + " in a store of yours (default ${DEFAULT-VALUE}).";
+      "Where snapshots are stored. 'hdfs' and 'file' create a temporary store. A URI selects a"
+          + " directory in an existing store (default ${DEFAULT-VALUE}).";
 
   /** The default choice. */
   public static final StoreChoice HDFS = new StoreChoice(ClusterPlan.Store.HDFS, "");

@@ -123,7 +123,8 @@ final class AgentKill implements Fault {
   public Optional<String> failure() {
     return switch (phase) {
       case WAITING ->
-          Optional.of("the job ended before the agent was killed; give it longer with --seconds");
+          Optional.of(
+              "the job ended before the agent was killed; give a higher value with --seconds");
       case KILLED, RESTARTED ->
           runningAgainMillis >= 0
               ? Optional.empty()

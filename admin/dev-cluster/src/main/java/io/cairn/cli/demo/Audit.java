@@ -15,8 +15,9 @@ final class Audit {
   private Audit() {}
 
   /**
-   * Counts the tasks that sent their ack again or took their snapshot again, although their ack had
-   * been confirmed by {@code byMillis}.
+   * Counts the tasks that repeated work for this checkpoint by sending their ack again or taking
+   * their snapshot again. Only tasks whose ack was confirmed at or before the time {@code byMillis}
+   * are counted.
    */
   static int acksRepeated(List<HistoryEvent> events, CheckpointFacts checkpoint, long byMillis) {
     Map<Integer, Long> kept = confirmedBy(checkpoint, byMillis);
@@ -39,8 +40,8 @@ final class Audit {
   }
 
   /**
-   * Returns the tasks whose acks had been confirmed to their agents by {@code byMillis}, each with
-   * the time of the confirmation.
+   * Returns the tasks whose acks were confirmed to their agents at or before the time {@code
+   * byMillis}. The map's values are the times of the confirmations.
    */
   static Map<Integer, Long> confirmedBy(CheckpointFacts checkpoint, long byMillis) {
     Map<Integer, Long> kept = new TreeMap<>(checkpoint.confirmed());

@@ -56,8 +56,9 @@ public final class DemoCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   /**
-   * The name of another demo. In a checkout, {@code bin/cairn} starts the Kafka demo itself,
-   * because that demo needs other libraries. So a value here always ends in an error message.
+   * The name of another demo. In a checkout, {@code bin/cairn} starts the Kafka demo without this
+   * class, because that demo needs other libraries. So if a name arrives here, that demo is not
+   * available, and the command reports an error.
    */
   @Parameters(
       arity = "0..1",
@@ -131,8 +132,9 @@ public final class DemoCommand implements Callable<Integer> {
       throw new CliException(
           ExitCode.USAGE,
           other.equals("kafka")
-              ? "the archive has no broker: in a checkout, run 'bin/cairn demo kafka'"
-              : "there is no demo '" + other + "'; say 'kafka', or nothing");
+              ? "the release archive contains no Kafka broker;"
+                  + " in a source checkout, run 'bin/cairn demo kafka'"
+              : "there is no demo '" + other + "'; give 'kafka', or no argument");
     }
     DemoSettings settings = settings();
     DemoReport report = new DemoReport(settings);
@@ -152,7 +154,7 @@ public final class DemoCommand implements Callable<Integer> {
     if (seconds < 1 || repeat < 1) {
       throw new CliException(
           ExitCode.USAGE,
-          "--seconds and --repeat should be at least 1, are " + seconds + " and " + repeat);
+          "--seconds and --repeat should be at least 1, but are " + seconds + " and " + repeat);
     }
     if (json != null && !InputFile.writable(json)) {
       throw new CliException(ExitCode.USAGE, "--json: " + json + " cannot be written");

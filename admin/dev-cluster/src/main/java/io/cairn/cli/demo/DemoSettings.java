@@ -60,9 +60,9 @@ record DemoSettings(
   private static final int LEAST_INPUT_SECONDS = 34;
 
   /**
-   * Returns the rate in flights per second at which the input lasts for the rest of the run. If
-   * processes start slowly, the input lasts longer, because the killed processes must be back
-   * before it ends.
+   * Returns the rate, in flights per second, at which the input lasts for the rest of the run. If
+   * the cluster was slow to start, the rate is lower. Killed processes will then be slow to restart
+   * too, and they must be running again before the input ends.
    *
    * @param spentSeconds how long the cluster took to start
    */

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 public final class InputFile {
   /** The help text of the option {@code --input}, which {@code demo} and {@code dev} share. */
   public static final String OPTION =
-      "Flights to read (default: 20,000 of 2001, in examples/data).";
+      "The CSV file of flights to read (default: 20,000 flights from the year 2001, in"
+          + " examples/data).";
 
   private static final String DEFAULT = "examples/data/flights-2001-20k.csv";
 

@@ -38,7 +38,7 @@ public final class JobJar {
     try {
       return Path.of(one.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IOException("where " + one.getName() + " was loaded from cannot be determined", e);
+      throw new IOException("cannot determine where " + one.getName() + " was loaded from", e);
     }
   }
 

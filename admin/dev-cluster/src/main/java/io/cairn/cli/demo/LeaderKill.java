@@ -20,8 +20,8 @@ final class LeaderKill implements Fault {
   }
 
   /**
-   * The most kills in one run. A kill is repeated if it came too late, when the checkpoint's last
-   * acks were already on their way.
+   * The maximum number of kills in one run. A kill is repeated if it came too late, that is, if the
+   * checkpoint still completed under the old leader.
    */
   private static final int MAX_KILLS = 3;
 
@@ -110,7 +110,8 @@ final class LeaderKill implements Fault {
     cluster.restart(victim);
     phase = Phase.RESTARTING;
     if (checkpoint.completed() && checkpoint.decidedTerm() <= killedTerm && kills < MAX_KILLS) {
-      say.accept("checkpoint " + checkpointId + " had just completed before the kill; once more");
+      say.accept(
+          "checkpoint " + checkpointId + " had just completed before the kill; killing again");
       moment = Moment.choose(random, facts.completed(), tasks);
       again = true;
       return;
@@ -156,8 +157,8 @@ final class LeaderKill implements Fault {
     if (phase == Phase.WAITING || phase == Phase.KILLED) {
       String what =
           kills == 0
-              ? "the leader was not killed: no checkpoint was seen with some acks and not others"
-              : "the job ended before what followed the kill of the leader was seen";
+              ? "the leader was not killed: no checkpoint was observed with only some of its acks"
+              : "the job ended before the recovery from the leader's kill could be observed";
       return Optional.of(what);
     }
     if (!completedSameId) {

@@ -11,7 +11,10 @@ import java.util.Random;
  * @param acks the number of acks that must be confirmed, which is at least 1
  */
 record Moment(long afterCompleted, int acks) {
-  /** After this many checkpoints without the chosen number of acks, one confirmed ack is enough. */
+  /**
+   * If the chosen number of acks was not observed during this many checkpoints, the kill waits for
+   * only one confirmed ack.
+   */
   private static final int PATIENCE = 2;
 
   /**
@@ -25,9 +28,9 @@ record Moment(long afterCompleted, int acks) {
   }
 
   /**
-   * Returns the checkpoint in progress if the moment has come, and otherwise an empty result. An
-   * agent's acks that share a file are confirmed together, so the chosen number of acks may never
-   * be observed. In that case, any number is eventually accepted.
+   * Returns the checkpoint in progress if the moment has come, and otherwise an empty result. If
+   * several tasks of an agent upload into one file, their acks are confirmed together, so the
+   * chosen number of acks may never be observed. In that case, any number is eventually accepted.
    */
   Optional<CheckpointFacts> in(RunFacts facts) {
     long completed = facts.completed();

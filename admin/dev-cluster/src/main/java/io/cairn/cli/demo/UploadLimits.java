@@ -9,8 +9,8 @@ import java.util.Map;
 final class UploadLimits {
   /**
    * The limit of each agent, in bytes per second. A checkpoint of the demo has about 100 KiB on
-   * each agent. The second agent is slower, so for about a second the first agent's acks are
-   * confirmed while the second agent's acks are missing.
+   * each agent. The second agent is slower. That leaves a period of about a second in which the
+   * first agent's acks are confirmed and the second agent's acks are still missing.
    */
   static final Map<String, Long> OF_AGENTS = Map.of("a1", 256L << 10, "a2", 96L << 10);
 

@@ -58,7 +58,7 @@ final class ClusterSummary {
                 + (agent ? "agent" : "coordinator")
                 + " --config "
                 + cluster.config(name)
-            : "it does not come back: end this cluster with Ctrl-C, and start another");
+            : "it cannot be restarted: stop this cluster with Ctrl-C, and start another");
   }
 
   String json() {

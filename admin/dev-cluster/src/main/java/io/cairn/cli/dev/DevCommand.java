@@ -47,7 +47,7 @@ public final class DevCommand implements Callable<Integer> {
   /** The number of times that the job reads its input. It is enough for several weeks. */
   private static final int ENDLESS = 1_000_000;
 
-  /** The most slots that an agent accepts in its configuration. */
+  /** The maximum number of slots that an agent's configuration allows. */
   private static final int MAX_SLOTS = 1_024;
 
   private static final long LOOK_MILLIS = 200;
@@ -99,7 +99,7 @@ public final class DevCommand implements Callable<Integer> {
       throw new CliException(ExitCode.USAGE, "--file: " + file + " cannot be written");
     }
     if (rate < 1) {
-      throw new CliException(ExitCode.USAGE, "--rate should be at least 1, is " + rate);
+      throw new CliException(ExitCode.USAGE, "--rate should be at least 1, but is " + rate);
     }
     ClusterPlan plan = plan();
     Path csv = InputFile.find(input);
@@ -119,7 +119,7 @@ public final class DevCommand implements Callable<Integer> {
   ClusterPlan plan() {
     if (slots < 1 || slots > MAX_SLOTS) {
       throw new CliException(
-          ExitCode.USAGE, "--slots should be 1 to " + MAX_SLOTS + ", is " + slots);
+          ExitCode.USAGE, "--slots should be 1 to " + MAX_SLOTS + ", but is " + slots);
     }
     ClusterPlan small = ClusterPlan.small("cairn-dev", store.made(), keep);
     return store.of(small.withAgents(small.agents(), slots, small.agentJvm()));

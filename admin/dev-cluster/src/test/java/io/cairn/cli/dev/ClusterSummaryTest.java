@@ -24,7 +24,8 @@ class ClusterSummaryTest {
               + "c2.yaml",
           card.ended("c2"));
       assertEquals(
-          "hdfs has ended; it does not come back: end this cluster with Ctrl-C, and start another",
+          "hdfs has ended; it cannot be restarted: stop this cluster with Ctrl-C,"
+              + " and start another",
           card.ended("hdfs"));
     }
   }

@@ -21,7 +21,7 @@ final class DevCommandTest {
   @Test
   void slotsThatAnAgentWouldRefuseAreAUsageError() {
     CliException refused = assertThrows(CliException.class, () -> slots("--slots", "0"));
-    assertEquals("--slots should be 1 to 1024, is 0", refused.getMessage());
+    assertEquals("--slots should be 1 to 1024, but is 0", refused.getMessage());
     assertThrows(CliException.class, () -> slots("--slots", "1025"));
   }
 }

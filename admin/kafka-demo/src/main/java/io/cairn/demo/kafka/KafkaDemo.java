@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "cairn demo kafka",
     description = {
-      "From topic to topic, exactly once, while processes are killed.",
+      "Run an exactly-once job between two Kafka topics while processes are killed.",
       "",
       "Starts a Kafka broker and a local cluster. A job reads orders from one topic, and"
           + " writes each customer's total to another. Meanwhile the leader, an agent and the"
@@ -66,7 +66,8 @@ public final class KafkaDemo implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "1",
       description =
-          "The random seed that chooses the agents and the moments (default ${DEFAULT-VALUE}).")
+          "The random seed that chooses which agents are killed, and when (default"
+              + " ${DEFAULT-VALUE}).")
   private long seed;
 
   /** Runs the demo. The option {@code --help} lists the arguments. */

@@ -60,7 +60,10 @@ final class Reader implements AutoCloseable {
     return last;
   }
 
-  /** Returns a description of each total that was repeated or skipped another total. */
+  /**
+   * Returns a description of each total that was a duplicate, or that arrived after a gap in its
+   * customer's sequence.
+   */
   List<String> wrong() {
     return wrong;
   }

@@ -70,8 +70,9 @@ public final class FlinkNexmark {
     StreamExecutionEnvironment flink =
         StreamExecutionEnvironment.createLocalEnvironment(PARALLELISM, settings);
     long half = count / 2;
-    // Flink gives each of the two readers one half of the numbers. Map the halves to even and odd
-    // event numbers, so that both readers cover the same range of event time.
+    // Flink gives the lower half of the numbers to one reader, and the upper half to the other. Map
+    // the lower half to even event numbers and the upper half to odd ones, so that both readers
+    // cover the same range of event time.
     DataStream<Event> events =
         flink
             .fromSource(
