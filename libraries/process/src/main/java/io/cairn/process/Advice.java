@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An error message that ends with a command that fixes the problem, split into its parts. An
- * example is {@code bad record at orders-3 offset 7: it is null; to skip it: cairn job bad-records
- * 1 orders skip}. Code that shortens or wraps messages uses this class to keep the command intact,
- * so that users can copy it.
+ * The parts of an error message that ends by suggesting a command to fix the problem. An example is
+ * {@code bad record at orders-3 offset 7: it is null; to skip it: cairn job bad-records 1 orders
+ * skip}. Code that shortens or wraps messages uses this class to keep the command intact, so that
+ * users can copy it.
  *
  * @param failure the text before the advice
  * @param purpose what the command achieves, such as {@code to skip it}

@@ -14,10 +14,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 
 /**
- * Finds free loopback ports for servers that will be started or restarted later. The ports lie
- * below the kernel's range for outgoing connections, so no client takes a port while its server is
- * down. This process also holds the UDP port of the same number until it ends, which keeps other
- * users of this class from choosing the same port.
+ * Finds free loopback TCP ports for servers that will be started or restarted later. The ports lie
+ * below the kernel's ephemeral port range, so no outgoing connection takes a port while its server
+ * is down.
+ *
+ * <p>To reserve a TCP port, this process binds the UDP port with the same number and holds it until
+ * the process exits. Other processes that use this class cannot bind that UDP port, so they choose
+ * a different number.
  */
 public final class FreePorts {
   private static final int LOWEST = 12_000;

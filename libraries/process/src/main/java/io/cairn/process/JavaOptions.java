@@ -27,7 +27,7 @@ public final class JavaOptions {
   /** Returns the options for a process with the same Java version and class path as this one. */
   public static List<String> ofEveryProcess() {
     List<String> options = new ArrayList<>();
-    // Some libraries contain classes that an older protobuf compiler generated.
+    // Some libraries contain classes from an older protobuf compiler. This flag lets them run.
     options.add("-Dcom.google.protobuf.use_unsafe_pre22_gencode=true");
     options.add("-Dsofa.middleware.log.disable=true");
     if (Runtime.version().feature() >= WARNS_OF_NATIVE_CODE) {
@@ -38,7 +38,8 @@ public final class JavaOptions {
     String archive = System.getProperty(CLASS_ARCHIVE, "");
     if (new File(archive).length() > 0) {
       options.add("-XX:SharedArchiveFile=" + archive);
-      // The JVM ignores an archive that does not match. Its warning would corrupt JSON output.
+      // The JVM ignores an archive that does not match its version or class path, but prints a
+      // warning. Turn that warning off, because it would corrupt JSON output.
       options.add("-Xlog:cds*=off");
     }
     String installation = System.getProperty(INSTALLATION, "");

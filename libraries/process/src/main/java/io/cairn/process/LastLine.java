@@ -7,9 +7,9 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the message with which a process explains why it is ending, in the same format as its log.
- * It bypasses the logging framework, because a halting process must not wait for a lock. This class
- * is thread-safe.
+ * Prints the final message of a process, which explains why the process is exiting. The message has
+ * the same format as the process's log. This class bypasses the logging framework, because a
+ * halting process must not wait for a lock. This class is thread-safe.
  */
 public final class LastLine {
   /** The node name for JSON output, or null while the output is plain text. */

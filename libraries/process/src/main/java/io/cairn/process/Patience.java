@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
  * An adaptive timeout that decides how long a process waits for a peer before it considers the peer
  * dead. Election timeouts and agent leases are based on it.
  *
- * <p>Two things lengthen the timeout. The first is repeated delay: the timeout is at least three
- * times the longest delay that was seen in three separate time slices of the last minute. A busy
- * machine shows such delays before any timeout fires. A single pause, such as a garbage collection
- * or a VM migration, has no effect.
+ * <p>Two things lengthen the timeout. The first is repeated message delay. The last minute is
+ * divided into time slices, and the longest delay of each slice is recorded. The timeout is at
+ * least three times the third-longest of these delays. A busy machine shows such delays before any
+ * timeout fires. A single pause, such as a garbage collection or a VM migration, has no effect.
  *
- * <p>The second is a false alarm: each time that a live leader was declared dead, the timeout
- * doubles. Each minute without a false alarm halves it again. The timeout always stays between a
- * lower and an upper bound, so equal bounds make it fixed.
+ * <p>The second is a false alarm: the timeout doubles whenever a live leader is wrongly declared
+ * dead. Each minute without a false alarm halves the timeout again. The timeout always stays
+ * between a lower and an upper bound, so equal bounds make it fixed.
  *
  * <p>This class is thread-safe and does not read a clock itself. All times are nanoseconds of one
  * monotonic clock.
@@ -33,7 +33,10 @@ public final class Patience {
   private final long shortestNanos;
   private final long longestNanos;
 
-  /** The longest delay in each time slice of the last minute. The next array has their numbers. */
+  /**
+   * The longest delay in each time slice of the last minute. The array {@link #slices} holds the
+   * number of the time slice that each entry belongs to.
+   */
   private final long[] latest = new long[SLICES];
 
   private final long[] slices = new long[SLICES];
@@ -49,8 +52,9 @@ public final class Patience {
   }
 
   /**
-   * Reports that this process started {@code times} slower than it would on an idle machine. Until
-   * there are measurements, the timeout assumes that everything else is equally slow.
+   * Reports that this process started slower than it would on an idle machine, by the factor {@code
+   * times}. No message delays have been measured at that point, so the timeout is lengthened on the
+   * assumption that messages are slower by the same factor.
    */
   public synchronized void startedSlower(double times, long now) {
     for (double left = times; left >= 2; left /= 2) {

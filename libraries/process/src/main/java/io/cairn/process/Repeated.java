@@ -19,7 +19,10 @@ public final class Repeated implements Runnable {
   private final String what;
   private final Runnable work;
 
-  /** Creates the wrapper. {@code what} completes the log message "could not …". */
+  /**
+   * Creates the wrapper. {@code what} describes the work, and is logged after the words "could not"
+   * when a run fails.
+   */
   public Repeated(String what, Runnable work) {
     this.what = what;
     this.work = work;

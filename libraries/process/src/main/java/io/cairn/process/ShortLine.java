@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
  * middle, so that it keeps its ending. {@link Advice} at the end is kept intact too.
  */
 public final class ShortLine {
-  /** The maximum length of the ending that is kept. It fits the C library's file errors. */
+  /**
+   * The maximum length of the ending that is kept. This is long enough for the operating system's
+   * file error messages, such as "No space left on device".
+   */
   private static final int MAX_ENDING = 40;
 
   /**
@@ -37,8 +40,8 @@ public final class ShortLine {
   }
 
   /**
-   * Shortens a line to at most {@code maxChars}, and marks the gap with "…". It never splits a
-   * surrogate pair.
+   * Shortens a line to at most {@code maxChars}, and puts "…" in place of the removed text. It
+   * never splits a surrogate pair.
    */
   public static String cut(String line, int maxChars) {
     if (line.length() <= maxChars) {

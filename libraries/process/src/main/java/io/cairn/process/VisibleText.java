@@ -97,7 +97,10 @@ public final class VisibleText {
             .replaceAll(found -> found.group().charAt(0) < ' ' ? found.group() : escaped(found));
   }
 
-  /** Does the same for a YAML document. Strings with unsafe characters must be double-quoted. */
+  /**
+   * Works like {@link #json(String)} for a YAML document. In the given document, strings with
+   * unsafe characters must already be double-quoted.
+   */
   public static String yaml(String yaml) {
     return HIDDEN
         .matcher(yaml)

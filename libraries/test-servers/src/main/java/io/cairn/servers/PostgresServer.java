@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * Runs the locally installed PostgreSQL for tests, with a fresh database on a loopback port.
- * PostgreSQL refuses to run as root, so root starts it as the user {@code postgres}. This class is
- * not thread-safe.
+ * PostgreSQL refuses to run as root. If the tests run as root, the server is therefore started as
+ * the user {@code postgres}. This class is not thread-safe.
  */
 public final class PostgresServer implements Closeable {
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Runs an S3 server with one bucket for tests. Clients connect to a loopback port of this class,
- * which forwards their traffic and can cut it off. The server runs in its own network namespace, so
- * this class works only on Linux.
+ * Runs an S3 server with one bucket for tests. Clients connect to a loopback port on which this
+ * class acts as a proxy, so a test can cut their connections. The server runs in its own network
+ * namespace, so this class works only on Linux.
  *
  * <p>This class is thread-safe. Closing it stops the server and discards its data.
  */

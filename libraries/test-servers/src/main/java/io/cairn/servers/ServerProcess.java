@@ -28,10 +28,10 @@ final class ServerProcess {
   private ServerProcess() {}
 
   /**
-   * Returns the launch of a Java server that ends together with this process.
+   * Returns a {@link Launch} for a Java server that ends together with this process.
    *
-   * @param main the simple name of a main class in this package. It is a string because the class's
-   *     libraries are not on this process's class path.
+   * @param main the simple name of a main class in this package. The class is given by name,
+   *     because the libraries that it needs are not on this process's class path.
    */
   static Launch of(Jvm jvm, String main, List<String> arguments) throws IOException {
     String name = ServerProcess.class.getPackageName() + "." + main;

@@ -34,9 +34,9 @@ public final class BlobStores {
   public static final String HADOOP_CONF_DIR = "cairn.hadoop.conf.dir";
 
   /**
-   * The setting that names the directory in which uploads are buffered. It defaults to the
-   * temporary directory, which some machines clean while processes are running. Cairn reads this
-   * setting itself.
+   * The setting that names the directory in which uploads are buffered. Without this setting,
+   * uploads are buffered in the temporary directory, which some machines clean while processes are
+   * running. Cairn reads this setting itself and does not pass it to Hadoop.
    */
   static final String SCRATCH_DIR = "cairn.scratch.dir";
 
@@ -51,8 +51,9 @@ public final class BlobStores {
   private BlobStores() {}
 
   /**
-   * Works like {@link #settings(Map, UnaryOperator, UnaryOperator, Path)}, but also looks up file
-   * names with {@code text}. This overload exists for code compiled against release 0.2.0.
+   * Works like {@link #settings(Map, UnaryOperator, UnaryOperator, Path)}, but uses {@code text}
+   * for all keys, including those that name files. This overload exists for code compiled against
+   * release 0.2.0.
    */
   public static Map<String, String> settings(
       Map<String, String> hadoop, UnaryOperator<String> text, Path dataDir) {

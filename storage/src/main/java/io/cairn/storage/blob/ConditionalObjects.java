@@ -23,7 +23,10 @@ final class ConditionalObjects implements FileWriting {
 
   private static final int BUFFER_BYTES = 1 << 20;
 
-  /** How often publishing is tried. S3 may reject all concurrent writers and ask each to retry. */
+  /**
+   * The maximum number of attempts to publish a file. S3 may reject all concurrent writers and ask
+   * each of them to retry.
+   */
   private static final int ATTEMPTS = 5;
 
   private final FileSystem fileSystem;
@@ -37,7 +40,8 @@ final class ConditionalObjects implements FileWriting {
 
   @Override
   public FSDataOutputStream create(Path file) throws IOException {
-    // Fail early. Otherwise the writer would find out only after writing everything.
+    // Fail early if the name is taken. The conditional write would detect that only after the whole
+    // file has been written.
     if (fileSystem.exists(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }

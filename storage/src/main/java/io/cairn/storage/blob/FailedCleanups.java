@@ -4,7 +4,10 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs failed clean-ups, which have no caller to throw to. The file stays as an orphan. */
+/**
+ * Logs a failure to clean up a file. There is no caller to which such a failure could be thrown, so
+ * the file is left behind as an orphan.
+ */
 final class FailedCleanups {
 
   private static final Logger LOG = LoggerFactory.getLogger(FailedCleanups.class);

@@ -92,7 +92,8 @@ final class ForeignListing {
     try (FSDataInputStream in = hdfs.open(status.getPath())) {
       return in instanceof HdfsDataInputStream file ? file.getVisibleLength() : status.getLen();
     } catch (IOException e) {
-      // One unreadable file must not fail the listing. Its reader will get the same error.
+      // One unreadable file must not fail the whole listing. The error is reported later, when the
+      // file is opened for reading.
       log.debug("the length of {} is not known now", status.getPath(), e);
       return status.getLen();
     }

@@ -35,8 +35,8 @@ import org.apache.hadoop.util.functional.FutureIO;
 final class HadoopBlobStore implements BlobStore {
 
   /**
-   * The size of an HDFS packet. It is four times the default, because every packet involves two
-   * threads and an acknowledgement.
+   * The size of an HDFS packet. This is four times Hadoop's default, so that fewer packets are
+   * sent. Each packet costs a hand-over between two threads and an acknowledgement.
    */
   private static final int PACKET_BYTES = 256 << 10;
 
@@ -53,8 +53,9 @@ final class HadoopBlobStore implements BlobStore {
   private static final String CHECKSUM_KEY = "dfs.bytes-per-checksum";
 
   /**
-   * The client's timeouts and limits. The write timeout must stay far above the socket timeout.
-   * With both at 4 s, losing one DataNode fails the stream instead of continuing with the others.
+   * The client's timeouts and limits. The write timeout must stay far above the socket timeout. If
+   * both are 4 s, the loss of one DataNode fails the whole stream, although the stream could
+   * continue with the other DataNodes.
    */
   static final Map<String, String> DEFAULT_SETTINGS =
       Map.ofEntries(
@@ -112,8 +113,9 @@ final class HadoopBlobStore implements BlobStore {
   }
 
   /**
-   * Opens the store. Hadoop runs with Cairn's class loader during this call, because a task's
-   * thread has the job's class loader, which cannot see Hadoop.
+   * Opens the store. During this call, the thread's context class loader is set to Cairn's own. The
+   * caller may be a task's thread, which normally has the job's class loader, and that loader
+   * cannot see Hadoop.
    */
   static HadoopBlobStore open(URI root, Map<String, String> settings) throws IOException {
     ClassLoader callers = Thread.currentThread().getContextClassLoader();

@@ -13,7 +13,10 @@ import org.apache.hadoop.security.AccessControlException;
 /** Translates Hadoop's exceptions into those that {@link BlobStore} documents. */
 final class HadoopFailures {
 
-  /** This exception is matched by name, because its class belongs to the NameNode. */
+  /**
+   * This exception is matched by name, because its class is part of the NameNode's code and not of
+   * the HDFS client.
+   */
   private static final String RECOVERY_IN_PROGRESS =
       "org.apache.hadoop.hdfs.protocol.RecoveryInProgressException";
 
@@ -52,9 +55,9 @@ final class HadoopFailures {
   }
 
   /**
-   * Returns whether HDFS reports the file as still being created. HDFS does so for a minute after
-   * the writer was killed or the create call timed out. Such a file exists and can be deleted like
-   * any other leftover file.
+   * Returns whether HDFS reports the file as still being created. HDFS keeps reporting this for a
+   * minute after the writer was killed or the create call timed out. Such a file exists and can be
+   * deleted like any other leftover file.
    */
   private static boolean isBeingWritten(IOException failure) {
     return failure instanceof AlreadyBeingCreatedException

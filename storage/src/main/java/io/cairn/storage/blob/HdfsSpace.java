@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether an HDFS write failed because the disks are full. The NameNode reports the same
- * error for full disks and for unreachable DataNodes, so this class asks it how much space is left.
+ * error for full disks and for unreachable DataNodes. To tell the two cases apart, this class asks
+ * the NameNode how much space is left.
  */
 final class HdfsSpace {
   /** Matches the NameNode's error when DataNodes are running but none of them accepts a block. */
@@ -26,7 +27,8 @@ final class HdfsSpace {
     }
     try {
       FsStatus status = files.getStatus(file);
-      // A NameNode that has just become active knows its DataNodes before it knows their capacity.
+      // A NameNode that has just become active does not know the capacity of its DataNodes yet, and
+      // reports 0. That does not mean that the disks are full.
       boolean known = status.getCapacity() > 0;
       if (known && status.getRemaining() < files.getDefaultBlockSize(file)) {
         IOException full =

@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs the process in to Hadoop with Kerberos and keeps the login renewed. A process has only one
- * login. A second login would permanently break the clients of the first once their ticket expired.
- * This class is thread-safe.
+ * login. After a second login, the Hadoop clients that use the first login would fail permanently
+ * once their ticket expired. This class is thread-safe.
  *
  * <p>A background thread renews the login after four fifths of the ticket's lifetime, and retries
- * until it succeeds. Hadoop's own renewal is not good enough: it runs on the first caller after the
- * ticket has expired, drops the old ticket before it has a new one, and does not retry. This class
- * therefore first checks through {@link KerberosIdentity} that a ticket is available, and only then
- * lets Hadoop log in.
+ * until it succeeds. Hadoop's own renewal is not good enough. It runs only after the ticket has
+ * expired, on the thread of the next caller. It also drops the old ticket before it has a new one,
+ * and does not retry. This class therefore first checks through {@link KerberosIdentity} that a
+ * ticket is available, and only then lets Hadoop log in.
  */
 final class KerberosLogin {
 
@@ -37,7 +37,10 @@ final class KerberosLogin {
 
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /** Hadoop's minimum pause between two logins. Its default is longer than a short ticket lasts. */
+  /**
+   * The Hadoop property for the minimum pause between two logins. This class lowers it, because a
+   * short-lived ticket would expire during the default pause.
+   */
   private static final String LEAST_PAUSE = "hadoop.kerberos.min.seconds.before.relogin";
 
   private static final KerberosLogin PROCESS = new KerberosLogin();

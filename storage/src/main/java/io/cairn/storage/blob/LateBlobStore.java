@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stands in for a store that could not be opened yet. Every call tries to open the store again, and
- * throws the reason if that still fails. A process can therefore start before the store's host name
- * resolves or its Kerberos login works. This class is thread-safe.
+ * throws an exception if opening still fails. A process can therefore start before the store's host
+ * name resolves or its Kerberos login works. This class is thread-safe.
  */
 final class LateBlobStore implements BlobStore {
 

@@ -42,9 +42,10 @@ import software.amazon.awssdk.services.s3.S3Client;
 final class S3Clients extends DefaultS3ClientFactory {
 
   /**
-   * The pauses between retries. Eight retries take 9 to 18 s. Hadoop then repeats the whole series
-   * four times, after pauses of about 0.5, 1, 2 and 4 s. An outage of one minute therefore fails no
-   * call, and work resumes at most 6 s after it ends. After a longer outage, the caller must retry.
+   * The pauses between the retries of a request. Eight retries take 9 to 18 s. Hadoop then repeats
+   * the whole series four times, after pauses of about 0.5, 1, 2 and 4 s. No call therefore fails
+   * during an outage of up to one minute, and work resumes at most 6 s after the outage ends. After
+   * a longer outage, the caller must retry.
    */
   static final BackoffStrategy PAUSES =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofMillis(200), Duration.ofSeconds(4));
@@ -118,7 +119,8 @@ final class S3Clients extends DefaultS3ClientFactory {
                 .maxAttempts(1 + Math.max(0, further))
                 .backoffStrategy(PAUSES)
                 .throttlingBackoffStrategy(PAUSES)
-                // The circuit breaker would stop the retries of all requests early.
+                // After many failures, the SDK's circuit breaker would stop all requests from
+                // retrying before they have used up their attempts.
                 .circuitBreakerEnabled(false)
                 .build());
   }

@@ -28,8 +28,8 @@ final class UnpackedLibrary {
   private static final String PREFIX = "rocksdb-";
 
   /**
-   * All users may read the library, because the service often runs as another user than the
-   * installer.
+   * All users may read the library, because the service often runs under a different user than the
+   * one who installed it.
    */
   private static final FileAttribute<?> READABLE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r--r--"));
@@ -100,7 +100,10 @@ final class UnpackedLibrary {
     }
   }
 
-  /** Deletes the copies of other versions. Running processes keep the code they have mapped. */
+  /**
+   * Deletes the copies of other versions. Running processes are not affected, because they have
+   * already mapped the library into memory.
+   */
   private void deleteOthersThan(Path current) throws IOException {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(installation, PREFIX + "*")) {
       for (Path directory : all) {

@@ -3,11 +3,12 @@ package io.cairn.storage.snapshot;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the upload bandwidth with a token bucket. The bucket is stored as the time at which all
- * reserved bytes will have been paid for (the "generic cell rate algorithm", ITU-T I.371).
+ * Limits the upload bandwidth with a token bucket. Instead of a token count, this class stores the
+ * time by which all reserved bytes will have been sent at the allowed rate (the "generic cell rate
+ * algorithm", ITU-T I.371).
  *
- * <p>This class only computes delays. The caller does the waiting, so that it can be cancelled.
- * This class is thread-safe.
+ * <p>This class only computes delays. The caller does the waiting, so that the wait can be
+ * cancelled. This class is thread-safe.
  */
 final class BandwidthLimit {
 

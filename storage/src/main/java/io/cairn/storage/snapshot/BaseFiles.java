@@ -12,14 +12,17 @@ import org.jspecify.annotations.Nullable;
  * Decides which files an incremental snapshot reuses from its base snapshot instead of uploading
  * them again. This class is thread-safe.
  *
- * <p>A file can live for thousands of checkpoints, and a snapshot's handle must list every segment
- * that the snapshot needs. If there are too many segments, the snapshot stops using those that hold
- * the least of its data and uploads that data again. This costs little per checkpoint and lets the
- * old segments be deleted.
+ * <p>A snapshot's handle must list every segment that the snapshot needs. A file can live for
+ * thousands of checkpoints, so that list can grow long. If it has too many segments, the snapshot
+ * stops using the segments that hold the least of its data, and uploads that data again. The extra
+ * upload is small for each checkpoint, and it allows the old segments to be deleted.
  */
 final class BaseFiles {
 
-  /** The maximum number of older segments to reuse. It is half of what a handle can list. */
+  /**
+   * The maximum number of older segments to reuse. This is half the number of segments that a
+   * handle can list.
+   */
   static final int MAX_SEGMENTS = 256;
 
   private BaseFiles() {}
@@ -42,7 +45,10 @@ final class BaseFiles {
     return reusable;
   }
 
-  /** Returns the segments beyond the limit, choosing those that hold the least of these files. */
+  /**
+   * Returns the segments to stop using, so that at most {@link #MAX_SEGMENTS} remain. It chooses
+   * the segments that hold the fewest bytes of the given files.
+   */
   private static Set<String> abandoned(Map<SnapshotFile, SnapshotIndex.StoredFile> files) {
     Map<String, Long> bytes = new HashMap<>();
     for (SnapshotIndex.StoredFile stored : files.values()) {

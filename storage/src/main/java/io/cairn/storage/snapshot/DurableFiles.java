@@ -32,7 +32,7 @@ public final class DurableFiles {
   }
 
   /**
-   * Writes a file and syncs its content but not its name. The caller must call {@link
+   * Writes a file and syncs its content, but not its directory entry. The caller must call {@link
    * #syncDirectory} afterwards. This saves syncs when several files are written to a directory that
    * no reader uses yet.
    */

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a snapshot is stored inside its handle instead of being uploaded. That is the
- * case if the snapshot consists only of a small operator state file.
+ * Decides whether a snapshot is stored inside its handle instead of being uploaded. A snapshot is
+ * stored inline if it consists only of a small operator state file.
  */
 final class InlineSnapshots {
 

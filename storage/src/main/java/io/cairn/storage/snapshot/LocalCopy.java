@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot on the local disk whose files can save a download during a restore. A file is used
- * only if the copy lists exactly that file and its content has the expected length and CRC32C. This
- * class is thread-safe.
+ * A snapshot on the local disk, from which a restore can take files instead of downloading them. A
+ * local file is used only if the snapshot's file list has an identical entry for it, and its
+ * content has the expected length and CRC32C. This class is thread-safe.
  */
 final class LocalCopy {
 

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A task's snapshot on this machine. It is normally a directory of files, which also contains their
- * list as {@value #LIST_FILE}. A small snapshot can instead be held in memory, and its owner is
- * then responsible for persisting it.
+ * A task's snapshot on this machine. It is normally a directory that holds the snapshot's files and
+ * a list of them, named {@value #LIST_FILE}. A small snapshot can instead be held in memory, and
+ * its owner is then responsible for persisting it.
  *
  * @param directory the snapshot's directory, absolute or relative to the working directory. It does
  *     not exist for an in-memory snapshot.
@@ -23,7 +23,10 @@ import java.util.UUID;
  */
 public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes content) {
 
-  /** The maximum size of an in-memory snapshot. It fits a small state plus encoding overhead. */
+  /**
+   * The maximum size of an in-memory snapshot. This is enough for a small state plus the overhead
+   * of its encoding.
+   */
   public static final int MAX_BYTES_IN_MEMORY = 64 << 10;
 
   /** The name of the file that holds the task's operator state. Every snapshot has this file. */

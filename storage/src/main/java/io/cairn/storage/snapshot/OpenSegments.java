@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps the segments open that one restore reads, so that each is opened only once. There are at
- * most as many as one handle lists. An open segment holds a connection only while it is being read.
- * This class is thread-safe.
+ * Holds the open segments of one restore, so that each segment is opened only once. Their number is
+ * limited by the number of segments that a snapshot handle can list. An open segment holds a
+ * connection only while it is being read. This class is thread-safe.
  */
 final class OpenSegments implements AutoCloseable {
 

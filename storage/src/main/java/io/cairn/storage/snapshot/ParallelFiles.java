@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class ParallelFiles {
 
   /**
-   * The maximum number of threads, from two to four depending on the machine. With two, one file is
-   * read while another is written. More would not help, because an agent also restores several
-   * tasks at the same time.
+   * The maximum number of threads, from two to four depending on the machine. Two threads allow one
+   * file to be read while another is written. More than four would not help, because an agent also
+   * restores several tasks at the same time.
    */
   static final int MAX_THREADS =
       Math.max(2, Math.min(4, Runtime.getRuntime().availableProcessors()));

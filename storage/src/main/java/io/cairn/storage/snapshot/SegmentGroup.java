@@ -50,7 +50,10 @@ final class SegmentGroup {
     }
   }
 
-  /** Removes a member. Returns false if the group has been cancelled, which includes the member. */
+  /**
+   * Removes a member. Returns false if the group has been cancelled, in which case the member is
+   * cancelled with it.
+   */
   boolean remove(UploadMember member) {
     lock.lock();
     try {

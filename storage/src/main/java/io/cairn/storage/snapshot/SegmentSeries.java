@@ -23,14 +23,15 @@ final class SegmentSeries {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentSeries.class);
 
   /**
-   * The size of every block except the last of a file. A block of this size stays in the
-   * processor's cache while it is read, checksummed and copied. This also speeds up restores.
+   * The size of every block except the last block of a file. A block of this size stays in the
+   * processor's cache while it is read, checksummed and copied. Restores benefit from the cache in
+   * the same way.
    */
   private static final int BLOCK_BYTES = 256 << 10;
 
   /**
-   * The maximum number of segments for one snapshot's upload. A handle can list 512 segments,
-   * including those of older checkpoints.
+   * The maximum number of segments for one snapshot's upload. It is far below the 512 segments that
+   * a handle can list, because the handle also lists the reused segments of older checkpoints.
    */
   static final int MAX_SEGMENTS = 64;
 
@@ -39,7 +40,10 @@ final class SegmentSeries {
   private final SegmentOutput.Gate gate;
   private final Executor closers;
 
-  /** The paths of the segments whose closing was started, whether or not it succeeded. */
+  /**
+   * The paths of the segments that this series has begun to close, whether or not closing
+   * succeeded.
+   */
   private final List<String> closed = new ArrayList<>();
 
   private final byte[] blockBuffer = new byte[BLOCK_BYTES];
@@ -125,8 +129,8 @@ final class SegmentSeries {
   }
 
   /**
-   * Starts closing the current segment. It first waits for the previous segment, so that at most
-   * two are open.
+   * Starts closing the current segment. It first waits until the previous segment is closed, so
+   * that at most two segments are open.
    */
   private void closeInBackground() throws IOException {
     SegmentOutput full = current;

@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 public final class SegmentUploader implements AutoCloseable {
 
   /**
-   * The size, 32 MiB, at which a segment accepts no more snapshots. The limit keeps small snapshots
-   * from waiting indefinitely.
+   * The size, 32 MiB, at which a segment accepts no more snapshots. A snapshot is complete only
+   * when its segment is closed, so without this limit a small snapshot could wait indefinitely.
    */
   public static final long MAX_GROUP_BYTES = 32L << 20;
 

@@ -7,7 +7,7 @@ import java.util.UUID;
  * Identifies one file of a snapshot.
  *
  * <p>The name alone is not unique. Two state stores that were restored from the same snapshot
- * continue with the same file numbers, so they give different files the same name.
+ * continue with the same file numbers, so they create different files that have the same name.
  *
  * @param name the path relative to the snapshot's directory, with {@code /} as the separator
  * @param writer the id of the state store instance that wrote the file

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredIndexes {
 
-  /** The cache size: one base snapshot for each task that an agent can host, a few KiB each. */
+  /**
+   * The maximum number of cached indexes. This allows one base snapshot for each task that an agent
+   * can host. An index needs a few KiB.
+   */
   private static final int MAX_REMEMBERED = 256;
 
   private final BlobStore store;

@@ -81,7 +81,10 @@ final class UploadQueue {
     return null;
   }
 
-  /** Lets a retried group accept members again, unless another group with its key already does. */
+  /**
+   * Lets a retried group accept members again, unless another group with the same key is already
+   * accepting members.
+   */
   synchronized void accept(SegmentGroup group) {
     accepting.putIfAbsent(group.key(), group);
   }

@@ -20,10 +20,16 @@ public record UploadSettings(
     Duration firstBackoff,
     Duration maxBackoff) {
 
-  /** With two workers, one can read from disk while the other waits for the blob store. */
+  /**
+   * The default number of workers. With two, one can read from disk while the other waits for the
+   * blob store.
+   */
   public static final int DEFAULT_WORKERS = 2;
 
-  /** A segment of 127 MiB, plus its index and footer, fits into one HDFS block. */
+  /**
+   * The default segment size, 127 MiB. Such a segment, plus its index and footer, fits into one
+   * HDFS block.
+   */
   public static final long DEFAULT_SEGMENT_BYTES = 127L << 20;
 
   /** Checks the ranges. */

@@ -28,7 +28,10 @@ final class UploadWorkers {
 
   private static final Logger LOG = LoggerFactory.getLogger(UploadWorkers.class);
 
-  /** After this many refusals in a row, the upload fails with the file system's error. */
+  /**
+   * The number of consecutive {@link BlobRefusedException}s after which an upload fails instead of
+   * being retried.
+   */
   private static final int MAX_REFUSALS = 4;
 
   /** How long {@link #close} waits for threads that are stuck in a call to the blob store. */

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * entry therefore makes reads faster. Only the store's owner thread may use this class.
  */
 final class Appends {
-  /** The capacity, equal to four write buffers. Flushing it delays a barrier by 1 to 2 ms. */
+  /**
+   * The capacity of this buffer, which is four times that of a {@link WriteBuffer}. Flushing a full
+   * buffer delays a checkpoint barrier by 1 to 2 ms.
+   */
   private static final int MAX_BYTES = 4 * WriteBuffer.MAX_BYTES;
 
   /** The estimated memory that the Java objects of one row need. */

@@ -21,14 +21,14 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Turns the content that a RocksDB database had at a checkpoint barrier into a set of files. At the
- * barrier, the store's owner thread freezes the memtables. Another thread then waits until RocksDB
- * has flushed them, and hard-links the resulting files. Until then, {@link WritePressure} keeps
- * newer writes from being flushed.
+ * A <i>cut</i> turns the content that a RocksDB database had at a checkpoint barrier into a set of
+ * files. At the barrier, the store's owner thread freezes the memtables. Another thread then waits
+ * until RocksDB has flushed them, and hard-links the resulting files.
  *
- * <p>The cut is <i>captured</i> once it has noted RocksDB's live files and the current length of
- * the manifest. Newer writes may be flushed from then on. This is safe because RocksDB only appends
- * to a manifest, and file deletion is disabled until the files are linked.
+ * <p>The cut is <i>captured</i> once it has recorded RocksDB's live files and the current length of
+ * the manifest. Until then, {@link WritePressure} keeps newer writes from being flushed. Flushing
+ * them afterwards is safe, because RocksDB only appends to a manifest, and file deletion is
+ * disabled until the files are linked.
  *
  * <p>RocksDB's own checkpoint feature is not suitable. It flushes first, so it would include writes
  * made after the barrier.
@@ -47,8 +47,8 @@ final class BarrierCut {
   private static final int POLLS_PER_PROBE = 64;
 
   /**
-   * How often capturing is tried. It takes two calls to RocksDB, whose results disagree if a
-   * compaction ends between them.
+   * The maximum number of attempts to capture the cut. Each attempt makes two calls to RocksDB. If
+   * a compaction ends between these calls, their results disagree and the attempt is repeated.
    */
   private static final int MAX_CAPTURE_ATTEMPTS = 16;
 
@@ -112,7 +112,10 @@ final class BarrierCut {
     }
   }
 
-  /** Converts a RocksDB error, into a {@link CorruptStateException} if it reports damaged files. */
+  /**
+   * Converts a RocksDB error into an IOException. If the error reports damaged files, the result is
+   * a {@link CorruptStateException}.
+   */
   static IOException failure(String what, RocksDBException e) {
     String shown = what + ": " + e.getMessage();
     boolean damaged = e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
@@ -127,7 +130,10 @@ final class BarrierCut {
     return captured;
   }
 
-  /** Waits until newer writes may be flushed, because the cut is captured, failed or cancelled. */
+  /**
+   * Waits until the cut has been captured, has failed or has been cancelled. Newer writes may be
+   * flushed afterwards.
+   */
   synchronized void awaitCaptured() throws InterruptedException {
     while (!captured) {
       wait();
@@ -262,7 +268,8 @@ final class BarrierCut {
         Files.createLink(target.resolve(name), directory.resolve(name));
       } else if (name.startsWith(MANIFEST_PREFIX)) {
         copy(directory.resolve(name), target.resolve(name), live.manifestFileSize);
-        // Write a new CURRENT file. The database's own may already name a newer manifest.
+        // Write a new CURRENT file, because the database's CURRENT file may already name a newer
+        // manifest.
         byte[] current = (name + "\n").getBytes(StandardCharsets.US_ASCII);
         DurableFiles.writeUnnamed(target.resolve(CURRENT), current);
       }

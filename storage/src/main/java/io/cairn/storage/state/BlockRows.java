@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a task's {@link TaskBlocks} as rows of its database. Each block is stored like a keyed
- * value, whose key is the series name followed by the block number (8 bytes, big-endian). A series
- * is placed in the first key group that the task owned when it wrote the series, and it moves with
- * that key group in a rescale.
+ * value, whose key is the name of the block's series followed by the block number (8 bytes,
+ * big-endian). A new series is placed in the first of the key groups that the task owns. In a
+ * rescale, the series moves with that key group.
  *
  * <p>Any thread may call {@link #get}. Only the store's owner thread may call the other methods.
  */
@@ -27,7 +27,10 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
   /** Readers hold the read lock, which keeps the database from being closed during a read. */
   private final ReadWriteLock open = new ReentrantReadWriteLock();
 
-  /** The key group of each existing series. After a rescale, it may not be the task's first. */
+  /**
+   * The key group of each existing series. After a rescale, a series may be in any of the task's
+   * key groups, not only in the first one.
+   */
   private final Map<String, Integer> groups = new TreeMap<>();
 
   private boolean closed;
@@ -60,7 +63,7 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
   @Override
   public void put(String series, long number, byte[] block) {
     family.putUncached(rowOf(series, number), block);
-    family.flush(); // Other threads read blocks directly from RocksDB.
+    family.flush(); // Flush now, because other threads read blocks directly from RocksDB.
   }
 
   @Override

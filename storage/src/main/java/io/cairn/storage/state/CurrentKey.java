@@ -7,9 +7,10 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the key to which all keyed states of a store currently refer. The key is kept as the prefix
- * that all its rows share: the key group (2 bytes), the key's length (4 bytes) and the serialized
- * key. Numbers are big-endian. Only the store's owner thread may use this class.
+ * Holds the current key, which applies to all keyed states of a store. The key is held as the
+ * prefix that all RocksDB rows of this key share: the key group (2 bytes), the key's length (4
+ * bytes) and the serialized key. Numbers are big-endian. Only the store's owner thread may use this
+ * class.
  */
 final class CurrentKey {
 

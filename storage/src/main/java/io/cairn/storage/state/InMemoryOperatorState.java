@@ -62,8 +62,8 @@ final class InMemoryOperatorState implements OperatorStateStore {
                     content,
                     origin,
                     in -> readEntries(in, InMemoryOperatorState::readBlob));
-            // An unknown magic string also ends up here, because the newest format gives the best
-            // error message.
+            // A file with an unknown magic string is also read as the newest format, because that
+            // fails with the most helpful error message.
             default -> SealedBytes.unseal(ROWS_MAGIC, content, origin, state::readEntriesAndRows);
           };
       entries.forEach(state::put);

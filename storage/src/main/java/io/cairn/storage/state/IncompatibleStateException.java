@@ -8,7 +8,10 @@ public final class IncompatibleStateException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Longer schemas and differences are shortened, so that the advice after them stays visible. */
+  /**
+   * The maximum number of characters that a message shows of the schemas or of their difference.
+   * Longer texts are shortened, so that the advice at the end of the message stays visible.
+   */
   private static final int SHOWN_CHARS = 160;
 
   /**

@@ -61,7 +61,9 @@ public final class KeyedStateStore implements AutoCloseable {
     this.operatorState =
         InMemoryOperatorState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE));
     if (operatorState.rows().isPresent()) {
-      // If there is also a database, an earlier process created it from these rows. Discard it.
+      // The operator state file holds the rows of a small keyed state. If the directory also has a
+      // database, an earlier process created it from these rows. Discard that database and create
+      // it again.
       StateRescale.deleteAll(databaseDirectory());
       database = StateDatabase.open(databaseDirectory(), settings, operatorState.rows());
       operatorState.forgetRows();
@@ -88,8 +90,8 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Opens a store in a new directory after a rescale, built from the state of the old tasks. Their
-   * directories are changed and cannot be used afterwards.
+   * Opens a store in a new directory after a rescale, and builds its content from the state of the
+   * old tasks. The directories of the old tasks are changed and cannot be used afterwards.
    *
    * @throws IncompatibleStateException if the old tasks' states are incompatible with each other,
    *     or an operator state blob cannot be redistributed

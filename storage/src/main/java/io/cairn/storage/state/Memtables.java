@@ -9,12 +9,12 @@ import org.rocksdb.Status;
 
 /**
  * Measures, freezes and flushes the memtables of one RocksDB database. Memtables are RocksDB's
- * in-memory write buffers. Each column family has one active memtable, which receives the writes.
- * It may also have frozen ones, which RocksDB flushes to files in the background.
+ * in-memory write buffers. Each column family has one active memtable, which receives the writes. A
+ * column family may also have frozen memtables, which RocksDB flushes to files in the background.
  *
- * <p>Only this class freezes memtables, because RocksDB's own limits are set higher than Cairn's.
- * This keeps writes made after a barrier out of the files until the {@link BarrierCut} is captured.
- * Only the store's owner thread may use this class.
+ * <p>RocksDB never freezes a memtable by itself, because its limits are set higher than Cairn's.
+ * Only this class does so. Cairn can therefore keep writes made after a barrier out of the files
+ * until the {@link BarrierCut} is captured. Only the store's owner thread may use this class.
  */
 final class Memtables implements AutoCloseable {
 
@@ -64,8 +64,8 @@ final class Memtables implements AutoCloseable {
   }
 
   /**
-   * Freezes memtables without waiting for their flush. During a write stall RocksDB rejects that,
-   * and this method then waits for the flush instead.
+   * Freezes memtables without waiting for their flush. During a write stall, RocksDB rejects such a
+   * non-blocking flush. This method then falls back to a blocking flush.
    */
   private void freeze(List<ColumnFamilyHandle> which) throws RocksDBException {
     try {

@@ -18,8 +18,8 @@ public interface OperatorStateStore {
   int MAX_BYTES = 16 << 20;
 
   /**
-   * The name prefix of the runtime's own entries. They do not count towards {@link #MAX_BYTES},
-   * because the runtime limits them itself.
+   * The name prefix of the runtime's own entries. These entries do not count towards {@link
+   * #MAX_BYTES}, because the runtime limits their size itself.
    */
   String RUNTIME_PREFIX = "cairn.";
 

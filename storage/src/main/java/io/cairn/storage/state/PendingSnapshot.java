@@ -82,8 +82,8 @@ public final class PendingSnapshot {
   }
 
   /**
-   * Works like {@link #finish}, but returns a small snapshot in memory. The caller is responsible
-   * for making such a snapshot durable.
+   * Works like {@link #finish}, but a snapshot that is small enough is returned in memory instead
+   * of being written to disk. The caller is responsible for making such a snapshot durable.
    */
   public LocalSnapshot finishSmallInMemory() throws IOException {
     if (cut != null || operatorState.length > LocalSnapshot.MAX_BYTES_IN_MEMORY) {
@@ -165,8 +165,9 @@ public final class PendingSnapshot {
   }
 
   /**
-   * Tries to delete the incomplete snapshot, whose links would keep disk space in use. If that
-   * fails, the owner of the parent directory recognizes the leftovers by their missing file list.
+   * Tries to delete the incomplete snapshot, because its hard links would keep disk space in use.
+   * If deleting fails, the owner of the parent directory can tell that the snapshot is incomplete,
+   * because it has no file list.
    */
   private void discard() {
     try (Stream<Path> found = Files.walk(directory)) {

@@ -5,9 +5,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches about a thousand recent lookups of a state that the {@link RowCache} cannot hold: larger
- * rows, and rows that do not exist. This helps joins, which look up the same few rows repeatedly,
- * such as an auction for each of its bids.
+ * Caches the results of about a thousand recent lookups in one state. It covers the results that
+ * the {@link RowCache} cannot hold: rows that are too large for that cache, and rows that do not
+ * exist. This helps joins, which look up the same few rows repeatedly. For example, a join looks up
+ * the same auction for each of its bids.
  *
  * <p>The cache is direct-mapped: a row's hash determines its only slot. Only the store's owner
  * thread may use this class.
@@ -21,7 +22,10 @@ final class RecentRows {
   /** The estimated overhead of the three Java objects of a cached row. */
   private static final int OVERHEAD_BYTES = 64;
 
-  /** Memory is reserved in steps of this size, because all threads contend for the budget. */
+  /**
+   * Memory is reserved from the budget in steps of this size. Reserving it row by row would be
+   * slow, because all threads contend for the budget.
+   */
   private static final int STEP_BYTES = 16 << 10;
 
   /** A cached row. The value is null if the row does not exist. The arrays must not be changed. */

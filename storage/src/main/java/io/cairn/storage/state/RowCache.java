@@ -12,14 +12,16 @@ import org.jspecify.annotations.Nullable;
  * {@value #WAYS} slots. When a bucket is full, new rows replace its slots round-robin. All slots
  * are in one byte array, so a million rows do not create a million objects.
  *
- * <p>A second array holds one tag byte of each slot's hash. A lookup compares the 16 tags of a
- * bucket as two longs, and then usually reads only one slot. With 16 slots per bucket, almost no
- * bucket of a half-full cache overflows. With four, one row in seven would be in an overflowing
- * bucket, and a miss costs as much as fifty hits.
+ * <p>A second array holds a one-byte tag for each slot, taken from the hash of the slot's row. A
+ * lookup compares the 16 tags of a bucket as two longs, and then usually reads only one slot.
+ *
+ * <p>The buckets are large because an overflowing bucket causes cache misses, and a miss costs as
+ * much as fifty hits. With 16 slots per bucket, almost no bucket of a half-full cache overflows.
+ * With four slots, one row in seven would be in an overflowing bucket.
  *
  * <p>Every cached value is also in RocksDB or in the {@link WriteBuffer}, so rows can be evicted at
- * any time. The cache grows as long as the memory budget allows, which all states of the process
- * share. Only the store's owner thread may use this class.
+ * any time. All states of the process share one memory budget, and the cache grows as long as that
+ * budget allows. Only the store's owner thread may use this class.
  */
 final class RowCache {
 
@@ -188,8 +190,8 @@ final class RowCache {
   }
 
   /**
-   * Returns the tag for a hash. It uses other bits than {@link #bucket}, and is never {@link
-   * #FREE}.
+   * Returns the tag for a hash. The tag is taken from different bits of the hash than the {@link
+   * #bucket}, and is never {@link #FREE}.
    */
   private static byte tag(int hash) {
     return (byte) (hash >>> 24 | 1);

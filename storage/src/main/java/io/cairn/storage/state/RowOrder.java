@@ -7,9 +7,10 @@ import java.util.Arrays;
  * position of the previous one, so sorted writes are much faster than random ones. Writes to the
  * same row keep their order. Only the store's owner thread may use this class.
  *
- * <p>Each write is represented by one long. It consists of the row's key group (2 bytes), the four
- * bytes from the position where the batch's row keys begin to differ, and the write's index (2
- * bytes). Rows that agree in those six key bytes stay unsorted, which only costs time.
+ * <p>For sorting, each write is represented by one long with three parts: the row's key group (2
+ * bytes), four further bytes of the row key, and the write's index (2 bytes). The four bytes start
+ * at the first position at which the batch's row keys differ. Rows that agree in all six key bytes
+ * stay unsorted, which is correct but makes their inserts slower.
  */
 final class RowOrder {
 

@@ -32,9 +32,10 @@ import org.rocksdb.WriteOptions;
  * An immutable copy of all rows of a small RocksDB database. A snapshot of a small state contains
  * these rows directly, instead of files that RocksDB would first have to write and sync.
  *
- * <p>Even for twenty rows, RocksDB's files need about ten syncs per task and 8 KiB, which is too
- * large to send inline in an ack. The drawback of this form is that the task's thread reads all
- * rows at the barrier, and that every checkpoint contains all of them.
+ * <p>Even for only twenty rows, writing RocksDB's files takes about ten syncs per task. The files
+ * also have a size of 8 KiB, which is too large to send inline in a checkpoint ack. Storing the
+ * rows directly has two drawbacks: the task's thread must read all rows at the barrier, and every
+ * checkpoint contains all rows instead of only the changes.
  *
  * @param families all column families, including the default one, each with its rows in key order
  */
@@ -52,7 +53,10 @@ record SmallRows(List<Family> families) {
    */
   private static final int MAX_SKIPPED_ENTRIES = 16_384;
 
-  /** The size that is added for each row, so that the number of empty rows is limited too. */
+  /**
+   * The number of bytes that each row counts in addition to its key and value. With this overhead,
+   * the size limit also limits the number of empty rows.
+   */
   private static final int ROW_OVERHEAD_BYTES = 2;
 
   private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
@@ -111,8 +115,8 @@ record SmallRows(List<Family> families) {
 
   /**
    * Converts a restored small state into a RocksDB database in the same directory, for callers that
-   * need database files. It does nothing if the state has no such rows or the database exists.
-   * Calls for the same directory must not overlap.
+   * need database files. It does nothing if the directory holds no small state or already has a
+   * database. Calls for the same directory must not run concurrently.
    */
   static void toFiles(Path directory) throws IOException {
     Path database = StateRescale.database(directory);
@@ -143,8 +147,9 @@ record SmallRows(List<Family> families) {
 
   /**
    * Combines the rows of several old tasks, keeping only the wanted key groups. Returns empty if
-   * the tasks' schemas differ or the number of key groups is not the wanted one. The caller must
-   * then merge real databases, which resolves or reports the difference.
+   * the tasks' schemas differ, or if their number of key groups differs from the wanted number. The
+   * caller must then fall back to merging RocksDB databases. That merge either resolves the
+   * difference or reports it as an error.
    *
    * @param parts the rows of the old tasks, in key group order
    */

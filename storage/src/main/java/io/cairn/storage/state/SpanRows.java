@@ -124,7 +124,10 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     }
   }
 
-  /** Visits each key that has data in any span once, like {@link StateFamily#forEachKey}. */
+  /**
+   * Works like {@link StateFamily#forEachKey}. Each key is visited once, even if it has data in
+   * several spans.
+   */
   void forEachKey(KeyVisitor visitor) {
     Set<ByteBuffer> seen = new HashSet<>(); // Holds the keys of the current key group only.
     int[] last = {-1};

@@ -14,10 +14,11 @@ import java.util.stream.Stream;
 
 /**
  * Remembers the writer and checksum of each SST file of a store, so that each file is checksummed
- * only once and uploaded only once. Any thread may use this class, but only one snapshot at a time.
+ * only once and uploaded only once. The writer is the id of the store instance that wrote the file.
+ * Any thread may use this class, but only for one snapshot at a time.
  *
  * <p>Restored SST files keep their original writer. A store never reuses a file number, so a writer
- * and a file name together identify one content.
+ * and a file name together uniquely identify the file's content.
  */
 final class SstCatalog {
 
@@ -61,7 +62,8 @@ final class SstCatalog {
     for (String name : names) {
       beforeEach.run();
       if (name.startsWith(databaseDirectory + "/OPTIONS")) {
-        continue; // This file only records the options, which the code sets anyway.
+        // Skip RocksDB's OPTIONS file, because Cairn sets all options when it opens a database.
+        continue;
       }
       if (name.endsWith(SST_SUFFIX)) {
         SnapshotFile file = known.get(name);

@@ -18,8 +18,9 @@ public final class StateAccessException extends RuntimeException {
 
   /**
    * Returns the message of a RocksDB error with its most important part first. RocksDB puts that
-   * part last, as in {@code While appending to file: PATH: No space left on device}. Other causes
-   * are not asked for their message, because they may come from a job's code.
+   * part last, as in {@code While appending to file: PATH: No space left on device}. For any other
+   * exception, this method returns an empty string without calling {@code getMessage}, because the
+   * exception may come from a job's code.
    */
   private static String reason(Throwable cause) {
     if (cause instanceof IOException && cause.getCause() instanceof RocksDBException inner) {

@@ -300,8 +300,8 @@ final class StateDatabase implements AutoCloseable {
   }
 
   /**
-   * Begins a snapshot of all writes so far. Later writes are not included and rarely have to wait
-   * for it. The previous cut must have ended.
+   * Begins a snapshot of all writes so far. Later writes are not included, and they rarely have to
+   * wait for the snapshot. The previous cut must have ended.
    */
   BarrierCut cut() throws IOException {
     pressure.awaitCut();

@@ -18,14 +18,14 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Reads and writes the rows of one state, which are one RocksDB column family. Only the store's
- * owner thread may use this class.
+ * Reads and writes the rows of one state, which are stored in one RocksDB column family. Only the
+ * store's owner thread may use this class.
  *
  * <p>A keyed operator reads and writes a row for every record, and a call into RocksDB costs more
- * than all its other work. Reads therefore go through the {@link RowCache} and {@link RecentRows},
- * which are updated on every write. Writes are batched in the {@link WriteBuffer}, which is flushed
- * before each snapshot or scan. The buffer holds only a few hundred writes, so that flushing it
- * does not delay a barrier for long.
+ * than all the operator's other work. Reads therefore go through the {@link RowCache} and {@link
+ * RecentRows}, which are updated on every write. Writes are batched in the {@link WriteBuffer},
+ * which is flushed before each snapshot or scan. The buffer holds only a few hundred writes, so
+ * that flushing it does not delay a barrier for long.
  */
 final class StateFamily {
 
@@ -190,8 +190,9 @@ final class StateFamily {
   }
 
   /**
-   * Deletes a range of rows and immediately drops the files that lie entirely within it. The rows
-   * may then be missing from a running snapshot too, so they must not be needed there.
+   * Deletes a range of rows and immediately drops the files that lie entirely within the range.
+   * This can also remove the rows from a snapshot that is being taken, so that snapshot must not
+   * need them.
    */
   void dropRange(byte[] from, byte[] until) {
     deleteRange(from, until);
@@ -405,8 +406,9 @@ final class StateFamily {
   }
 
   /**
-   * Returns the smallest key that is greater than all keys with the prefix. Such a key always
-   * exists, because a prefix begins with a key group and so never with 0xff.
+   * Returns the smallest key that is greater than all keys with the prefix. Such a key exists
+   * unless the prefix consists only of 0xff bytes. That cannot happen, because a prefix begins with
+   * a key group, whose first byte is at most 0x7f.
    */
   private static byte[] successor(byte[] prefix) {
     byte[] next = prefix.clone();

@@ -21,8 +21,8 @@ public record StateMemory(long bytes, int writeBufferPercent) {
   public static final int MIN_WRITE_BUFFER_PERCENT = 10;
 
   /**
-   * The largest allowed share. Write buffers can briefly reach 1.5 times their share, which must
-   * stay below 100 %.
+   * The largest allowed share for the write buffers. They can briefly grow to 1.5 times their
+   * share, and even then they must fit into the total budget.
    */
   public static final int MAX_WRITE_BUFFER_PERCENT = 60;
 

@@ -30,7 +30,10 @@ public final class StateRescale {
 
   private static final Logger LOG = LoggerFactory.getLogger(StateRescale.class);
 
-  /** The maximum number of small states to combine in memory, which have at most 4 MiB of rows. */
+  /**
+   * The maximum number of small states to combine in memory. Together they have at most 4 MiB of
+   * rows.
+   */
   private static final int MAX_SMALL_STATES = 256;
 
   private StateRescale() {}

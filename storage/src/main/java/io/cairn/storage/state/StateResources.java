@@ -19,15 +19,17 @@ import org.rocksdb.WriteBufferManager;
 
 /**
  * Holds the RocksDB memory and options that all state stores of a process share. The block cache
- * and the write buffers have one common budget. This class is thread-safe.
+ * and the write buffers have one common budget, of which the write buffers get a configured share.
+ * This class is thread-safe.
  *
  * <p>Write buffers are charged to the block cache, so cached blocks are evicted as the buffers
- * grow. Stores begin to flush when the write buffers reach 7/8 of their share. Buffers that are
- * being flushed still count. At 5/4 of the share, writers wait (see {@link WritePressure}), so the
- * buffers never exceed 1.5 times their share. {@link StateMemory} makes sure that this still fits
- * into the budget.
+ * grow. Stores begin to flush when the write buffers reach 7/8 of their share. A buffer keeps using
+ * memory until its flush has finished, so the total can still grow. At 5/4 of the share, writers
+ * wait (see {@link WritePressure}), so the buffers never exceed 1.5 times their share. {@link
+ * StateMemory} makes sure that even this peak fits into the budget.
  *
- * <p>The agent creates this object before its first store and closes it after its last one.
+ * <p>The agent creates this object before it opens its first store, and closes this object after it
+ * has closed its last store.
  */
 public final class StateResources implements AutoCloseable {
 
@@ -45,17 +47,18 @@ public final class StateResources implements AutoCloseable {
 
   /**
    * The number of sorted runs at which universal compaction starts merging the newer runs. More
-   * runs would slow down reads, which search each run. Fewer runs would increase uploads, because
-   * each compaction creates files that no checkpoint has yet.
+   * runs would slow down reads, which search each run. Fewer runs would mean more compactions and
+   * so more uploads, because each compaction creates new files that the next checkpoint must
+   * upload.
    */
   private static final int MAX_SORTED_RUNS = 10;
 
   /**
    * All runs are merged into one when the newer runs together reach this percentage of the oldest
-   * run's size. Each written byte is then uploaded about three times: after its flush, after a
-   * merge of the newer runs, and after the full merge. In return, the files take up to 2.2 times
-   * the size of the state. With RocksDB's default leveled compaction, randomly distributed writes
-   * are uploaded up to 19 times.
+   * run's size. With this value, each written byte is uploaded about three times: after its flush,
+   * after a merge of the newer runs, and after the full merge. With RocksDB's default leveled
+   * compaction, randomly distributed writes are uploaded up to 19 times. The drawback of this
+   * setting is that the files take up to 2.2 times the size of the state.
    */
   private static final int MERGE_ALL_AT_PERCENT = 110;
 
@@ -68,8 +71,9 @@ public final class StateResources implements AutoCloseable {
   private static final int STOP_AT_FILES = 96;
 
   /**
-   * The step by which a memtable grows, starting with its first row. With this size, 100 tasks with
-   * 4 states each start at 25 MiB. RocksDB's default of 1 MiB would make that 400 MiB.
+   * The step by which a memtable grows. A memtable allocates its first step as soon as it has one
+   * row. With this size, 100 tasks with 4 states each start with 25 MiB of memtables. With
+   * RocksDB's default of 1 MiB, they would start with 400 MiB.
    */
   private static final long ARENA_BLOCK_BYTES = 64L << 10;
 
@@ -87,9 +91,9 @@ public final class StateResources implements AutoCloseable {
   private static final String ONE_HINT_FOR_ALL = "fixed:1";
 
   /**
-   * The merge operator that appends to lists. Despite the "TEST" in its name, it is the right one:
-   * it joins all elements in one pass. The plain {@code StringAppendOperator} copies the whole list
-   * for each element, so a read takes quadratic time.
+   * The merge operator that appends to lists. Despite the "TEST" in its name, this operator is the
+   * right choice, because it joins all elements in one pass. The plain {@code StringAppendOperator}
+   * copies the whole list for each element, so a read takes quadratic time.
    */
   private static final String APPENDING = "{id=StringAppendTESTOperator;delimiter=}";
 
@@ -112,8 +116,8 @@ public final class StateResources implements AutoCloseable {
   private static final double HIGH_PRIORITY_SHARE = 0.25;
 
   /**
-   * The minimum size of a cache shard, each of which has its own lock. Write buffers are charged to
-   * random shards in units of 256 KiB, so small shards would overflow.
+   * The minimum size of a shard of the block cache. Each shard has its own lock. Write buffers are
+   * charged to random shards in units of 256 KiB, so small shards would overflow.
    */
   private static final long CACHE_SHARD_BYTES = 32L << 20;
 
@@ -127,11 +131,13 @@ public final class StateResources implements AutoCloseable {
     RocksLibrary.load();
     int processors = Runtime.getRuntime().availableProcessors();
     Env threads = Env.getDefault();
-    // Flush threads. Tasks take their snapshots at the same time and should not queue up.
+    // Flush threads. All tasks take their snapshots at the same time, and their flushes should not
+    // have to wait for each other.
     threads.setBackgroundThreads(Math.max(FLUSHERS, processors), Priority.HIGH);
     // Compaction threads. Half of the processors are left for the tasks.
     threads.setBackgroundThreads(Math.max(1, processors / 2), Priority.LOW);
-    // Full compactions can take minutes. They have their own threads so as not to delay others.
+    // Threads for full compactions. A full compaction can take minutes, and must not delay the
+    // smaller compactions.
     threads.setBackgroundThreads(Math.max(1, processors / 4), Priority.BOTTOM);
   }
 
@@ -211,8 +217,9 @@ public final class StateResources implements AutoCloseable {
   }
 
   /**
-   * Returns whether writing stores should start a flush. That is the case if active memtables use
-   * 7/8 of the share, or if they use half of it and all memtables together exceed it.
+   * Returns whether stores should start a flush when they write. That is the case if the active
+   * memtables use 7/8 of the write buffers' share. It is also the case if the active memtables use
+   * half of the share, and the active and frozen memtables together exceed the share.
    */
   boolean areWriteBuffersFull() {
     long active = activeBytes();

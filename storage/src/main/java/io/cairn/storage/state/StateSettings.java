@@ -9,9 +9,10 @@ import java.util.Objects;
  * @param resources the resources that all stores of the process share. They must outlive the store.
  * @param keyGroups the operator's number of key groups, from 1 to {@link KeyGroups#MAX}
  * @param range the key groups that this task owns
- * @param smallStateBytes the size of rows and operator state up to which a snapshot contains the
- *     rows directly instead of RocksDB's files. The maximum is {@value SmallRows#MAX_BYTES}, and 0
- *     turns this off.
+ * @param smallStateBytes the size limit for a small state, counting both keyed rows and operator
+ *     state. The snapshot of a small state contains the rows directly instead of RocksDB's files.
+ *     The limit may be at most {@value SmallRows#MAX_BYTES}. With a limit of 0, no state counts as
+ *     small.
  */
 public record StateSettings(
     StateResources resources, int keyGroups, KeyGroupRange range, int smallStateBytes) {

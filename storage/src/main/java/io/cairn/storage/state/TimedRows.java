@@ -9,16 +9,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the timers of all keys of a task and returns them in time order. Their number is limited
- * only by the disk. Only the store's owner thread may use this class.
+ * Stores the timers of all keys of a task and returns them in time order. The number of timers is
+ * limited only by the disk. Only the store's owner thread may use this class.
  *
  * <p>Each timer is one row. Its row key consists of the key group (2 bytes), the time (8 bytes),
  * the key's length (4 bytes), the key and a tag. The time's sign bit is flipped, so that times
  * before 1970 sort first. The tag distinguishes timers of the same key and time.
  *
  * <p>The earliest timers of each key group are also cached in memory, as in Apache Flink's {@code
- * RocksDBCachingPriorityQueueSet}. With few timers, RocksDB is never searched. With many, one
- * search loads dozens. After a restore, only the timers that are due soon are read.
+ * RocksDBCachingPriorityQueueSet}. If all timers fit into the cache, RocksDB is never searched.
+ * Otherwise, each search loads dozens of timers at once. After a restore, only the timers that are
+ * due soon are read.
  */
 public final class TimedRows {
 
@@ -28,7 +29,10 @@ public final class TimedRows {
   /** The offset in a row key at which the time ends. */
   static final int TIME_END = Short.BYTES + Long.BYTES;
 
-  /** The maximum number of cached timers for all key groups of a task, about one megabyte. */
+  /**
+   * The maximum number of cached timers for all key groups of a task. This many timers need about
+   * one megabyte.
+   */
   private static final int MAX_CACHED = 8_192;
 
   private static final int MAX_CACHED_PER_GROUP = 256;
@@ -36,9 +40,9 @@ public final class TimedRows {
 
   /**
    * The number of removed timers at which a key group gets a range deletion. Each removed timer
-   * leaves a tombstone, which the search for the first timer after a restore has to skip. One range
-   * deletion replaces them all, and the tombstones written since the last snapshot then take no
-   * space in files.
+   * leaves a tombstone. After a restore, the search for the first timer would have to skip all
+   * these tombstones. One range deletion replaces them all, and the tombstones written since the
+   * last snapshot then take no space in files.
    */
   private static final int RANGE_DELETION_THRESHOLD = 64;
 

@@ -44,7 +44,7 @@ final class WriteBuffer {
   private final int family;
   private byte[] data = new byte[FIRST_BYTES];
 
-  /** A hash index of the offset of each row's latest write. An empty slot holds 0. */
+  /** A hash table that maps each row to the offset of its latest write. An empty slot holds 0. */
   private final int[] index = new int[INDEX_SIZE];
 
   private final RowOrder order = new RowOrder(MAX_WRITES);

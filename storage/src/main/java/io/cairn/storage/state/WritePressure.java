@@ -10,29 +10,37 @@ import org.rocksdb.RocksDBException;
  * memtables of all stores within their budget, and keeps writes made after a barrier out of the
  * snapshot. Only the store's owner thread may use this class.
  *
- * <p>A full memtable is frozen. When all stores together are close to the budget, a writing store
- * also freezes its largest memtable. When they exceed the budget, a writing store waits for its own
- * flush. RocksDB's built-in write stall is not used for this, because it would also wait for the
- * flushes of other stores, whose disk may be full.
+ * <p>A memtable is frozen when it is full. When the memtables of all stores together are close to
+ * the budget, a store that writes also freezes its largest memtable. When they exceed the budget,
+ * such a store flushes its own memtables and waits for that flush. RocksDB's built-in write stall
+ * is not used for this, because it would also wait for the flushes of other stores, whose disk may
+ * be full.
  *
- * <p>Nothing is frozen while a {@link BarrierCut} is waiting for its files. Writes continue in
+ * <p>No memtable is frozen while a {@link BarrierCut} is waiting for its files. Writes continue in
  * memory until a memtable reaches {@link #MAX_BYTES} or the budget is exceeded. The writer then
- * waits for the cut.
+ * waits until the cut is captured.
  */
 final class WritePressure {
 
   /** A memtable with this many rows is full, because inserts get slower as it grows. */
   private static final int FULL_ROWS = 50_000;
 
-  /** A smaller memtable never counts as full, because every additional file slows down reads. */
+  /**
+   * A memtable below this size never counts as full, however many rows it has. Flushing it would
+   * create a small file, and every additional file slows down reads.
+   */
   private static final long MIN_BYTES = 4L << 20;
 
-  /** The maximum size of a memtable, even during a cut. At 32 MiB/s, this is a second of writes. */
+  /**
+   * The maximum size of a memtable, even while a cut is waiting for its files. At a write rate of
+   * 32 MiB/s, a memtable can absorb one second of writes.
+   */
   static final long MAX_BYTES = 32L << 20;
 
   /**
-   * The size at which RocksDB would freeze a memtable by itself. It is never reached, because a
-   * memtable exceeds {@link #MAX_BYTES} by less than {@link #BYTES_PER_CHECK}.
+   * The size at which RocksDB would freeze a memtable by itself. This size is never reached. This
+   * class freezes a memtable at {@link #MAX_BYTES}, and a memtable grows by less than {@link
+   * #BYTES_PER_CHECK} between two checks.
    */
   static final long ROCKSDB_LIMIT_BYTES = 36L << 20;
 

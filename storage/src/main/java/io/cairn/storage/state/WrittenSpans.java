@@ -20,8 +20,8 @@ final class WrittenSpans {
   private static final int FIRST_SLOTS = 256;
 
   /**
-   * The limit per state, which leaves most of the budget to the row caches. It is enough for two
-   * million rows.
+   * The maximum memory for the hashes of one state. It is enough for two million rows, and leaves
+   * most of the budget to the row caches.
    */
   private static final long MAX_BYTES = 16L << 20;
 
@@ -106,7 +106,10 @@ final class WrittenSpans {
     return hash == FREE ? 1 : hash;
   }
 
-  /** Enlarges a span's set. Returns false if the span was dropped for lack of memory instead. */
+  /**
+   * Enlarges a span's set of hashes. Returns false if there was not enough memory, in which case
+   * the span's hashes have been dropped.
+   */
   private boolean grow(long span, Hashes hashes) {
     int count = Math.max(FIRST_SLOTS, 2 * hashes.slots.length);
     while (!take((long) Integer.BYTES * (count - hashes.slots.length))) {

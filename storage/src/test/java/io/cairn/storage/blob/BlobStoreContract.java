@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every blob store promises. Each test uses a directory of its own. */
+/** What every blob store guarantees. Each test uses its own directory. */
 abstract class BlobStoreContract {
 
   private final String dir = "contract-" + UUID.randomUUID();

@@ -19,7 +19,10 @@ import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Parses a YAML configuration file and returns its top-level {@link ConfigSection}. */
 public final class ConfigFile {
-  /** A configuration has a few dozen lines, so a larger file must have been named by mistake. */
+  /**
+   * The maximum file size. A configuration has only a few dozen lines, so a file above this size
+   * must be the wrong file.
+   */
   private static final long MAX_BYTES = 1 << 20;
 
   private ConfigFile() {}

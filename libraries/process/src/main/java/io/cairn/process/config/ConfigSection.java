@@ -59,9 +59,11 @@ public final class ConfigSection {
   }
 
   /**
-   * Returns a required path. A relative path is returned as written, for the caller to resolve. A
-   * leading {@code ~/} means the {@link HomeDirectory}, unless the path exists under a directory
-   * literally named {@code ~}, which older releases created.
+   * Returns a required path. A relative path is returned as written, for the caller to resolve.
+   *
+   * <p>A leading {@code ~/} means the {@link HomeDirectory}. Older releases instead created a
+   * directory that is literally named {@code ~}. If the path exists in such a directory, it is
+   * returned as written.
    */
   public Path path(String key) {
     String written = text(key);
@@ -172,7 +174,10 @@ public final class ConfigSection {
     return List.copyOf(result);
   }
 
-  /** Returns a subsection with arbitrary keys as a map in file order. It is empty if absent. */
+  /**
+   * Returns a subsection with arbitrary keys as a map in file order. The map is empty if the
+   * subsection is absent.
+   */
   public Map<String, String> textMap(String key) {
     Map<String, String> result = new LinkedHashMap<>();
     if (has(key)) {

@@ -4,8 +4,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Finds the home directory of the user who runs this process. As in a shell, the variable {@code
- * HOME} takes precedence over the user database, which is all that Java consults.
+ * Finds the home directory of the user who runs this process. Java itself looks only in the
+ * operating system's user database. This class prefers the environment variable {@code HOME}, as a
+ * shell does.
  */
 public final class HomeDirectory {
   private HomeDirectory() {}

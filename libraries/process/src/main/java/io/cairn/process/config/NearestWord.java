@@ -7,10 +7,13 @@ import java.util.stream.Collectors;
 
 /** Guesses which known key a misspelled key was meant to be, for "did you mean" hints. */
 final class NearestWord {
-  /** The maximum edit distance for a guess. It is also limited to a third of the word's length. */
+  /**
+   * The maximum edit distance for a guess. The distance must also not exceed a third of the typed
+   * word's length.
+   */
   private static final int MAX_EDITS = 3;
 
-  /** A word also matches if it is a prefix of the other and has at least this many letters. */
+  /** Two words also match if one is a prefix of the other. This is the minimum prefix length. */
   private static final int MIN_BEGINNING = 3;
 
   private NearestWord() {}

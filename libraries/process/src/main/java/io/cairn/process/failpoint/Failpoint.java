@@ -60,7 +60,10 @@ public enum Failpoint {
     }
   }
 
-  /** Calls {@link #reached} if the condition holds. It is evaluated only while a plan is armed. */
+  /**
+   * Calls {@link #reached} if the condition holds. The condition is evaluated only while a plan is
+   * armed.
+   */
   public void reachedIf(BooleanSupplier counts) {
     if (plan.isPresent() && counts.getAsBoolean()) {
       reached();

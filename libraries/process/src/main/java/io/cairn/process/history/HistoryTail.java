@@ -17,7 +17,10 @@ public final class HistoryTail {
     lines = new LineTail(file);
   }
 
-  /** Returns the new complete events in order. Events that were rotated away unread are missed. */
+  /**
+   * Returns the new complete events in order. If the file is rotated between two calls, the unread
+   * events of the old file are missed.
+   */
   public List<HistoryEvent> poll() throws IOException {
     return lines.poll().stream().map(HistoryEvent::parse).flatMap(Optional::stream).toList();
   }

@@ -28,7 +28,7 @@ public final class HistoryWriter implements Closeable {
   /** The name of the history file in a process's data directory. */
   public static final String FILE_NAME = "history.jsonl";
 
-  /** The size at which the file is rotated, which is about 200,000 events. */
+  /** The size at which the file is rotated. A file of this size holds about 200,000 events. */
   public static final long MAX_BYTES = 32L << 20;
 
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -23,10 +23,16 @@ import java.util.regex.Pattern;
  * the process. This class is thread-safe, but only one thread at a time may consume output lines.
  */
 public final class ChildProcess implements Closeable {
-  /** How long to wait for a killed process. It ends at once unless the disk or machine is busy. */
+  /**
+   * How long to wait for a killed process to exit. Normally it exits at once, but a busy disk or
+   * machine can delay that.
+   */
   static final Duration KILL_BOUND = Duration.ofSeconds(60);
 
-  /** How long to wait for the rest of the output. A descendant may keep the pipe open. */
+  /**
+   * How long to wait for the rest of the output after the process has exited. The wait needs a
+   * limit, because a descendant of the process may keep the pipe open.
+   */
   private static final Duration LAST_OUTPUT_BOUND = Duration.ofSeconds(5);
 
   private static final int TAIL_LINES = 12;
@@ -195,7 +201,7 @@ public final class ChildProcess implements Closeable {
    * @throws IOException if the process has ended
    */
   public void signal(Signal signal) throws IOException, InterruptedException {
-    if (!alive()) { // Its id may belong to another process by now.
+    if (!alive()) { // The process has exited, so its pid may belong to another process by now.
       throw new IOException("cannot send " + signal + ":" + described());
     }
     signal.send(pid());
@@ -273,7 +279,10 @@ public final class ChildProcess implements Closeable {
     return Launch.text(log).lines().toList();
   }
 
-  /** Returns the last lines of the log, without stack frames, which would crowd out the rest. */
+  /**
+   * Returns the last lines of the log. Stack frames are left out, because they would displace the
+   * more useful lines.
+   */
   public List<String> tail() {
     try {
       List<String> lines = log().stream().filter(STACK_FRAME.asMatchPredicate().negate()).toList();

@@ -13,8 +13,9 @@ import java.util.List;
  */
 public final class Jvm {
   /**
-   * The system property with space-separated options that every child JVM gets before its own. The
-   * build sets it for tests to save processor time. Released commands never set it.
+   * The system property with space-separated options for every child JVM. They are placed before
+   * the child's own options. The build sets this property in tests to save processor time. Released
+   * commands never set it.
    */
   public static final String TEST_OPTIONS = "cairn.test.jvm";
 

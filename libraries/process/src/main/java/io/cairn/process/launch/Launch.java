@@ -26,8 +26,8 @@ public final class Launch {
 
   /**
    * A shell script that starts a watcher and then replaces itself with the program. The watcher
-   * signals the program when standard input ends. It is forked twice, because PostgreSQL would
-   * mistake a direct child for one of its backends.
+   * signals the program when standard input is closed. The watcher is forked twice, so that it is
+   * not a child of the program. PostgreSQL would mistake such a child for one of its backends.
    */
   private static final String UNTIL_INPUT_ENDS =
       "exec 3<&0; ( (cat <&3; kill -%s $$) >/dev/null 2>&1 & ); exec \"$@\" 3<&- </dev/null";
@@ -97,8 +97,8 @@ public final class Launch {
 
   /**
    * Sends the program a signal when this process ends for any reason. This is for programs that
-   * cannot use {@link io.cairn.process.ParentWatch}, and it also relies on the kernel closing their
-   * standard input.
+   * cannot use {@link io.cairn.process.ParentWatch}. Like that class, it relies on the kernel
+   * closing the child's standard input when this process ends.
    */
   @CanIgnoreReturnValue
   public Launch endingWithParent(Signal signal) {
@@ -112,7 +112,10 @@ public final class Launch {
     return this;
   }
 
-  /** Sets how to recognize the line that announces readiness. By default it begins with "ready". */
+  /**
+   * Sets how to recognize the line that announces readiness. By default, that is the first line
+   * that begins with "ready".
+   */
   @CanIgnoreReturnValue
   public Launch readyWhen(Predicate<String> line) {
     ready = line;

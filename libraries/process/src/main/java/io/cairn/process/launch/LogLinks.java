@@ -8,9 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a test read the logs of child processes after their directories have been deleted. Once a
- * test has set a directory, each log gets a hard link named {@code PID-NAME} in it. An environment
- * variable passes the directory on, so the children of child processes are covered too.
+ * Lets a test read the logs of child processes even after the directories of those processes have
+ * been deleted. The test chooses a directory, in which each log gets a hard link named {@code
+ * PID-NAME}. Child processes inherit this directory through an environment variable, so the logs of
+ * their own children are linked too.
  *
  * <p>Outside tests, no directory is set and this class does nothing. This class is thread-safe.
  */
@@ -72,7 +73,7 @@ public final class LogLinks {
       try {
         Files.createLink(link, log);
       } catch (IOException otherFileSystem) {
-        // This link works only as long as the log exists.
+        // Fall back to a symbolic link, which works only as long as the log file exists.
         Files.createSymbolicLink(link, log.toAbsolutePath());
       }
     } catch (IOException e) {

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * into a queue. Any thread may wait for lines.
  */
 final class OutputLines {
-  /** The queue's capacity, about a megabyte. Older lines are dropped, but remain in the log. */
+  /**
+   * The maximum number of queued lines, which need about a megabyte. When the queue is full, its
+   * oldest lines are dropped, but they remain in the log file.
+   */
   private static final int UNREAD_LINES = 10_000;
 
   private final Predicate<String> isReadyLine;

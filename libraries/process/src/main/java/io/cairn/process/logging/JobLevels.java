@@ -6,8 +6,9 @@ import ch.qos.logback.classic.LoggerContext;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the log level of a job's own package to INFO, while libraries stay at WARN. It is used when
- * the job has no {@link JobCodeLoader} by which its classes could be recognized.
+ * Sets the log level of a job's own package to INFO, while libraries stay at WARN. A job's classes
+ * are normally recognized by their {@link JobCodeLoader}. This class is used for jobs that have no
+ * such class loader.
  */
 public final class JobLevels {
   private JobLevels() {}

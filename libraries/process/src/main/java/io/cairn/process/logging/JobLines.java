@@ -20,12 +20,15 @@ import org.slf4j.event.KeyValuePair;
  */
 public final class JobLines implements AutoCloseable {
 
-  /** With 2,000 characters per line, these lines need at most 2 MB. */
+  /** The maximum number of lines to keep. At 2,000 characters per line, they need at most 2 MB. */
   private static final int MAX_LINES = 500;
 
   private static final int MAX_CHARACTERS = 2_000;
 
-  /** The maximum number of lines per call. A caller that polls often enough misses none. */
+  /**
+   * The maximum number of lines that one call of {@link #after} returns. A caller that polls often
+   * enough misses no line.
+   */
   private static final int MAX_AT_ONCE = 100;
 
   private final Deque<Line> lines = new ArrayDeque<>();

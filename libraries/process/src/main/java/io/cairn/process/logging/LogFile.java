@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 public final class LogFile implements AutoCloseable {
-  /** The size at which the file is rotated, which is about 100,000 lines. */
+  /** The size at which the file is rotated. A file of this size holds about 100,000 lines. */
   public static final long MAX_BYTES = 32L << 20;
 
   /** The number of older files to keep. Together with the current file, they use 320 MiB. */

@@ -39,11 +39,13 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     context.getLogger("io.cairn").setLevel(level("cairn.log.level", Level.INFO));
     // Cairn does not ship Hadoop's native library, so the warning about its absence is noise.
     context.getLogger("org.apache.hadoop.util.NativeCodeLoader").setLevel(Level.ERROR);
-    // Cairn reports store failures itself. The S3 client would add pages of counters.
+    // Cairn reports blob store failures itself. Hadoop's S3 client would add pages of counters to
+    // the log.
     context.getLogger("org.apache.hadoop.fs").setLevel(Level.ERROR);
     context.getLogger("org.apache.hadoop.service").setLevel(Level.ERROR);
-    // While another coordinator is down, these two loggers report it several times a second, and
-    // jraft's node reports it too. Printing their stack traces would slow down an election.
+    // While another coordinator is down, the next two loggers report the failed connection several
+    // times a second. Printing their stack traces would slow down an election. jraft's node reports
+    // the outage anyway.
     Logger connections = context.getLogger("com.alipay.sofa.common.log");
     connections.setLevel(Level.ERROR);
     connections.setAdditive(false);

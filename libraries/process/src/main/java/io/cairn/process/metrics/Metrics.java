@@ -86,7 +86,10 @@ public final class Metrics implements AutoCloseable {
     return metrics;
   }
 
-  /** Sets the supplier of the expiry time of this process's certificate. It is called per page. */
+  /**
+   * Sets the supplier of the expiry time of this process's certificate. The supplier is called each
+   * time a page is rendered.
+   */
   public void certificateEnds(Supplier<Instant> end) {
     certificateEnd = end;
   }
@@ -118,8 +121,8 @@ public final class Metrics implements AutoCloseable {
 
   /**
    * Adds text in the Prometheus format to the end of each page. This is for metrics with
-   * user-defined names. They are kept out of the registry, where one name with two meanings would
-   * break the whole page.
+   * user-defined names. Such metrics are kept out of the registry, because two conflicting metrics
+   * with the same name would break the whole page there.
    */
   public synchronized void append(Supplier<String> text) {
     others.add(text);

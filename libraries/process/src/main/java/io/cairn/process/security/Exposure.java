@@ -41,7 +41,10 @@ public final class Exposure {
             + " 'security: {allowInsecure: true}'");
   }
 
-  /** Returns false for an unknown host name, because binding to it will fail with its own error. */
+  /**
+   * Returns whether the address is not a loopback address. An unknown host name gives false,
+   * because binding to it will fail later with its own error.
+   */
   private static boolean isBeyondLoopback(HostPort address) {
     InetSocketAddress resolved = address.resolve();
     InetAddress ip = resolved.getAddress();

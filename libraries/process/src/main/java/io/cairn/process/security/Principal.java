@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
  */
 public record Principal(String name, Role role, Kind kind) {
 
-  /** The pattern for names of users and scripts. They are safe in files, headers and log lines. */
+  /**
+   * The pattern for names of users and scripts. Matching names are safe to use in files, HTTP
+   * headers and log lines.
+   */
   public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
   /** The principal of every request while authentication is off. It has all permissions. */

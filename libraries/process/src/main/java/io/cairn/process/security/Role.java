@@ -8,7 +8,9 @@ public enum Role {
   /** May read everything but change nothing. */
   VIEWER,
 
-  /** May also manage jobs. This includes submitting jobs, and so running code on the agents. */
+  /**
+   * May also manage jobs. This includes submitting jobs, so this role can run code on the agents.
+   */
   OPERATOR,
 
   /** May also manage the cluster itself: its members, its files, and jobs of other clusters. */

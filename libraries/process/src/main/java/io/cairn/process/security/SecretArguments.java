@@ -14,8 +14,8 @@ import java.util.zip.ZipInputStream;
 /**
  * Finds the names of a job's secret arguments by scanning its jar for calls like {@code
  * arguments.secret("password")}. Such arguments must be passed as references to a file or an
- * environment variable. An agent would reject a plain password too, but by then it would already be
- * stored in the Raft log.
+ * environment variable. The scan allows a plain password to be rejected when the job is submitted.
+ * An agent would reject it too, but by then the password would already be stored in the Raft log.
  *
  * <p>The scan looks for a string constant that is loaded right before the method call, so it misses
  * names that are computed at run time. The class file format is defined in sections 4.4 and 6.5 of

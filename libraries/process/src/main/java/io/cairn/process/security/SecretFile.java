@@ -50,7 +50,10 @@ public final class SecretFile {
     return secrets.get().get(0).reveal();
   }
 
-  /** Returns the secrets as keys for authentication codes. This process signs with the first. */
+  /**
+   * Returns the secrets as keys for message authentication codes. This process signs with the first
+   * key.
+   */
   public List<byte[]> keys() {
     return secrets.get().stream().map(SharedSecret::key).toList();
   }

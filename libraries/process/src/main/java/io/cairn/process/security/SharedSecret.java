@@ -21,14 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A secret that several processes share, which is one line of a {@link SecretFile}. It must be long
- * enough to resist a brute-force attack on values derived from it. {@link #toString} never reveals
- * it.
+ * A secret that several processes share. Each line of a {@link SecretFile} holds one such secret. A
+ * secret must be long enough to resist a brute-force attack on values derived from it. {@link
+ * #toString} never reveals the secret.
  */
 public final class SharedSecret {
   /**
-   * The minimum length. Even 32 hexadecimal digits hold 128 bits. The secrets that {@code cairn
-   * token secret} creates hold 256 bits.
+   * The minimum length of a secret in characters. Even if it consists only of hexadecimal digits, a
+   * secret of this length holds 128 bits. The secrets that {@code cairn token secret} creates hold
+   * 256 bits.
    */
   public static final int MIN_LENGTH = 32;
 
@@ -134,7 +135,7 @@ public final class SharedSecret {
     return MessageDigest.isEqual(Token.digest(text), Token.digest(presented));
   }
 
-  /** Returns this secret as a key for authentication codes. */
+  /** Returns this secret as a key for message authentication codes. */
   public byte[] key() {
     return text.getBytes(StandardCharsets.US_ASCII);
   }

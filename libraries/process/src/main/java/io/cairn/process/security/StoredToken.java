@@ -40,7 +40,10 @@ public record StoredToken(String name, Role role, String hash, String times) {
     }
   }
 
-  /** Returns the entry for a newly created token, which expires after {@code valid} if given. */
+  /**
+   * Returns the entry for a newly created token. The token expires after the duration {@code
+   * valid}, or never if that duration is empty.
+   */
   public static StoredToken made(
       String name, Role role, String token, Instant now, Optional<Duration> valid) {
     String made = now.truncatedTo(ChronoUnit.SECONDS).toString();

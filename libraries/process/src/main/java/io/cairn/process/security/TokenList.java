@@ -94,7 +94,7 @@ public record TokenList(List<StoredToken> tokens) {
         tokens.stream()
             .map(token -> token.line() + "\n")
             .collect(Collectors.joining("", HEADING, ""));
-    // Only its owner can read this file.
+    // A temporary file is created readable only by its owner.
     Path made = Files.createTempFile(directory, ".tokens", ".new");
     try {
       Files.writeString(made, text);

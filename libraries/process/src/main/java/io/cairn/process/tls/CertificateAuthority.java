@@ -31,7 +31,8 @@ import javax.security.auth.x500.X500Principal;
 public final class CertificateAuthority {
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final byte[] SIGNATURE_ID = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
-  private static final int SERIAL_BITS = 127; // Must be positive and at most 20 bytes long.
+  // A serial number must be positive and at most 20 bytes long.
+  private static final int SERIAL_BITS = 127;
   private static final int KEY_ID_BYTES = 20; // RFC 7093, section 2, method 1
   private static final int SIGNS_CERTIFICATES = 0b0000_0110;
   private static final int SIGNS = 0b1000_0000;

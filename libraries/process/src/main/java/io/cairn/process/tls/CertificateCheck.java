@@ -9,8 +9,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
- * Checks a process's own certificate when it is loaded, for every problem that would later make
- * peers reject it.
+ * Checks a process's own certificate when it is loaded. The check covers every problem that would
+ * later make peers reject the certificate.
  */
 final class CertificateCheck {
   private CertificateCheck() {}
@@ -50,8 +50,8 @@ final class CertificateCheck {
   }
 
   /**
-   * Performs a handshake with itself, because the certificate may be restricted to only client use
-   * or only server use.
+   * Performs a handshake in which both the client and the server use this certificate. This detects
+   * a certificate that is restricted to only client use or only server use.
    */
   private static void rehearse(Credentials credentials, TlsSettings settings)
       throws TlsFileException {

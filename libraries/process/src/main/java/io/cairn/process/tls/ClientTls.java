@@ -36,8 +36,8 @@ public final class ClientTls {
 
   /**
    * Returns an empty context for an HTTP client that never uses TLS. Otherwise the client would
-   * create the JDK's default context, whose loading of all public authorities takes a tenth of a
-   * coordinator's start-up time.
+   * create the JDK's default context. That context loads all public certificate authorities, which
+   * takes a tenth of a coordinator's start-up time.
    */
   public static SSLContext unused() {
     try {

@@ -40,7 +40,10 @@ record Credentials(
     authorities = List.copyOf(authorities);
   }
 
-  /** Reads the three files. It checks that the key fits the certificate, but not their validity. */
+  /**
+   * Reads the three files and checks that the key belongs to the certificate. It does not check
+   * whether the certificate is valid.
+   */
   static Credentials read(Path certificate, Path key, Path authorities) throws TlsFileException {
     List<X509Certificate> chain = certificates("certificate", certificate);
     PrivateKey secret = key("key", key, chain.get(0).getPublicKey().getAlgorithm());
@@ -141,7 +144,8 @@ record Credentials(
     return switch (keyAlgorithm) {
       case "EC" -> "SHA256withECDSA";
       case "RSA" -> "SHA256withRSA";
-      default -> keyAlgorithm; // For Ed25519 and Ed448, the two names are the same.
+      // For Ed25519 and Ed448, the signature algorithm has the same name as the key algorithm.
+      default -> keyAlgorithm;
     };
   }
 }

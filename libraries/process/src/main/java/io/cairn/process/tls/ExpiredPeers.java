@@ -9,16 +9,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers the peers that recently tried to connect with an expired certificate. Without this, an
- * administrator would see only that they are unreachable. This class is thread-safe and tracks a
- * limited number of peers.
+ * Remembers the peers that recently tried to connect with an expired certificate. Without this
+ * record, an administrator would see only that those peers are unreachable. This class is
+ * thread-safe and tracks a limited number of peers.
  */
 public final class ExpiredPeers {
   private static final int MAX_TRACKED = 100;
 
   /**
-   * How long a peer is remembered. A rejected peer retries within 4 s. With a longer time, an old
-   * certificate could be blamed for an outage after it has been replaced.
+   * How long a peer is remembered. A rejected peer retries within 4 s, so it stays listed as long
+   * as it uses the expired certificate. If peers were remembered for longer, an outage could be
+   * blamed on a certificate that has already been replaced.
    */
   private static final long KEPT_SECONDS = 12;
 

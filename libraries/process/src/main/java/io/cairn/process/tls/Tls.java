@@ -142,8 +142,8 @@ public final class Tls implements AutoCloseable {
   }
 
   /**
-   * Adds a listener for callers that must keep a context. It runs on another thread after the
-   * contexts have been replaced.
+   * Adds a listener that runs on another thread after the contexts have been replaced. This is for
+   * callers that hold on to a context and must be told when to get a new one.
    */
   public void onChange(Runnable listener) {
     listeners.add(listener);
@@ -172,8 +172,8 @@ public final class Tls implements AutoCloseable {
   }
 
   /**
-   * Logs a problem once, when it is seen for the second time in a row. The first time, an
-   * administrator may just be replacing the three files one after another.
+   * Logs a problem once, but only when two checks in a row have found it. A single check may fail
+   * merely because an administrator is replacing the three files one after another.
    */
   private void complain(String what) {
     if (what.equals(problem)) {

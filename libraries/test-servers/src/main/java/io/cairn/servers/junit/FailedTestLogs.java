@@ -22,10 +22,11 @@ import org.opentest4j.TestAbortedException;
  * A JUnit extension that copies the process logs of a failed test to {@code
  * target/failed-tests/CLASS.METHOD} and prints that path. It covers the processes that the test or
  * its class set-up started, their child processes, and processes still running from earlier tests.
- * This works even if their directories have already been deleted.
+ * This works even if the directories of those processes have already been deleted.
  *
- * <p>Logs of a failure in a class's set-up or tear-down go to {@code CLASS}. Parameterized and
- * dynamic tests get a number. Tests must not run in parallel within one JVM.
+ * <p>If a class's set-up or tear-down fails, the directory is named just {@code CLASS}. For
+ * parameterized and dynamic tests, the directory name ends with the number of the invocation. Tests
+ * must not run in parallel within one JVM.
  */
 public final class FailedTestLogs
     implements BeforeAllCallback,
@@ -39,7 +40,10 @@ public final class FailedTestLogs
   private static final LinkedLogs LOGS = LinkedLogs.collect();
   private static final Pattern INVOCATION = Pattern.compile("#(\\d+)]");
 
-  /** For each running test, the logs that existed before it started and so belong to its class. */
+  /**
+   * For each running test, the logs that already existed when the test started. These logs belong
+   * to the test class, so they are kept when the test ends.
+   */
   private final Map<String, List<Path>> before = new HashMap<>();
 
   @Override
