@@ -31,7 +31,7 @@ public record HostPort(String host, int port) {
    */
   public static HostPort parse(String text) {
     if (FOREIGN.matcher(text).find()) {
-      throw wrong("'" + text + "' is not host:port alone, as in db1:7101", null);
+      throw wrong("'" + text + "' should contain only host:port, as in db1:7101", null);
     }
     int colon = text.lastIndexOf(':');
     if (colon < 0) {

@@ -47,7 +47,7 @@ public final class Repeated implements Runnable {
     try {
       work.run();
     } catch (RuntimeException | Error e) {
-      log.error("could not {}; it is tried again", what, e);
+      log.error("could not {}; it will be tried again", what, e);
     }
   }
 }

@@ -156,7 +156,7 @@ public final class MemoryS3 implements Closeable {
             : Reply.error(fault.status(), fault.status() == 503 ? "SlowDown" : "Refused");
     if (fault.answerLost()) {
       exchange.close();
-      throw new IOException("the connection ends on purpose");
+      throw new IOException("the connection is closed on purpose, to lose the response");
     }
     boolean head = exchange.getRequestMethod().equals("HEAD");
     boolean empty = head || reply.body().length == 0;

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class BlobStores {
 
   private static final String NO_SYNC =
-      "what is written over HTTP cannot be made durable; write hdfs://";
+      "files written over WebHDFS cannot be made durable; write hdfs://";
 
   private static final Logger LOG = LoggerFactory.getLogger(BlobStores.class);
 
@@ -113,8 +113,8 @@ public final class BlobStores {
       throw new IllegalArgumentException(
           "'"
               + text
-              + "': HDFS takes no host of this name; call it by one of letters, digits, '-' and '.'"
-              + " only (in Compose: a network alias), or by its IP address");
+              + "': HDFS does not accept this host name; use a name with only letters, digits,"
+              + " '-' and '.' (in Compose: a network alias), or the host's IP address");
     }
     return root;
   }

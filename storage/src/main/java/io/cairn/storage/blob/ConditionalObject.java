@@ -49,7 +49,7 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
     private static final long serialVersionUID = 1L;
 
     private NotStoredException(Path file, IOException refusal) {
-      super("the store did not take " + file + ": " + refusal.getMessage(), refusal);
+      super("the store rejected the write of " + file + ": " + refusal.getMessage(), refusal);
     }
   }
 

@@ -153,7 +153,7 @@ final class HadoopBlobStore implements BlobStore {
         throw new StoreNotReadyException(
             "the host "
                 + root.getHost()
-                + " is not known here (a pair of NameNodes needs hadoopConfDir)",
+                + " is not known here (an HA nameservice needs hadoopConfDir)",
             e);
       }
       throw e;

@@ -148,7 +148,7 @@ public final class InMemoryBlobStore implements BlobStore {
         if (!closed) {
           closed = true;
           if (files.replace(path, written.toByteArray()) == null) {
-            throw new NoSuchFileException(path, null, "was deleted while it was written");
+            throw new NoSuchFileException(path, null, "was deleted while it was being written");
           }
         }
       }

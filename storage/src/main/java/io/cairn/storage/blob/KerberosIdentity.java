@@ -47,7 +47,8 @@ record KerberosIdentity(String principal, String keytab) {
   /** Creates the identity from the two settings, which must both be set or both be empty. */
   static KerberosIdentity of(String principal, String keytab) throws IOException {
     if (principal.isEmpty() != keytab.isEmpty()) {
-      throw new IOException("kerberosPrincipal and kerberosKeytab belong together; one is missing");
+      throw new IOException(
+          "kerberosPrincipal and kerberosKeytab must be set together; one is missing");
     }
     String name =
         principal.contains(HOST)
@@ -73,7 +74,7 @@ record KerberosIdentity(String principal, String keytab) {
         .filter(KerberosTicket::isCurrent)
         .map(KerberosIdentity::times)
         .findFirst()
-        .orElseThrow(() -> new IOException(this + ": the ticket has ended; run kinit"));
+        .orElseThrow(() -> new IOException(this + ": the ticket has expired; run kinit"));
   }
 
   private static Ticket times(KerberosTicket ticket) {
@@ -119,7 +120,7 @@ record KerberosIdentity(String principal, String keytab) {
     }
     KerberosPrincipal wanted = new KerberosPrincipal(principal);
     if (KeyTab.getInstance(wanted, new File(keytab)).getKeys(wanted).length == 0) {
-      return "the keytab has no key of this principal; see klist -kt";
+      return "the keytab has no key for this principal; see klist -kt";
     }
     return Stream.iterate((Throwable) failure, each -> each != null, Throwable::getCause)
         .map(each -> String.valueOf(each.getMessage()))
@@ -130,7 +131,7 @@ record KerberosIdentity(String principal, String keytab) {
   @Override
   public String toString() {
     return keytab.isEmpty()
-        ? "Kerberos by the ticket cache"
+        ? "Kerberos with the ticket cache"
         : "Kerberos as " + principal + " with " + keytab;
   }
 }

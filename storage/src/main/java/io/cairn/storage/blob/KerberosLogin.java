@@ -88,7 +88,7 @@ final class KerberosLogin {
       boolean unused = attempted.await(FIRST_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted in waiting for a Kerberos login");
+      throw new InterruptedIOException("interrupted while waiting for a Kerberos login");
     }
     if (!loggedIn) {
       throw new StoreNotReadyException(trouble, null);
@@ -130,7 +130,8 @@ final class KerberosLogin {
     try {
       KerberosIdentity.Ticket ticket = who.ticket();
       if (!ticket.end().isAfter(until)) {
-        throw new IOException(who + ": the ticket ends at " + until + " and nobody renews it");
+        throw new IOException(
+            who + ": the ticket expires at " + until + " and is not being renewed");
       }
       logIn(who);
       until = ticket.end();
@@ -143,7 +144,7 @@ final class KerberosLogin {
       // Java throws either kind of exception for a bad principal or a bad krb5.conf.
       String why = e instanceof IOException ? String.valueOf(e.getMessage()) : who + ": " + e;
       if (!why.equals(trouble)) {
-        LOG.warn("{}; it is tried every {} s", why, RETRY.toSeconds());
+        LOG.warn("{}; the login is retried every {} s", why, RETRY.toSeconds());
       }
       trouble = why;
       return soon;

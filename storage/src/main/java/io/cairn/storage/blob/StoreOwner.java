@@ -24,7 +24,10 @@ public final class StoreOwner {
       in.readFully(0, bytes, 0, bytes.length);
       String owner = new String(bytes, StandardCharsets.US_ASCII);
       if (owner.isEmpty()) {
-        throw new IOException("the blob store's " + PATH + " is empty; who owns it is unknown");
+        throw new IOException(
+            "the blob store's "
+                + PATH
+                + " is empty, so the cluster that owns the store is unknown");
       }
       return owner;
     } catch (NoSuchFileException e) {

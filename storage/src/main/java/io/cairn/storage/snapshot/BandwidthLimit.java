@@ -32,7 +32,8 @@ final class BandwidthLimit {
   /** Changes the limit. Reservations made under the old limit no longer delay later ones. */
   synchronized void setBytesPerSecond(long newBytesPerSecond) {
     if (newBytesPerSecond < 0) {
-      throw new IllegalArgumentException("bytes per second " + newBytesPerSecond);
+      throw new IllegalArgumentException(
+          "bytes per second must not be negative: " + newBytesPerSecond);
     }
     bytesPerSecond = newBytesPerSecond;
     long now = nanoClock.getAsLong();

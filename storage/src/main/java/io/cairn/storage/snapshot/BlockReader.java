@@ -101,7 +101,7 @@ final class BlockReader {
   private void readAgain(List<SnapshotIndex.Block> run, SnapshotIndex.Block wrong)
       throws IOException {
     LOG.warn(
-        "reading it again, with the checksums of the blob store: {}",
+        "reading a corrupt block again, with the checksums of the blob store: {}",
         corrupt(run, wrong).getMessage());
     readRun(run, true);
     if (Crc32c.of(bytes(run, wrong)) != wrong.crc32c()) {

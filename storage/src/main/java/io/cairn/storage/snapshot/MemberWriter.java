@@ -101,7 +101,8 @@ final class MemberWriter {
       throw new LocalReadException(e);
     }
     if (read < length) {
-      throw damaged(path, offset + read, "the file ends here, it was longer when it was listed");
+      throw damaged(
+          path, offset + read, "the file ends here, but it was longer when the snapshot was taken");
     }
   }
 

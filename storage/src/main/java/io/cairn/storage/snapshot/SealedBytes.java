@@ -122,7 +122,8 @@ public final class SealedBytes {
   private static byte[] magicBytes(String magic) {
     byte[] bytes = magic.getBytes(StandardCharsets.US_ASCII);
     if (bytes.length != MAGIC_LENGTH) {
-      throw new IllegalArgumentException("a magic has " + MAGIC_LENGTH + " bytes: " + magic);
+      throw new IllegalArgumentException(
+          "a magic string must have " + MAGIC_LENGTH + " bytes: " + magic);
     }
     return bytes;
   }

@@ -65,7 +65,8 @@ final class SegmentFormat {
     Entry {
       int max = kind == Kind.BLOCK ? MAX_BLOCK_BYTES : StoredSnapshot.MAX_INDEX_BYTES;
       if (offset < HEADER_BYTES + ENTRY_HEADER_BYTES || length < 1 || length > max) {
-        throw new IllegalArgumentException("entry at " + offset + " of length " + length);
+        throw new IllegalArgumentException(
+            "invalid segment entry at offset " + offset + " of length " + length);
       }
     }
   }

@@ -88,7 +88,8 @@ public final class SegmentVerifier {
     if (footerOffset < SegmentFormat.HEADER_BYTES
         || footerLength < SealedBytes.OVERHEAD
         || footerLength != start - footerOffset) {
-      throw origin.corrupt(start, "footer at " + footerOffset + " of length " + footerLength);
+      throw origin.corrupt(
+          start, "invalid footer at " + footerOffset + " of length " + footerLength);
     }
     return new Layout(footerOffset, footerLength);
   }

@@ -143,7 +143,7 @@ final class SegmentWriter {
               request.task()
                   + ": the snapshot has too many files: its index has "
                   + encoded.length
-                  + " bytes, at most "
+                  + " bytes, but the maximum is "
                   + StoredSnapshot.MAX_INDEX_BYTES));
     }
     SegmentFormat.Entry entry = segments.appendIndex(encoded);

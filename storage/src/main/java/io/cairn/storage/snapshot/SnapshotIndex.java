@@ -36,7 +36,8 @@ record SnapshotIndex(List<StoredFile> files) {
     Block {
       BlobPath.check(segment);
       if (offset < 0 || length < 1 || length > SegmentFormat.MAX_BLOCK_BYTES) {
-        throw new IllegalArgumentException("block at " + offset + " of length " + length);
+        throw new IllegalArgumentException(
+            "invalid block at offset " + offset + " of length " + length);
       }
     }
   }
@@ -48,7 +49,7 @@ record SnapshotIndex(List<StoredFile> files) {
       long sum = blocks.stream().mapToLong(Block::length).sum();
       if (sum != file.length()) {
         throw new IllegalArgumentException(
-            file.name() + " has " + file.length() + " bytes, its blocks " + sum);
+            file.name() + " has " + file.length() + " bytes, but its blocks have " + sum);
       }
     }
   }
@@ -58,7 +59,7 @@ record SnapshotIndex(List<StoredFile> files) {
     Set<String> names = new HashSet<>();
     for (StoredFile stored : files) {
       if (!names.add(stored.file().name())) {
-        throw new IllegalArgumentException("file " + stored.file().name() + " twice");
+        throw new IllegalArgumentException("file " + stored.file().name() + " is listed twice");
       }
     }
   }

@@ -88,7 +88,7 @@ public final class SnapshotVerifier {
             jobRoot + "/" + snapshot.segment(),
             snapshot.indexOffset(),
             task,
-            "its index needs " + end.getKey() + ", which its handle does not name");
+            "the snapshot's index needs " + end.getKey() + ", which its handle does not list");
       }
       checkLength(jobRoot + "/" + end.getKey(), task, end.getValue());
     }

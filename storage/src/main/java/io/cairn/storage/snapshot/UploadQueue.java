@@ -38,7 +38,7 @@ final class UploadQueue {
     synchronized (this) {
       refused = closed;
       if (!closed && waiting.size() >= MAX_WAITING) {
-        throw new RejectedExecutionException(MAX_WAITING + " uploads wait already");
+        throw new RejectedExecutionException(MAX_WAITING + " uploads are already waiting");
       }
       if (!refused) {
         waiting.add(member);

@@ -40,14 +40,15 @@ public record UploadSettings(
               + bytesPerSecond
               + " (>= 0), workers "
               + workers
-              + " (1 to 64), bytes of a segment "
+              + " (1 to 64), segment bytes "
               + segmentBytes
               + " (>= 1)");
     }
     if (firstBackoff.isNegative()
         || firstBackoff.isZero()
         || maxBackoff.compareTo(firstBackoff) < 0) {
-      throw new IllegalArgumentException("backoff " + firstBackoff + " to " + maxBackoff);
+      throw new IllegalArgumentException(
+          "invalid backoff range: " + firstBackoff + " to " + maxBackoff);
     }
   }
 

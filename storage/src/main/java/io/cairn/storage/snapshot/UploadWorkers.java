@@ -149,7 +149,7 @@ final class UploadWorkers {
     } catch (CancellationException e) {
       LOG.debug("{}", e.getMessage());
     } catch (RuntimeException | Error e) {
-      LOG.error("upload of {} failed for good", group.key(), e);
+      LOG.error("upload of {} failed permanently", group.key(), e);
       group.fail(e);
     } finally {
       queue.done(group);

@@ -170,7 +170,7 @@ final class BarrierCut {
 
   private synchronized void begin() {
     if (begun) {
-      throw new IllegalStateException("the snapshot of " + directory + " was begun before");
+      throw new IllegalStateException("the snapshot of " + directory + " has already been started");
     }
     checkNotCancelled();
     begun = true;
@@ -198,7 +198,7 @@ final class BarrierCut {
       if (db.getLongProperty(ERRORS) > errorsBefore) {
         probe();
         throw new IOException(
-            "RocksDB could not write what was in memory to " + directory + ", see its LOG");
+            "RocksDB could not flush its memtables to " + directory + ", see its LOG");
       }
       if (polls % POLLS_PER_PROBE == 0) {
         probe();
@@ -209,7 +209,7 @@ final class BarrierCut {
           wait(POLL_MILLIS);
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
-          throw new InterruptedIOException("interrupted in a snapshot of " + directory);
+          throw new InterruptedIOException("interrupted while taking a snapshot of " + directory);
         }
       }
     }

@@ -203,7 +203,7 @@ final class InMemoryOperatorState implements OperatorStateStore {
               + newTotal
               + " bytes, at most "
               + MAX_BYTES
-              + " are allowed; keep large state by key");
+              + " are allowed; use keyed state for large data");
     }
     entries.put(name, entry);
     totalBytes = (int) newTotal;

@@ -78,7 +78,8 @@ record OperatorStateEntry(
         };
     int count = SealedBytes.readCount(in, Integer.BYTES);
     if (kind == BLOB && count != 1) {
-      throw new IOException("a blob of operator state in " + count + " pieces");
+      throw new IOException(
+          "an operator state blob must have one element, but has " + count + " elements");
     }
     List<byte[]> elements = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

@@ -61,7 +61,7 @@ final class OperatorStateRedistribution {
         first = entry;
         how = entry.redistribution();
       } else if (entry.redistribution() != how) {
-        throw refused(name, "it is a list in some tasks, of another kind in others");
+        throw refused(name, "it is a list in some tasks, but of another kind in others");
       }
       all.addAll(entry.elements());
     }
@@ -87,7 +87,8 @@ final class OperatorStateRedistribution {
     for (InMemoryOperatorState state : old) {
       OperatorStateEntry entry = state.entries().get(name);
       if (entry == null || !entry.sameAs(first)) {
-        throw refused(name, "it is a blob that differs between the tasks; only lists are shared");
+        throw refused(
+            name, "it is a blob that differs between the tasks; only lists can be redistributed");
       }
     }
     return first;

@@ -69,7 +69,8 @@ public interface OperatorStateStore {
    *     the case in tests
    */
   default void putList(String name, Redistribution redistribution, List<byte[]> elements) {
-    throw new UnsupportedOperationException("no lists are kept, so " + name + " cannot be stored");
+    throw new UnsupportedOperationException(
+        "lists are not supported, so " + name + " cannot be stored");
   }
 
   /** Removes an entry if it exists. */

@@ -125,7 +125,7 @@ public final class PendingSnapshot {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted in waiting for the snapshot " + directory);
+      throw new InterruptedIOException("interrupted while waiting for the snapshot " + directory);
     }
   }
 
@@ -148,7 +148,7 @@ public final class PendingSnapshot {
 
   private synchronized void begin() {
     if (begun) {
-      throw new IllegalStateException("the snapshot " + directory + " was begun before");
+      throw new IllegalStateException("the snapshot " + directory + " has already been started");
     }
     begun = true;
   }

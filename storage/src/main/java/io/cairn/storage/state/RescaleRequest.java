@@ -19,7 +19,13 @@ public record RescaleRequest(
   public RescaleRequest {
     if (instance < 0 || instance >= parallelism || parts.isEmpty()) {
       throw new IllegalArgumentException(
-          "instance " + instance + " of " + parallelism + " from " + parts.size() + " tasks");
+          "cannot build the state of instance "
+              + instance
+              + " of "
+              + parallelism
+              + " from "
+              + parts.size()
+              + " tasks");
     }
     parts = List.copyOf(parts);
   }

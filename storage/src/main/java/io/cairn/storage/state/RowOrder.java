@@ -26,7 +26,7 @@ final class RowOrder {
 
   RowOrder(int most) {
     if (most > MAX_WRITES) {
-      throw new IllegalArgumentException(most + " writes");
+      throw new IllegalArgumentException(most + " writes are too many to sort");
     }
     numbers = new long[most];
     rowFrom = new int[most];

@@ -283,6 +283,6 @@ record SmallRows(List<Family> families) {
         return number;
       }
     }
-    throw new IOException("a number of more than four bytes");
+    throw new IOException("a variable-length integer is longer than four bytes");
   }
 }

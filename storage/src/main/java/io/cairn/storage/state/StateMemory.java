@@ -32,7 +32,11 @@ public record StateMemory(long bytes, int writeBufferPercent) {
         || writeBufferPercent < MIN_WRITE_BUFFER_PERCENT
         || writeBufferPercent > MAX_WRITE_BUFFER_PERCENT) {
       throw new IllegalArgumentException(
-          "state memory of " + bytes + " bytes with " + writeBufferPercent + " % write buffers");
+          "invalid state memory of "
+              + bytes
+              + " bytes with "
+              + writeBufferPercent
+              + " % write buffers");
     }
   }
 

@@ -184,7 +184,8 @@ public final class StateRescale {
     Files.createDirectories(target);
     try (Stream<Path> present = Files.list(target)) {
       if (present.findAny().isPresent()) {
-        throw new IOException("cannot put state together in " + target + ": it is not empty");
+        throw new IOException(
+            "cannot assemble the rescaled state in " + target + ": it is not empty");
       }
     }
   }
@@ -207,6 +208,7 @@ public final class StateRescale {
 
   private static IOException failed(RescaleRequest request, RocksDBException cause) {
     return new IOException(
-        "cannot put the state together in " + request.target() + ": " + cause.getMessage(), cause);
+        "cannot assemble the rescaled state in " + request.target() + ": " + cause.getMessage(),
+        cause);
   }
 }

@@ -170,7 +170,10 @@ public final class StateResources implements AutoCloseable {
   public StateResources(long blockCacheBytes, long writeBufferBytes) {
     if (blockCacheBytes <= 0 || writeBufferBytes <= 0) {
       throw new IllegalArgumentException(
-          "block cache " + blockCacheBytes + " and write buffers " + writeBufferBytes);
+          "sizes must be positive: block cache "
+              + blockCacheBytes
+              + " and write buffers "
+              + writeBufferBytes);
     }
     budgetBytes = blockCacheBytes + writeBufferBytes;
     this.writeBufferBytes = writeBufferBytes;

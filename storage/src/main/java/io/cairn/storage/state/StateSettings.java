@@ -24,7 +24,8 @@ public record StateSettings(
       throw new IllegalArgumentException(range + " is not within " + keyGroups + " key groups");
     }
     if (smallStateBytes < 0 || smallStateBytes > SmallRows.MAX_BYTES) {
-      throw new IllegalArgumentException("a small state of " + smallStateBytes + " bytes");
+      throw new IllegalArgumentException(
+          "invalid small state limit of " + smallStateBytes + " bytes");
     }
   }
 

@@ -57,7 +57,7 @@ final class StoredSchemas {
       db.put(rows, writeOptions, KEY_ROW, utf8(schema));
     } else if (!stored.equals(schema)) {
       throw new IncompatibleStateException(
-          "the keys", stored, schema, "a key must give the same bytes for ever");
+          "the keys", stored, schema, "the serialized form of a key must never change");
     }
   }
 

@@ -23,7 +23,7 @@ class BlobStoresTest {
     "webhdfs://host:9870/path, write hdfs://",
     "s3a://bucket, should be like",
     "/path, should be like",
-    "hdfs://name_node:8020/path, takes no host of this name"
+    "hdfs://name_node:8020/path, does not accept this host name"
   })
   void anAddressThatCannotServeIsRefusedWithWhatToWrite(String root, String part) {
     String message = messageOf(IllegalArgumentException.class, () -> BlobStores.root(root));

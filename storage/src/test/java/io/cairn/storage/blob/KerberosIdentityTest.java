@@ -42,7 +42,7 @@ class KerberosIdentityTest {
     Path keytab = directory.resolve("cairn.keytab");
     assertSays("missing or cannot be read", keytab);
     Files.write(keytab, new byte[] {5, 2});
-    assertSays("has no key of this principal", keytab);
+    assertSays("has no key for this principal", keytab);
   }
 
   @Test

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process that writes and reads for so long that its Kerberos ticket ends several times: {@code
- * WriterAcrossTickets URI SECONDS}. Ends with 1 when anything fails, and says what was slowest.
+ * A process that writes and reads for so long that its Kerberos ticket expires several times:
+ * {@code WriterAcrossTickets URI SECONDS}. Ends with 1 when anything fails, and says what was
+ * slowest.
  */
 final class WriterAcrossTickets {
   private WriterAcrossTickets() {}

@@ -65,7 +65,8 @@ public final class ConfigFile {
     } catch (NoSuchFileException e) {
       throw new ConfigException(file + ": the configuration file does not exist");
     } catch (AccessDeniedException e) {
-      throw new ConfigException(file + ": the configuration file may not be read by this user");
+      throw new ConfigException(
+          file + ": this user has no permission to read the configuration file");
     } catch (CharacterCodingException e) {
       throw new ConfigException(file + ": the configuration file is not UTF-8 text");
     } catch (IOException e) {

@@ -73,7 +73,8 @@ public final class ConfigSection {
         return literal;
       }
       if (!written.startsWith("~/")) {
-        throw invalid(key, "'" + written + "': write the whole path; only ~/ is understood");
+        throw invalid(
+            key, "'" + written + "': write the full path; ~ is supported only in the form ~/");
       }
       return Path.of(HomeDirectory.path().toString(), written.substring(1));
     } catch (InvalidPathException e) {
@@ -218,7 +219,9 @@ public final class ConfigSection {
     Set<String> others = new LinkedHashSet<>(node.entries().keySet());
     others.removeAll(known);
     String hint =
-        NearestWord.of(key, others).map(other -> "; is " + other + " meant for it?").orElse("");
+        NearestWord.of(key, others)
+            .map(other -> "; is " + other + " a misspelling of this key?")
+            .orElse("");
     throw node.fault(key, "is missing; it should be " + what + hint);
   }
 

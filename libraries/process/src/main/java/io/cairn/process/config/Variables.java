@@ -29,7 +29,7 @@ final class Variables {
         throw new IllegalArgumentException(
             "the environment has no variable "
                 + variable.group(1)
-                + "; set it, or write the value");
+                + "; set that variable, or write the value directly in the file");
       }
       variable.appendReplacement(filled, Matcher.quoteReplacement(value));
     }

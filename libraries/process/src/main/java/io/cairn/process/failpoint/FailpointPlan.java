@@ -165,7 +165,7 @@ public final class FailpointPlan {
                 new IllegalArgumentException(
                     "failpoint plan: no failpoint '"
                         + name
-                        + "'; there are "
+                        + "'; the failpoints are "
                         + Arrays.stream(Failpoint.values()).map(Failpoint::kebab).toList()));
   }
 
@@ -189,7 +189,7 @@ public final class FailpointPlan {
             throw new IllegalArgumentException(
                 "failpoint plan: no action '"
                     + verb
-                    + "'; halt, pause=MILLIS, hold=FILE, throw or"
+                    + "'; use halt, pause=MILLIS, hold=FILE, throw or"
                     + " count");
       };
     } catch (NumberFormatException e) {

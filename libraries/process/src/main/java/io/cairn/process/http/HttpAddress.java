@@ -40,7 +40,7 @@ public final class HttpAddress {
     try {
       URI unused = new URI(path);
     } catch (URISyntaxException e) {
-      throw new IllegalArgumentException("the path is no URI: " + e.getReason(), e);
+      throw new IllegalArgumentException("the path is not a valid URI: " + e.getReason(), e);
     }
     String scheme = tls ? "https://" : "http://";
     Optional<String> refusal = tls ? HostName.refusal(address.host()) : Optional.empty();

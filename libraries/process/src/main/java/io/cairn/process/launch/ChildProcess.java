@@ -147,7 +147,7 @@ public final class ChildProcess implements Closeable {
   public Optional<String> nextLine(Duration bound) throws IOException {
     try {
       if (!output.awaitLine(bound)) {
-        throw new IOException("a line did not come in time:" + described());
+        throw new IOException("timed out waiting for a line of output:" + described());
       }
       return output.take();
     } catch (InterruptedException e) {
@@ -294,7 +294,7 @@ public final class ChildProcess implements Closeable {
 
   /** Returns a line break, the process's status and the end of its log, for error messages. */
   public String described() {
-    String status = alive() ? " runs" : " ended with code " + process.exitValue();
+    String status = alive() ? " is running" : " ended with code " + process.exitValue();
     return "\n" + name + status + endOfLog();
   }
 

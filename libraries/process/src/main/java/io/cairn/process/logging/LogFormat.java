@@ -39,7 +39,7 @@ public enum LogFormat {
       case "plain" -> PLAIN;
       case "json" -> JSON;
       default ->
-          throw log.orElse(top).invalid("format", "should be plain or json, is '" + text + "'");
+          throw log.orElse(top).invalid("format", "should be plain or json, not '" + text + "'");
     };
   }
 

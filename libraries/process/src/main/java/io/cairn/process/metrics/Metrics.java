@@ -76,12 +76,12 @@ public final class Metrics implements AutoCloseable {
     metrics.gauge(
         "clock",
         "seconds",
-        "This process's clock, since 1970: whoever scrapes several sees which differs",
+        "This process's wall clock as Unix time; compare it across processes to detect clock skew",
         () -> System.currentTimeMillis() / 1e3);
     metrics.gauge(
         "certificate.end",
         "seconds",
-        "When this process's certificate ends, since 1970; +Inf without TLS",
+        "Expiry time of this process's certificate as Unix time; +Inf without TLS",
         metrics::certificateEndSeconds);
     return metrics;
   }

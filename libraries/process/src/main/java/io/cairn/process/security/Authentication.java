@@ -83,8 +83,7 @@ public final class Authentication {
           .orElseGet(
               () ->
                   Verdict.refused(
-                      "the certificate's subject is not among security.certificates here; "
-                          + HINT));
+                      "the certificate's subject is not listed in security.certificates; " + HINT));
     }
     return Verdict.refused("this asks who you are: " + HINT);
   }

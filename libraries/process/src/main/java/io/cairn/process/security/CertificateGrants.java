@@ -52,7 +52,7 @@ public final class CertificateGrants {
                     + "'");
           }
           if (roles.put(canonical(subject), granted) != null) {
-            throw new IllegalArgumentException("'" + subject + "' is there twice");
+            throw new IllegalArgumentException("'" + subject + "' is listed twice");
           }
         });
     return new CertificateGrants(roles);
@@ -112,7 +112,7 @@ public final class CertificateGrants {
       return canonical(new X500Principal(subject));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "'" + subject + "' is no subject of a certificate, such as CN=ada,O=example", e);
+          "'" + subject + "' is not a valid certificate subject, such as CN=ada,O=example", e);
     }
   }
 

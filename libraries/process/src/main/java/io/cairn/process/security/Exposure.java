@@ -34,7 +34,7 @@ public final class Exposure {
     }
     return Optional.of(
         beyond.get(0)
-            + " can be reached from other machines, and not everything there is encrypted and"
+            + " can be reached from other machines, but not all of its traffic is encrypted and"
             + " authenticated: set "
             + String.join(", ", wanted)
             + " (docs/security.md), or listen on 127.0.0.1, or accept the risk with"

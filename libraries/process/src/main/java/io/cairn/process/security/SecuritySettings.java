@@ -86,8 +86,8 @@ public record SecuritySettings(
         && !certificates.names(CertificateGrants.COORDINATOR)) {
       throw section.invalid(
           "coordinatorSecret",
-          "is missing: coordinators pass commands on to the leader, and prove with it that they may"
-              + " ('cairn token secret FILE' makes one; the same file on all)");
+          "is missing: coordinators need this secret to forward commands to the leader"
+              + " ('cairn token secret FILE' makes one; use the same file on all coordinators)");
     }
     return new SecuritySettings(
         tokens,

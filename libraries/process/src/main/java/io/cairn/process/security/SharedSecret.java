@@ -76,7 +76,7 @@ public final class SharedSecret {
   static List<SharedSecret> readAll(Path file) throws IOException {
     try {
       if (Files.size(file) > 2 * MAX_SECRETS * MAX_LENGTH) {
-        throw new IOException(file + ": is too long for secrets");
+        throw new IOException(file + ": is too large to be a secret file");
       }
       String text = Files.readString(file, StandardCharsets.UTF_8);
       List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
@@ -123,7 +123,8 @@ public final class SharedSecret {
   private static void warnIfOpen(Path file) throws IOException {
     try {
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        LOG.warn("{} holds a secret and may be read by every user; chmod o-rwx it", file);
+        LOG.warn(
+            "{} holds a secret and is readable by every user; restrict it with chmod o-rwx", file);
       }
     } catch (UnsupportedOperationException e) {
       // This file system has no POSIX permissions.

@@ -30,10 +30,14 @@ public record StoredToken(String name, Role role, String hash, String times) {
   public StoredToken {
     if (!Principal.NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "'" + name + "' is no name: 1 to 64 of A-Z a-z 0-9 . _ @ -, a letter or digit first");
+          "'"
+              + name
+              + "' is not a valid name: use 1 to 64 characters from A-Z a-z 0-9 . _ @ -,"
+              + " starting with a letter or digit");
     }
     if (!HASH.matcher(hash).matches()) {
-      throw new IllegalArgumentException("the hash should be sha256: and 64 of 0-9 a-f");
+      throw new IllegalArgumentException(
+          "the hash should be sha256: followed by 64 hexadecimal digits (0-9 a-f)");
     }
     if (!TIMES.matcher(times).matches() || (times.contains(UNTIL) && end(times) == null)) {
       throw new IllegalArgumentException("the fourth word should be a time, or CREATED--ENDS");

@@ -39,7 +39,7 @@ public record TokenList(List<StoredToken> tokens) {
     tokens = List.copyOf(tokens);
     if (tokens.size() > MAX_TOKENS) {
       throw new IllegalArgumentException(
-          tokens.size() + " tokens; there may be " + MAX_TOKENS + ": revoke some");
+          tokens.size() + " tokens, but the maximum is " + MAX_TOKENS + ": revoke some");
     }
   }
 
@@ -88,7 +88,7 @@ public record TokenList(List<StoredToken> tokens) {
   public void write(Path file) throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory == null) {
-      throw new IOException(file + ": is no file");
+      throw new IOException(file + ": is not a file");
     }
     String text =
         tokens.stream()

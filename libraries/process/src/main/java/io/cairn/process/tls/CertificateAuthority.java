@@ -89,7 +89,9 @@ public final class CertificateAuthority {
         || first.getBasicConstraints() < 0
         || !first.getPublicKey().getAlgorithm().equals("EC")) {
       throw new TlsFileException(
-          "certificate", certificate + " is no authority as 'cairn tls init' makes one");
+          "certificate",
+          certificate
+              + " is not a certificate authority of the kind that 'cairn tls init' creates");
     }
     return new CertificateAuthority(new Issued(first, secret));
   }

@@ -30,9 +30,9 @@ final class CertificateCheck {
     if (!named.equals(settings.self())) {
       throw refused(
           settings,
-          "is of "
+          "was issued to "
               + named
-              + ", and this process is "
+              + ", but this process is "
               + settings.self()
               + "; its subject should be OU="
               + settings.self().kind()
@@ -42,7 +42,10 @@ final class CertificateCheck {
     for (String host : settings.hosts()) {
       if (!HostName.isNamedBy(own, host)) {
         throw refused(
-            settings, "does not name " + host + ", by which others call this process; issue one");
+            settings,
+            "does not name "
+                + host
+                + ", the host at which this process is reached; issue a certificate that names it");
       }
     }
     checkTrusted(credentials, settings);
@@ -66,7 +69,8 @@ final class CertificateCheck {
       while (root.getCause() != null) {
         root = root.getCause();
       }
-      throw refused(settings, "cannot be used on both sides (" + root.getMessage() + ")");
+      throw refused(
+          settings, "cannot be used for both client and server (" + root.getMessage() + ")");
     }
   }
 
@@ -79,7 +83,11 @@ final class CertificateCheck {
     } catch (CertificateException e) {
       throw refused(
           settings,
-          "is not of the authorities in " + settings.authorities() + " (" + e.getMessage() + ")");
+          "is not signed by any of the authorities in "
+              + settings.authorities()
+              + " ("
+              + e.getMessage()
+              + ")");
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("this JDK cannot verify certificates", e);
     }

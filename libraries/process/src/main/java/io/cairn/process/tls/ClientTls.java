@@ -45,7 +45,7 @@ public final class ClientTls {
       context.init(new KeyManager[0], new TrustManager[0], null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JDK knows no TLS", e);
+      throw new IllegalStateException("this JDK does not support TLS", e);
     }
   }
 }

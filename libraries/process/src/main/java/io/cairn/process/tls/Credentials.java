@@ -93,7 +93,8 @@ record Credentials(
               .generatePrivate(new PKCS8EncodedKeySpec(block.content()));
         } catch (GeneralSecurityException e) {
           throw new TlsFileException(
-              setting, file + " holds no key of the kind of its certificate, " + algorithm);
+              setting,
+              file + " holds no key of the type that its certificate requires, " + algorithm);
         }
       }
     }
@@ -101,7 +102,7 @@ record Credentials(
       throw new TlsFileException(
           setting,
           file
-              + " holds a key in another form than PKCS #8 without password; convert it: openssl"
+              + " holds a key that is not in unencrypted PKCS #8 format; convert it: openssl"
               + " pkcs8 -topk8 -nocrypt");
     }
     throw new TlsFileException(

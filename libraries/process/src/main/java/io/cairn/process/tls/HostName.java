@@ -49,8 +49,9 @@ public final class HostName {
       return Optional.of(
           "with TLS the host '"
               + host
-              + "' needs another name, of letters, digits, '-' and '.' only (in Compose: a"
-              + " network alias), or its IP address: Java verifies no certificate for it");
+              + "' must be given by a name with only letters, digits, '-' and '.'"
+              + " (in Compose: a network alias), or by its IP address:"
+              + " Java cannot verify a certificate for this name");
     }
   }
 
@@ -99,7 +100,7 @@ public final class HostName {
     try {
       return InetAddress.getByName(literal).getAddress();
     } catch (UnknownHostException e) {
-      throw new IllegalArgumentException("'" + literal + "' is no IP address", e);
+      throw new IllegalArgumentException("'" + literal + "' is not an IP address", e);
     }
   }
 }

@@ -25,7 +25,7 @@ public enum Peers {
       throw new CertificateException(
           "only a certificate with OU="
               + kind
-              + " is accepted here, and this one is "
+              + " is accepted here, but this certificate is "
               + printed(peer));
     }
   }

@@ -40,7 +40,7 @@ final class Rehearsal {
         return;
       }
     }
-    throw new SSLException("no end of the handshake");
+    throw new SSLException("the handshake did not finish");
   }
 
   private static boolean isOver(SSLEngine engine) {

@@ -82,7 +82,7 @@ public final class Tls implements AutoCloseable {
   public void watch() {
     var unused =
         watching.scheduleWithFixedDelay(
-            new Repeated("look at the certificates", this::look),
+            new Repeated("check the certificates for changes", this::look),
             0,
             CHECK_INTERVAL.toMillis(),
             TimeUnit.MILLISECONDS);

@@ -66,7 +66,8 @@ final class ConfigFileTest {
     // Hadoop has variables of its own in its properties.
     assertEquals(Map.of("k", "${PATH}"), section.textMap("map"));
     assertFault(
-        "f:2: id: the environment has no variable CAIRN_NO_SUCH; set it, or write the value",
+        "f:2: id: the environment has no variable CAIRN_NO_SUCH; set that variable, or write"
+            + " the value directly in the file",
         "# x\nid: a-${CAIRN_NO_SUCH}\n",
         s -> s.text("id"));
   }
@@ -119,7 +120,7 @@ final class ConfigFileTest {
     assertEquals(Path.of("/home/ada"), HomeDirectory.of(Map.of("HOME", "/home/ada")));
     assertEquals(Path.of(System.getProperty("user.home")), HomeDirectory.of(Map.of("HOME", " ")));
     assertFault(
-        "f:1: a: '~ada/x': write the whole path; only ~/ is understood",
+        "f:1: a: '~ada/x': write the full path; ~ is supported only in the form ~/",
         "a: ~ada/x",
         s -> s.path("a"));
   }
@@ -178,7 +179,7 @@ final class ConfigFileTest {
   void missingAndEmptyValuesAreNamed() {
     assertFault("f:1: id: is missing; it should be a text", "a: 1", s -> s.text("id"));
     assertFault(
-        "f:1: session: is missing; it should be a text; is 'sesion' meant for it?",
+        "f:1: session: is missing; it should be a text; is 'sesion' a misspelling of this key?",
         "sesion: 1",
         s -> s.text("session"));
     assertFault(

@@ -35,7 +35,7 @@ final class HttpAddressTest {
     CompletionException refused =
         assertThrows(CompletionException.class, () -> uri(true, "fault_c1:7"));
     String why = String.valueOf(refused.getCause().getMessage());
-    assertTrue(why.startsWith("with TLS the host 'fault_c1' needs another name"), why);
+    assertTrue(why.startsWith("with TLS the host 'fault_c1' must be given by a name"), why);
   }
 
   @Test

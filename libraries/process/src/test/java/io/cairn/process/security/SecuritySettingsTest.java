@@ -131,7 +131,8 @@ final class SecuritySettingsTest {
     assertFault("security: {tokens: \"@none\"}\n", "security.tokens: " + directory + "/none: does");
     assertFault("security: {agentSecret: \"@short\"}\n", "a secret is one word of 32 to");
     assertFault("security: {tokens: \"@tokens\"}\n", "security.coordinatorSecret: is missing");
-    assertFault("security: {certificates: {ada: admin}}\n", "'ada' is no subject");
+    assertFault(
+        "security: {certificates: {ada: admin}}\n", "'ada' is not a valid certificate subject");
     assertFault("security: {certificates: {\"CN=ada\": root}}\n", "not 'root'");
     assertFault("security: {token: x}\n", "did you mean 'tokens'?");
     ConfigException agent =

@@ -114,12 +114,12 @@ class TlsSettingsTest {
         directory.resolve("other/authorities.pem"),
         files.authorities(),
         java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-    assertRefused("2: tls.certificate", "is not of the authorities");
+    assertRefused("2: tls.certificate", "is not signed by any of the authorities");
   }
 
   @Test
   void somebodyElsesCertificateIsRefused() {
-    assertRefused("2: tls.certificate", "is of coordinator c1", A1, LOOPBACK);
+    assertRefused("2: tls.certificate", "was issued to coordinator c1", A1, LOOPBACK);
     assertRefused(
         "2: tls.certificate",
         "should be OU=coordinator, CN=c2",

@@ -71,11 +71,13 @@ class TlsTest {
     assertRefused(
         agent.clientEngine(Peers.COORDINATORS, "localhost", 7101),
         coordinator.serverEngine(Peers.COORDINATORS),
-        "only a certificate with OU=coordinator is accepted here, and this one is for agent a1");
+        "only a certificate with OU=coordinator is accepted here,"
+            + " but this certificate is for agent a1");
     assertRefused(
         coordinator.clientEngine(Peers.COORDINATORS, "localhost", 7101),
         agent.serverEngine(Peers.ANY),
-        "only a certificate with OU=coordinator is accepted here, and this one is for agent a1");
+        "only a certificate with OU=coordinator is accepted here,"
+            + " but this certificate is for agent a1");
   }
 
   @Test

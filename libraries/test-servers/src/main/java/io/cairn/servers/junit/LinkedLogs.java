@@ -76,7 +76,10 @@ final class LinkedLogs {
           Files.copy(link, target.resolve(name + (count == 1 ? "" : "-" + count) + ".log"));
         }
       } catch (NoSuchFileException removed) {
-        System.out.println("The log of " + LogLinks.name(link) + " was on another file system.");
+        System.out.println(
+            "The log of "
+                + LogLinks.name(link)
+                + " is lost: it was on another file system and has been deleted.");
       }
     }
     return copied.size();
