@@ -12,12 +12,12 @@
   </parent>
   <artifactId>cairn-connect</artifactId>
   <name>Cairn: Kafka Connect</name>
-  <description>Reads and writes by connectors of Kafka Connect, without Kafka.</description>
+  <description>Runs Kafka Connect connectors as sources and sinks, without Kafka.</description>
 
   <properties>
     <!-- Connectors use internal classes of the Kafka client; 4.4 has moved some that Debezium needs. -->
     <kafka.version>4.3.2</kafka.version>
-    <!-- Older versions lose rows of a COPY when they go on from a checkpoint. -->
+    <!-- Older versions lose rows of a COPY when they resume from a checkpoint. -->
     <debezium.version>3.7.1.Final</debezium.version>
     <!-- The JDBC sink is not published for every version of Debezium. -->
     <debezium.jdbc.version>3.6.0.Final</debezium.jdbc.version>
@@ -89,7 +89,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Connectors that others have written. -->
+      <!-- Third-party connectors. -->
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connector-postgres</artifactId>
       <version>${debezium.version}</version>

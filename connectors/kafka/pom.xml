@@ -16,7 +16,7 @@
 
   <dependencies>
     <dependency>
-      <!-- Provided, as the agent brings it. -->
+      <!-- The agent provides it, so it stays out of a job's jar. -->
       <groupId>io.cairn</groupId>
       <artifactId>cairn-job-api</artifactId>
       <scope>provided</scope>
@@ -51,7 +51,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- What a job writes to a topic and to a table at once must be the same. -->
+      <!-- For the test that a job writes the same output to a topic and to a table. -->
       <groupId>io.cairn</groupId>
       <artifactId>cairn-jdbc</artifactId>
       <scope>test</scope>

@@ -53,7 +53,7 @@ final class ChangeConversion<T extends Record> implements Conversion<Change<T>> 
   static IOException truncated(SourceRecord read) {
     return new IOException(
         ("the table of '%s' was emptied by TRUNCATE, which cannot be passed on as deletes; empty"
-                + " its copy too, and go on with the setting skipped.operations=t")
+                + " your copy of the table too, and continue with the setting skipped.operations=t")
             .formatted(read.topic()));
   }
 
@@ -133,7 +133,7 @@ final class ChangeConversion<T extends Record> implements Conversion<Change<T>> 
           : Change.upsert(rows.type(), known);
     } catch (RuntimeException e) { // The constructor of the job's record may throw anything.
       throw new BadRecordException(
-          "the constructor of " + rows.type().getSimpleName() + " refuses it", e);
+          "the constructor of " + rows.type().getSimpleName() + " refuses the row's values", e);
     }
   }
 

@@ -28,8 +28,8 @@ final class Confirmations {
   private static final Logger log = LoggerFactory.getLogger(Confirmations.class);
 
   /**
-   * The most memory that unconfirmed records may take, which is enough for about 500,000 small
-   * records. Beyond it, the source stops reading from the task until a checkpoint completes.
+   * The memory limit for unconfirmed records, which is enough for about 500,000 small records. At
+   * this limit, the source stops reading from the task until a checkpoint completes.
    */
   private static final long MAX_BYTES = 128 << 20;
 
@@ -48,7 +48,7 @@ final class Confirmations {
   /** Whether the task overrides {@code commitRecord}, and so needs a call for each record. */
   private volatile boolean commitsEachRecord;
 
-  /** Whether records are kept with their values. Debezium looks only at their offsets. */
+  /** Whether unconfirmed records are kept with their values. Debezium needs only their offsets. */
   private volatile boolean needsValues;
 
   /**
@@ -90,8 +90,9 @@ final class Confirmations {
   }
 
   /**
-   * Notes that a record has been emitted or skipped. As in Kafka Connect, the task later gets the
-   * same object back, except that Debezium gets a copy without the value.
+   * Notes that a record has been emitted or skipped. As in Kafka Connect, the same object is later
+   * passed to the task's {@code commitRecord}. The exception is Debezium, which gets a copy without
+   * the value.
    */
   void passed(SourceRecord record) {
     passed++;
@@ -143,7 +144,8 @@ final class Confirmations {
     }
     if (!warned) {
       log.warn(
-          "{} waits for a checkpoint: {} records are not confirmed; a shorter interval helps",
+          "{} waits for a checkpoint: {} records are not confirmed; shorten the checkpoint"
+              + " interval",
           displayName,
           waiting.size());
     }
@@ -177,7 +179,7 @@ final class Confirmations {
     };
   }
 
-  // The contract of commitRecord allows null metadata, and there is none without Kafka.
+  // Without Kafka there is no record metadata. The contract of commitRecord allows passing null.
   @SuppressWarnings("NullAway")
   private void confirm(SourceTask started, SourceRecord[] records) {
     RuntimeException failure = null;

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a source connector and all of its tasks in the first instance of a Cairn source. The other
- * instances end at once. A connector may redistribute its input among its tasks at any time, so two
- * instances that asked it separately could get task configurations that do not fit together. Only
- * the thread of Cairn's task may use this class.
+ * instances end at once. The tasks are not spread over instances, because a connector may
+ * redistribute its input among them at any time. Two instances that each asked the connector for
+ * task configurations could therefore get inconsistent answers. Only the thread of Cairn's task may
+ * use this class.
  */
 final class ConnectSource<T> implements Source<T> {
   private static final Duration IDLE_PAUSE = Duration.ofMillis(5);
@@ -32,7 +33,9 @@ final class ConnectSource<T> implements Source<T> {
   /** How long a connector's task may take to stop. After that, its replacement starts anyway. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The source counts as idle only if its input was read to the end within this time. */
+  /**
+   * The source counts as idle only if it last reached the end of its input at most this long ago.
+   */
   private static final long OLDEST_PROOF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /**

@@ -34,12 +34,14 @@ import org.jspecify.annotations.Nullable;
  * else.
  */
 final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Place, T>> {
-  /** The greatest number of records in one call, which is also Kafka Connect's default. */
+  /**
+   * The maximum number of records in one call of the task, which is also Kafka Connect's default.
+   */
   private static final int MAX_RECORDS = 500;
 
   /**
-   * How long a connector may postpone a call. After that it counts as an outage, and the records
-   * are delivered again.
+   * How long a connector may keep asking for a call to be retried. A longer delay counts as an
+   * outage, and the records are delivered again.
    */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -153,7 +155,7 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
         throw refusal(index, String.valueOf(e.getMessage()), e.toString());
       } catch (RuntimeException e) { // For example, a decimal has too many digits.
         put(some);
-        throw refusal(index, "it does not fit its schema in Connect", e.toString());
+        throw refusal(index, "the record does not fit its Kafka Connect schema", e.toString());
       }
       if (some.size() == MAX_RECORDS) {
         put(some);

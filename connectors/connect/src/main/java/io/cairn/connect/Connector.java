@@ -244,16 +244,16 @@ public final class Connector {
   }
 
   /**
-   * Returns the formatter of this connector's failures, which hides the passwords in these
-   * settings.
+   * Returns the formatter for this connector's failures. It hides the passwords that the given
+   * settings contain.
    */
   Failures failures(Map<String, String> all) {
     return new Failures(all, secrets.keySet());
   }
 
   /**
-   * Returns the connector's class name and, if a common setting names it, its server. The result
-   * contains no password.
+   * Returns the connector's class name, and the address of its server if a well-known setting holds
+   * one. The result contains no password.
    */
   String describe() {
     String host = settings.get("database.hostname");
@@ -270,7 +270,7 @@ public final class Connector {
   /**
    * Returns all settings, including the values of the secrets.
    *
-   * @param name the connector's name, unless the job has set one
+   * @param name the connector's name, which is used if the job has not set one
    */
   Map<String, String> settings(String name) throws IOException {
     Map<String, String> all = new TreeMap<>(settings);

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 interface Conversion<T> {
 
-  /** Prepares the conversion before the connector starts. It may add settings that it relies on. */
+  /**
+   * Prepares the conversion before the connector starts. The conversion may add connector settings
+   * that it relies on.
+   */
   default void open(TaskContext context, Map<String, String> settings) {}
 
   /**

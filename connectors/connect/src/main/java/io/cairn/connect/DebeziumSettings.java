@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Knows the settings and the versions with which Debezium's source connectors would lose changes
- * without reporting it. A setting that the job has made itself is never replaced. This class has no
- * state.
+ * Detects the settings and the versions with which Debezium's source connectors would silently lose
+ * changes, and supplies safer defaults. A setting that the job has made itself is never replaced.
+ * This class has no state.
  */
 final class DebeziumSettings {
   static final String POSTGRES = "io.debezium.connector.postgresql.PostgresConnector";
@@ -64,11 +64,12 @@ final class DebeziumSettings {
       throw new IllegalArgumentException(
           "with snapshot.mode=%s a new snapshot takes the place of changes in the log, and"
                   .formatted(mode)
-              + " rows that were deleted meanwhile would stay in the copy; use initial");
+              + " rows that were deleted meanwhile would stay in the copy; use initial instead");
     }
     if (Boolean.parseBoolean(settings.get("slot.drop.on.stop"))) {
       throw new IllegalArgumentException(
-          "with slot.drop.on.stop=true the changes during each restart are lost; leave it out");
+          "with slot.drop.on.stop=true the changes during each restart are lost; remove that"
+              + " setting");
     }
   }
 

@@ -42,7 +42,7 @@ final class Emitter<T> {
         && !hasDeadLetters) {
       throw new IllegalArgumentException(
           connector
-              + " is to write dead letters, but the job has no sink for them; add one with"
+              + " is set to write dead letters, but the job has no sink for them; add one with"
               + " JobBuilder.deadLetters");
     }
     this.failures = failures;
@@ -73,7 +73,8 @@ final class Emitter<T> {
     String position = positionOf(record);
     try {
       policy.bad(position, String.valueOf(why.getMessage()));
-      // The causes may quote the record, so they go only to the log.
+      // The exception's causes may quote the record, so they appear only in the log and not in the
+      // task's failure.
     } catch (IllegalStateException e) {
       log.warn("the record at {} is bad: {}", position, failures.describe(why));
       throw e;
@@ -97,11 +98,12 @@ final class Emitter<T> {
     if (record.sourceOffset() == null) {
       return "'" + record.topic() + "'";
     }
-    // The other entries of the offset do not help a reader.
+    // If the offset has an LSN, its other entries would add nothing useful to an error message.
     if (record.sourceOffset().get("lsn") instanceof Long lsn) {
       return "'%s' {lsn=%s}".formatted(record.topic(), ReplicationSlot.lsn(lsn));
     }
-    // Debezium keeps primary keys in the offset during an incremental snapshot.
+    // During an incremental snapshot, Debezium keeps primary keys in the offset. They are row data,
+    // so they are left out.
     String offset =
         record.sourceOffset().entrySet().stream()
             .filter(entry -> !entry.getKey().startsWith("incremental_snapshot"))

@@ -63,12 +63,13 @@ final class Failures {
   private static final List<String> RECORD_STATES = List.of("22", "23");
 
   /**
-   * The advice for a value that Debezium cannot convert. One cause is that Debezium has no
-   * placeholder for unchanged large values of some types, such as {@code float8[]}.
+   * The advice for a value that Debezium cannot convert. This happens, for example, when an update
+   * leaves a large (TOAST) value unchanged, and Debezium has no placeholder for its type, such as
+   * {@code float8[]}.
    */
   private static final String UNCONVERTIBLE =
-      "; if that is an unchanged large value, give the table REPLICA IDENTITY FULL; to go on, leave"
-          + " the column out (column.exclude.list) or take NULL for it ("
+      "; if that is an unchanged large value, give the table REPLICA IDENTITY FULL; to continue,"
+          + " leave the column out (column.exclude.list) or accept NULL as its value ("
           + DebeziumSettings.CONVERSION_FAILURES
           + "=warn)";
 
@@ -116,7 +117,10 @@ final class Failures {
                         || cause instanceof UnknownHostException);
   }
 
-  /** Returns whether a person has to change a setting, a privilege or the job's jar. */
+  /**
+   * Returns whether an error will persist until someone changes a setting, a privilege or the job's
+   * jar.
+   */
   static boolean isPermanent(Throwable thrown) {
     return state(thrown, PERMANENT_STATES).isPresent()
         || chain(thrown).stream()
@@ -128,8 +132,8 @@ final class Failures {
   }
 
   /**
-   * Returns the kind of error if a record has caused it, and otherwise nothing. The result contains
-   * no values of the record.
+   * Returns the kind of error if the content of a record has caused the error, and otherwise
+   * nothing. The result contains no values of the record.
    */
   static Optional<String> ofRecord(Throwable thrown) {
     if (isTransient(thrown) || isPermanent(thrown)) {

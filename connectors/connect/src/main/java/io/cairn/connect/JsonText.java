@@ -25,9 +25,10 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a connector's values as JSON that the formats can read. Times become ISO 8601 text, and
- * decimals have no exponent. The name of a schema says what a number stands for; Debezium's manual
- * lists its names under "Temporal types". This class has no side effects.
+ * Writes a connector's values as JSON that Cairn's JSON format can read. Times become ISO 8601
+ * text, and decimals have no exponent. Debezium encodes dates and times as numbers, and the name of
+ * the schema gives the unit. Debezium's manual lists these names under "Temporal types". This class
+ * has no side effects.
  */
 final class JsonText {
   private static final long MICROS = 1_000_000;

@@ -20,8 +20,8 @@ final class KeyChanges {
   }
 
   /**
-   * Returns the records that were held back, followed by the given ones. A key change at the end
-   * whose insert has not arrived yet is held back for the next call.
+   * Returns the records that were held back, followed by the given ones. If the records end with a
+   * key change whose insert has not arrived yet, that key change is held back for the next call.
    */
   List<SourceRecord> whole(List<SourceRecord> read) {
     if (read.isEmpty() || !insertsFollow) {

@@ -5,9 +5,9 @@ import java.util.OptionalLong;
 
 /**
  * Works out when PostgreSQL's log was last read to its end, from probes of the replication slot.
- * This takes three probes with only empty polls between them. The first probe sees where the log
- * ends. The second sees that the server has sent the log up to there. The wait for the third gives
- * the connector time to pass on what it received.
+ * The proof takes three probes with only empty polls between them. The first probe finds where the
+ * log ends. The second confirms that the server has sent the log up to that position. The wait for
+ * the third gives the connector time to pass on what it received.
  *
  * <p>Only one thread may report probes. Any thread may call {@link #provenAt}.
  */

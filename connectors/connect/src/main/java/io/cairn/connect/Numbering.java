@@ -8,20 +8,25 @@ import java.util.List;
 /**
  * Assigns a partition and an offset to each record of one sink instance. If the parallelism is
  * unchanged after a restore, each instance continues its partition. Otherwise all instances get new
- * partitions. The reason is that the pending records of an old partition may go to any instance,
- * and a connector may drop a record whose offset is lower than one that it has seen.
+ * partitions. The old partitions cannot be continued, because rescaling may give their pending
+ * records to any instance. Those records could then arrive after newer ones, and a connector may
+ * drop a record whose offset is lower than one that it has already seen.
  *
- * <p>Kafka never reuses an offset, and connectors drop the records that they believe they already
- * have. A job that starts without state, or from an older savepoint, cannot know which offsets were
- * used before. So the offsets of each attempt start at the current time in microseconds since 1970.
- * This is safe because no connector takes a million records per second from one instance.
+ * <p>Kafka never reuses an offset, so connectors treat a record with a known offset as a duplicate
+ * and drop it. A job that starts without state, or from an older savepoint, cannot know which
+ * offsets were used before. So the offsets of each attempt start at the current time in
+ * microseconds since 1970. The offsets never catch up with the clock, because no connector accepts
+ * a million records per second from one instance.
  *
  * <p>Only the thread of Cairn's task may use this class.
  */
 final class Numbering {
   private Next next = new Next(0, 0, 1);
 
-  /** The partition and offset of the next record. A checkpoint stores the value at its barrier. */
+  /**
+   * The partition and offset of the next record. A checkpoint stores the values that they have when
+   * its barrier arrives.
+   */
   static final class Next {
     private final int partition;
     private final int parallelism;
@@ -48,7 +53,7 @@ final class Numbering {
   /**
    * Continues the numbering from the restored state.
    *
-   * @return the place of this attempt's first record
+   * @return the partition, offset and timestamp for this attempt's first record
    */
   Place open(OperatorState<Next> kept, int instance, int parallelism, long millis) {
     List<Next> before = kept.get();

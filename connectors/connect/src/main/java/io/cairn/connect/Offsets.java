@@ -31,7 +31,8 @@ final class Offsets implements OffsetStorageReader {
     }
     Map<String, Object> partition = SourceOffset.kept(record.sourcePartition());
     if (record.sourceOffset() == null) {
-      byPartition.remove(partition); // A null offset asks to forget the partition.
+      // With a null offset, the connector asks for the partition to be forgotten.
+      byPartition.remove(partition);
     } else {
       byPartition.put(partition, SourceOffset.kept(record.sourceOffset()));
     }

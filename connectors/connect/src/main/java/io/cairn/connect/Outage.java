@@ -20,8 +20,9 @@ final class Outage {
   private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
   /**
-   * How long no failure may follow an empty poll before the outage counts as over. A restarted
-   * connector may return a few empty polls before it fails again.
+   * An outage counts as over when this time has passed after an empty poll without another failure.
+   * The empty poll alone is not enough, because a restarted connector may return a few before it
+   * fails again.
    */
   private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(3);
 

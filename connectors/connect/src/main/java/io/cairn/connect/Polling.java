@@ -83,7 +83,8 @@ final class Polling {
    * Everything that is needed to start a connector's task.
    *
    * @param displayName the name of the task in logs and error messages
-   * @param tasks creates the task, and a new one after a start has failed transiently
+   * @param tasks creates the task, and is called again whenever the task's start has failed
+   *     transiently
    * @param ignored selects the records that must not reach the transforms
    */
   record Start(
@@ -132,7 +133,8 @@ final class Polling {
   }
 
   /**
-   * Starts the task, retrying after transient failures. Returns null if it is asked to stop first.
+   * Starts the task, retrying after transient failures. Returns null if a stop is requested before
+   * the task has started.
    */
   private @Nullable SourceTask startTask() throws Exception {
     while (!isStopping()) {
@@ -217,7 +219,7 @@ final class Polling {
     if (confirmations.areTooMany()) {
       return null;
     }
-    // The failure is read first, so that every batch from before it is already in the queue.
+    // The failure is read before the queue, so that no batch that preceded the failure is missed.
     Throwable why = failure;
     List<Item> next = batches.poll();
     if (next == null && why != null) {
@@ -227,9 +229,10 @@ final class Polling {
   }
 
   /**
-   * Returns a {@code System.nanoTime()} value such that {@link #next} has returned all input from
-   * before it, or nothing if that is unknown. The best evidence that Kafka Connect offers is a poll
-   * that returns nothing or blocks. Only for PostgreSQL is the server itself asked.
+   * Returns the latest time at which the input is known to have been read to its end, as a {@code
+   * System.nanoTime()} value, or nothing if no such time is known. {@link #next} has returned all
+   * input from before that time. The best evidence that Kafka Connect offers is a poll that returns
+   * nothing or blocks. For PostgreSQL, the server itself is asked instead.
    */
   OptionalLong readToEndAt() {
     OptionalLong at = emptyAt;
@@ -240,7 +243,7 @@ final class Polling {
     } else if (since.isPresent() && waitedAt - since.getAsLong() > 0) {
       at = OptionalLong.of(waitedAt);
     }
-    // The queue is checked last, so that it already holds every batch from before the evidence.
+    // The queue is checked last, so that no batch that was read before that time is missed.
     return outage.isOn() || !batches.isEmpty() ? OptionalLong.empty() : at;
   }
 
@@ -273,7 +276,7 @@ final class Polling {
       one.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())));
     }
     if (!isOver()) {
-      log.warn("{} does not stop; it is interrupted", start.displayName());
+      log.warn("{} has not stopped in time and is being interrupted", start.displayName());
       thread.interrupt();
       stopper.interrupt();
     }

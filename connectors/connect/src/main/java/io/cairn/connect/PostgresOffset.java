@@ -12,8 +12,9 @@ record PostgresOffset(Map<String, ?> values) {
 
   /**
    * An entry that Cairn adds and Debezium ignores: the position of the slot when the connector
-   * started. A transaction that began earlier has changes at lower positions. Without this entry,
-   * their offsets would look as if changes had been missed.
+   * started. A transaction that began before that position has changes with lower offsets. Without
+   * this entry, the slot would seem to have moved past such an offset, and the slot check would
+   * wrongly report missed changes.
    */
   private static final String SLOT_START = "cairn_slot_lsn";
 

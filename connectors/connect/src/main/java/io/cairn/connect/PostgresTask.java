@@ -18,16 +18,17 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps Debezium's task for PostgreSQL so that no change is missed without an error.
+ * Wraps Debezium's task for PostgreSQL so that no change is silently missed.
  *
  * <p>Before each start of Debezium's task, the {@link SlotCheck} makes sure that the replication
  * slot has not moved past the job's offset. After a transient failure, the task is replaced instead
  * of being left to restart itself, so that the check runs again.
  *
  * <p>Debezium repeats an interrupted snapshot, and would then read the log from the time of the
- * second snapshot. If a row of the first snapshot was deleted in between, that delete would never
- * be reported. So the offsets of the second snapshot keep the log position of the first. When the
- * second snapshot ends, the task is replaced by one that reads the log from that position.
+ * second snapshot. If a row of the first snapshot was deleted between the two snapshots, that
+ * delete would never be reported. So this class writes the log position of the first snapshot into
+ * the offsets of the second. When the second snapshot ends, the task is replaced by one that reads
+ * the log from that position.
  *
  * <p>One thread polls. Other threads call {@link #commit}, {@link #stop} and {@link #readToEndAt}.
  */
@@ -144,8 +145,8 @@ final class PostgresTask extends SourceTask {
   }
 
   /**
-   * Starts Debezium's task after the last record that was returned. Returns null if this task has
-   * been stopped.
+   * Starts Debezium's task so that it resumes after the last record that was returned. Returns null
+   * if this wrapper has been stopped.
    */
   private @Nullable SourceTask begin() throws SQLException, IOException {
     Optional<ReplicationSlot.State> state = slot.state();
@@ -182,8 +183,9 @@ final class PostgresTask extends SourceTask {
   }
 
   /**
-   * Gives a starting task the offset of the last returned record. Afterwards it gives only offsets
-   * from completed checkpoints.
+   * The offset reader for Debezium's task. While that task is starting, the reader returns the
+   * offset of the last returned record. Afterwards it returns only offsets from completed
+   * checkpoints.
    */
   private final class StartOffsets implements OffsetStorageReader {
     @Override
@@ -268,7 +270,7 @@ final class PostgresTask extends SourceTask {
     if (failure instanceof RetriableException retriable && wasRunning) {
       long most = Long.parseLong(settings.getOrDefault("errors.max.retries", "-1").strip());
       if (most >= 0 && retries++ >= most) {
-        return new ConnectException("it has tried as often as errors.max.retries allows", thrown);
+        return new ConnectException("the connector has used up its errors.max.retries", thrown);
       }
       String millis = settings.getOrDefault("retriable.restart.connector.wait.ms", "1000");
       restartAt = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Long.parseLong(millis.strip()));
@@ -278,8 +280,8 @@ final class PostgresTask extends SourceTask {
   }
 
   /**
-   * Decides again whether an error is transient. Debezium treats nearly every SQL error as
-   * transient, and some outages as permanent.
+   * Reclassifies an error as transient or permanent. Debezium's own classification treats nearly
+   * every SQL error as transient, and some outages as permanent.
    */
   private static RuntimeException classified(Exception thrown) {
     return Failures.isTransient(thrown)
@@ -289,7 +291,7 @@ final class PostgresTask extends SourceTask {
 
   /**
    * Asks the server whether an empty poll really means that there is nothing to read. Debezium's
-   * polls are also empty while the network drops its packets.
+   * polls are also empty while the network is dropping packets.
    */
   private void probe() {
     if (stopped || !slotCheck.streams() || System.nanoTime() - probedAt < PROBE_INTERVAL_NANOS) {
@@ -305,8 +307,8 @@ final class PostgresTask extends SourceTask {
   }
 
   /**
-   * Returns a {@code System.nanoTime()} value such that all changes from before it have been
-   * returned.
+   * Returns the latest time at which the log is known to have been read to its end, as a {@code
+   * System.nanoTime()} value. All changes from before that time have been returned.
    */
   OptionalLong readToEndAt() {
     return slotCheck.streams() ? progress.provenAt() : OptionalLong.of(System.nanoTime());

@@ -46,8 +46,9 @@ final class ReplicationSlot implements AutoCloseable {
    * The state of the slot. Positions are log sequence numbers (LSNs).
    *
    * @param active whether a client is reading the slot
-   * @param lost whether the server has deleted log that the slot needs
-   * @param confirmed the position before which the server sends no committed transaction again
+   * @param lost whether the server has deleted log segments that the slot needs
+   * @param confirmed the position that the client has confirmed. Transactions that committed before
+   *     it are never sent again.
    * @param sent how far the server has sent its log to the client, or 0 if that is unknown
    * @param end the end of the server's log
    */

@@ -25,7 +25,10 @@ final class RowConversion<T extends Record> implements Conversion<T> {
   private final Connector connector;
   private final RowReader<T> rows;
 
-  /** Whether the record has a component by which the job can tell a delete from a row. */
+  /**
+   * Whether the record has a component by which the job can distinguish a delete from an insert or
+   * update.
+   */
   private final boolean showsOperation;
 
   private UnavailableValues placeholders = new UnavailableValues(Map.of());
@@ -94,8 +97,8 @@ final class RowConversion<T extends Record> implements Conversion<T> {
   }
 
   /**
-   * Returns whether the job can recognize this value as a delete. If a transform has rewritten the
-   * delete as a row with the field {@code __deleted}, and the job does not read that field, it
+   * Returns whether the job can recognize this value as a delete. A transform may rewrite a delete
+   * as a row with the field {@code __deleted}. If the job does not read that field, the delete
    * would look like an insert.
    */
   private boolean showsDelete(@Nullable Object value) {
@@ -115,7 +118,7 @@ final class RowConversion<T extends Record> implements Conversion<T> {
 
   /**
    * Counts a skipped tombstone and warns once. Debezium's tombstones only repeat a delete and are
-   * not counted. Other connectors have records without a value for other reasons too, so a
+   * not counted. With other connectors, a record without a value is not always a delete, so a
    * tombstone does not fail the task.
    */
   private void noteTombstone(SourceRecord record) {
@@ -126,8 +129,8 @@ final class RowConversion<T extends Record> implements Conversion<T> {
     if (!warned && !connector.ignoresDeletes()) {
       warned = true;
       log.warn(
-          "{} gives tombstones for '{}', and these deletes are left out; read changes({}.class) to"
-              + " get them, or call Connector.ignoreDeletes()",
+          "{} returns tombstones for '{}', and these deletes are left out; read"
+              + " changes({}.class) to get them, or call Connector.ignoreDeletes()",
           connector,
           record.topic(),
           rows.type().getSimpleName());

@@ -85,8 +85,9 @@ final class RowReader<T extends Record> {
   }
 
   /**
-   * Returns an exception whose message has no values. It takes the name of the component from the
-   * first word of the format's message, where the value follows the name.
+   * Returns an exception whose message names the component but quotes no value. The JSON reader's
+   * message begins with the component's name and continues with the value, so only its first word
+   * is used.
    */
   private BadRecordException unfit(Exception why) {
     String first = String.valueOf(why.getMessage()).replaceFirst("(?s)[ .\\[].*", "");

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a source connector, and fetches new task configurations whenever the connector asks for
- * that. Both may wait for a server, so they run on a separate thread. This class is thread-safe.
+ * Starts a source connector, and fetches new task configurations whenever the connector requests a
+ * reconfiguration. Both operations may wait for a server, so they run on a separate thread. This
+ * class is thread-safe.
  */
 final class RunningConnector implements SourceConnectorContext {
   private static final Logger log = LoggerFactory.getLogger(RunningConnector.class);
@@ -151,7 +152,8 @@ final class RunningConnector implements SourceConnectorContext {
   }
 
   /**
-   * Stops the connector once its start has returned, and waits for that for at most the given time.
+   * Asks the connector to stop, and waits for at most the given time. A connector that is still
+   * starting is stopped when its {@code start} returns.
    */
   void stop(Duration most) throws InterruptedException {
     stopping.countDown();

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * back, records would be lost.
  *
  * <p>After a transient failure, a task may also restart from these offsets. They must then cover
- * every record that the task has returned, or those records would be read twice. In that case, a
- * request for the offsets blocks until the next checkpoint completes. This class is thread-safe.
+ * every record that the task has returned, or those records would be read twice. So if some
+ * returned records are not in a completed checkpoint yet, a request for the offsets blocks until
+ * they are. This class is thread-safe.
  */
 final class SafeOffsets implements OffsetStorageReader {
   private Offsets safe;
@@ -45,8 +46,8 @@ final class SafeOffsets implements OffsetStorageReader {
   }
 
   /**
-   * Notes that a checkpoint has completed with this number of the task's records, and with these
-   * offsets.
+   * Notes that a checkpoint has completed which covers this many of the task's records and contains
+   * these offsets.
    */
   synchronized void confirm(long records, Offsets offsets) {
     confirmed = records;
@@ -54,7 +55,7 @@ final class SafeOffsets implements OffsetStorageReader {
     notifyAll();
   }
 
-  /** Ends all waiting, because no more records are taken from the task. */
+  /** Unblocks all requests for offsets, because no more records will be taken from the task. */
   synchronized void close() {
     closed = true;
     notifyAll();

@@ -104,7 +104,7 @@ final class Settings {
     }
     if (!wrong.isEmpty()) {
       throw new IOException(
-          "it cannot work with its settings; change them by Connector.set: " + message);
+          "the connector rejects its settings; change them with Connector.set: " + message);
     }
   }
 }

@@ -29,7 +29,7 @@ final class SinkSession {
   private final Failures failures;
   private final AtomicReference<@Nullable Writer> writer = new AtomicReference<>();
 
-  /** The place of this attempt's first record. */
+  /** The partition and offset of this attempt's first record. */
   private final Place first;
 
   private boolean firstIsUnused;
@@ -59,7 +59,7 @@ final class SinkSession {
   /**
    * Creates a session without starting the connector.
    *
-   * @param timeout how long the connector may postpone a call
+   * @param timeout how long the connector may keep asking for a call to be retried
    */
   SinkSession(
       Connector connector,
@@ -77,7 +77,7 @@ final class SinkSession {
     this.failures = connector.failures(settings);
   }
 
-  /** Starts the connector, and stops it first if it is running. */
+  /** Starts the connector. If the connector is already running, it is stopped first. */
   void restart() throws Exception {
     end();
     try {
@@ -131,8 +131,8 @@ final class SinkSession {
   }
 
   /**
-   * Fails if the connector claims to have offsets of this attempt before it has received any. It
-   * would drop those records.
+   * Fails if the connector claims to have stored offsets that this attempt has not sent yet. The
+   * connector would drop the records with those offsets as duplicates.
    */
   private void checkFirstOffset(List<SinkRecord> records) throws IOException {
     if (firstIsUnused || records.isEmpty()) {
@@ -143,8 +143,9 @@ final class SinkSession {
       long claimed = writer().open(new TopicPartition(last.topic(), first.partition()));
       if (claimed > first.offset()) {
         throw new IllegalStateException(
-            ("it says that it has '%s' up to offset %d, and would drop this job's records from %d"
-                    + " on; another job writes with this topic, or the agent's clock is behind")
+            ("the connector already has '%s' up to offset %d, and would drop this job's"
+                    + " records from %d on; another job writes with this topic, or"
+                    + " the agent's clock is behind")
                 .formatted(last.topic(), claimed, first.offset()));
       }
       firstIsUnused = true;
@@ -167,7 +168,7 @@ final class SinkSession {
     }
     throw notWritten(
         postponed.get().isEmpty()
-            ? "it holds records back; change its settings so that it writes them sooner"
+            ? "the connector is holding records back; configure it to write them sooner"
             : postponed.get());
   }
 
@@ -177,7 +178,8 @@ final class SinkSession {
   }
 
   /**
-   * Repeats a call that the connector may postpone, until it succeeds or the timeout has passed.
+   * Repeats a call for as long as the connector asks for a retry, until the call succeeds or the
+   * timeout has passed.
    *
    * @return nothing if the call succeeded; otherwise the connector's last reason, which is "" if it
    *     gave none

@@ -67,7 +67,7 @@ final class SlotCheck {
     ReplicationSlot.State state = found.get();
     if (state.lost()) {
       throw new ConnectException(
-          "the server has deleted log that %s needs (max_slot_wal_keep_size); drop the slot, %s"
+          "the server has deleted WAL that %s needs (max_slot_wal_keep_size); drop the slot, %s"
               .formatted(slot, START_AFRESH));
     }
     boolean movedOn = state.confirmed() > offset.highestLsn();
@@ -83,7 +83,7 @@ final class SlotCheck {
             "%s; start from the newest checkpoint, or %s, or accept the gap with %s"
                 .formatted(gap, START_AFRESH, "offset.mismatch.strategy=trust_slot"));
       }
-      log.warn("{}, if there were any; the settings say to go on", gap);
+      log.warn("{}, if there were any; continuing, as the settings allow", gap);
     }
     if (state.active()) {
       throw new RetriableException(

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A connector's offset in one source partition, as a checkpoint stores it. Connectors expect the
- * value types that result from Kafka Connect storing offsets as JSON. So whole numbers are {@code
- * Long}, other numbers are {@code Double}, and bytes are Base64 text.
+ * A connector's offset in one source partition, as a checkpoint stores it. Kafka Connect stores
+ * offsets as JSON, and connectors expect the value types that result from reading that JSON back.
+ * So whole numbers are {@code Long}, other numbers are {@code Double}, and bytes are Base64 text.
  */
 record SourceOffset(Map<String, Object> partition, Map<String, Object> offset) {
   private static final String SCHEMA = "connect-offset/1";

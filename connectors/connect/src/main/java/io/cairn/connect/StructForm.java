@@ -62,7 +62,7 @@ record StructForm<T extends Record>(
     for (String name : keys) {
       if (schema.field(name) == null) {
         throw new IllegalArgumentException(
-            "%s has no component '%s', to use as a key".formatted(type.getSimpleName(), name));
+            "%s has no component '%s' to use as a key".formatted(type.getSimpleName(), name));
       }
       key.field(name, schema.field(name).schema());
     }

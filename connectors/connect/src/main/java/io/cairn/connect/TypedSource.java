@@ -8,10 +8,10 @@ import java.util.function.Supplier;
 
 /**
  * Supplies the instances of a source and knows the type of its records, so that a job need not name
- * it.
+ * the type.
  *
- * @param serializer is asked only if the job names no type, because a job may bring its own
- *     serializer for a class that Cairn cannot serialize
+ * @param serializer supplies the default serializer. It is called only if the job names no type,
+ *     because a job may bring its own serializer for a class that Cairn cannot serialize.
  */
 record TypedSource<T>(Supplier<Source<T>> sources, Supplier<Serializer<T>> serializer)
     implements Supplier<Source<T>>, TypedInput<T> {

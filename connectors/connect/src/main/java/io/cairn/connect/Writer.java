@@ -42,7 +42,10 @@ final class Writer {
    */
   private final Map<TopicPartition, OffsetAndMetadata> current = new HashMap<>();
 
-  /** For each partition, the offset before which the task says that it already has all records. */
+  /**
+   * For each partition, the offset that the task has asked to resume from. The task already has all
+   * earlier records.
+   */
   private final Map<TopicPartition, Long> known = new HashMap<>();
 
   private boolean reportsOffsets;
@@ -119,9 +122,9 @@ final class Writer {
       TopicPartition partition = new TopicPartition(record.topic(), record.kafkaPartition());
       long from = open(partition);
       if (context.isPaused(partition)) {
-        task.put(List.of()); // Some tasks resume their input only during a call.
+        task.put(List.of()); // Some tasks resume a paused partition only from within put.
         check();
-        throw new RetriableException("it has paused its input");
+        throw new RetriableException("the connector has paused its input");
       }
       ends.put(partition, new OffsetAndMetadata(record.kafkaOffset() + 1));
       SinkRecord changed = record.kafkaOffset() < from ? null : transformed(record);
@@ -187,8 +190,9 @@ final class Writer {
   boolean flush() throws IOException {
     Map<TopicPartition, OffsetAndMetadata> written = task.preCommit(new HashMap<>(current));
     reportsOffsets |= written != null && !written.isEmpty();
-    // Some tasks write only when put is called again. Others, such as Debezium's JDBC sink, report
-    // a failure only then, in which case the result of preCommit was wrong.
+    // Some tasks write their buffer only when put is called again. Others, such as Debezium's JDBC
+    // sink, report a failed write only in the next put, so the result of preCommit cannot be
+    // trusted until that call has succeeded.
     task.put(List.of());
     check();
     for (Map.Entry<TopicPartition, OffsetAndMetadata> one : given.entrySet()) {

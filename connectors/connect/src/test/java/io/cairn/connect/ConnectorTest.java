@@ -165,7 +165,7 @@ class ConnectorTest {
   @Test
   void whatIsWrongIsSaidInOneLine() {
     String setting = refused(NUMBERS.set("step", "0"));
-    assertTrue(setting.contains("change them by Connector.set: "), setting);
+    assertTrue(setting.contains("change them with Connector.set: "), setting);
     assertTrue(setting.contains("step") && !setting.contains("\n"), setting);
     String missing = refused(Connector.of("org.example.Missing"));
     assertTrue(missing.contains("org.example.Missing is not in the job's jar"), missing);
@@ -190,7 +190,7 @@ class ConnectorTest {
     assertEquals(List.of("REFUSED Price[amount=1E-19]"), committed(directory));
     Job failing = withDeadLetterSink(TABLE.onBadRecord(BadRecordPolicy.fail()));
     Exception thrown = assertThrows(Exception.class, () -> LocalJob.run(failing, Map.of()));
-    SourceRun.assertSays("does not fit its schema in Connect", SourceRun.shown(thrown));
+    SourceRun.assertSays("does not fit its Kafka Connect schema", SourceRun.shown(thrown));
   }
 
   /** Returns a job whose third record has more decimals than its schema allows. */

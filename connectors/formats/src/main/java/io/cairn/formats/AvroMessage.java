@@ -49,7 +49,8 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
     try {
       found = decoder.read(in);
       if (!in.isEnd()) {
-        throw BrokenMessage.because("bytes follow the end of the record, so it has another schema");
+        throw BrokenMessage.because(
+            "bytes follow the end of the record, so its schema is different");
       }
     } catch (IOException | AvroRuntimeException | IndexOutOfBoundsException e) {
       String reason = "it is not a record of this schema";

@@ -26,7 +26,8 @@ final class BrokenMessage {
 
   /**
    * Attaches a summary to an exception from {@link RecordMapping#make}. If one field is at fault,
-   * the text of that exception begins with the field's name.
+   * the text of that exception begins with the field's name, and the summary then names that field
+   * too.
    */
   static BrokenRecordException unfit(BrokenRecordException broken, RecordMapping<?> mapping) {
     String record = mapping.type().getSimpleName();

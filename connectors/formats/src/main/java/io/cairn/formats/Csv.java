@@ -56,8 +56,8 @@ import java.util.Optional;
 public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T> {
 
   /**
-   * The version of the written files. Version 2 came with release 0.3.0. It applies the format's
-   * settings when writing, and distinguishes null from an empty string.
+   * The version of the written files. Version 2 was introduced in release 0.3.0. In that version,
+   * the format's settings also apply to writing, and null is distinguished from an empty string.
    */
   private static final int VERSION = 2;
 
@@ -165,10 +165,11 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
   }
 
   /**
-   * Returns a copy for the files that Excel saves, and opens with a double click, in the given
-   * locale. Strings that Excel would mistake for a formula, a number or a date are written so that
-   * they stay text. An {@code Instant} is written as a local time if a {@link Spelling#zone} was
-   * set before this call, and otherwise as text with an offset.
+   * Returns a copy for the CSV files of Excel in the given locale. It reads the files that Excel
+   * saves, and writes files that Excel opens correctly with a double click. Strings that Excel
+   * would mistake for a formula, a number or a date are written so that they stay text. An {@code
+   * Instant} is written as a local time if a {@link Spelling#zone} was set before this call, and
+   * otherwise as text with an offset.
    */
   public Csv<T> excel(Locale locale) {
     Excel excel = new Excel(locale);
@@ -201,8 +202,8 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
   }
 
   /**
-   * Writes files of version 1. They always have a header, commas between fields and decimal points,
-   * because the settings applied only to reading then.
+   * Writes files of version 1. They always have a header, use commas between fields, and use
+   * decimal points. In that version, the format's settings applied only to reading.
    */
   private record Version1<T extends Record>(Csv<T> csv) implements WriteFormat<T> {
     @Override

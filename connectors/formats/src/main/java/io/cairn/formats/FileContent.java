@@ -54,7 +54,7 @@ public record FileContent(
    * Detects the format of a file and returns its preview.
    *
    * @param name the name of the file, after which the record class is named
-   * @param rows the greatest number of rows to return
+   * @param rows the maximum number of rows to return
    * @param encoding the encoding of a text file, or null to detect UTF-8 or UTF-16
    * @throws IOException if the file is in no supported format or cannot be read; the message says
    *     why
@@ -68,7 +68,9 @@ public record FileContent(
     if (magic.equals("PAR1")) {
       try {
         return of(name, GuessedFile.parquet(bytes, String.class), bytes.length(), rows);
-      } catch (IOException e) { // Either a binary column is not valid text, or the file is damaged.
+        // A binary column may not be valid text, so the file is read again with such columns as
+        // bytes. A damaged file fails again.
+      } catch (IOException e) {
         return of(name, GuessedFile.parquet(bytes, byte[].class), bytes.length(), rows);
       }
     }
@@ -117,7 +119,7 @@ public record FileContent(
           if (read < most) {
             throw new IOException((line == 0 ? "" : "line " + line + ": ") + e.getMessage(), e);
           }
-          notes.add("A job takes line " + line + " for a bad record: " + e.getMessage());
+          notes.add("A job would treat line " + line + " as a bad record: " + e.getMessage());
           break;
         }
       }

@@ -24,12 +24,12 @@ import java.util.Optional;
  * gzip or zstd.
  *
  * <p>Fields are matched to the record's components by name, ignoring case, spaces, dashes and
- * underscores. Other fields are skipped. A missing field is read as null. It makes the record
- * broken if the component is a primitive or is {@link Required}.
+ * underscores. Other fields are skipped. A missing field is read as null. If its component is a
+ * primitive or is {@link Required}, the record is broken instead.
  *
  * <p>To catch misspelled components, the reader checks the first objects of each file. It refuses
- * the file if they have none of the expected fields, or if they lack a field but have one with
- * nearly the same name. This class is immutable.
+ * the file if those objects have none of the expected fields, or if they lack a field but have one
+ * with nearly the same name. This class is immutable.
  *
  * @param <T> the record type
  */

@@ -31,8 +31,8 @@ public final class Messages {
   /**
    * Returns the form for JSON objects. Fields are matched to the record's components by name,
    * ignoring case, spaces, dashes and underscores. Other fields are skipped. A missing field is
-   * read as null. It makes the message broken if the component is a primitive or is {@link
-   * Required}.
+   * read as null. If its component is a primitive or is {@link Required}, the message is broken
+   * instead.
    */
   public static <T extends Record> Supplier<MessageForm<T>> json(Class<T> type) {
     return json(type, Spelling.standard());
@@ -50,9 +50,9 @@ public final class Messages {
    * Returns the form for Avro records in binary encoding, without a header. All messages are read
    * with the given schema. Messages are written with the schema from {@link #avroSchema}.
    *
-   * @param schema the schema with which the messages to be read were written, as JSON
-   * @throws IllegalArgumentException if the schema has no field for a component that is not an
-   *     {@code Optional}
+   * @param schema the writer's schema of the incoming messages, as JSON
+   * @throws IllegalArgumentException if the schema lacks the field for a component, unless that
+   *     component is an {@code Optional}
    */
   public static <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type, String schema) {
     RecordMapping<T> mapping = Mappings.of(type).inColumns(true);

@@ -21,8 +21,8 @@ import java.util.Optional;
  *
  * <p>Columns are matched to the record's components by name, ignoring case, spaces, dashes and
  * underscores. Other columns are not read. A column may be missing from the file if its component
- * is an {@code Optional}. A task reads whole row groups, so at most as many tasks can share a file
- * as it has row groups.
+ * is an {@code Optional}. A task reads whole row groups, so the number of row groups limits how
+ * many tasks can read a file in parallel.
  *
  * <p>Written files have one column for each component, with a standard Parquet type. A row group
  * holds about 16 MiB, and stays in the agent's memory until it is full. This class is immutable.

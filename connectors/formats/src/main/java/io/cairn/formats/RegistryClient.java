@@ -38,7 +38,10 @@ final class RegistryClient {
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
-  /** Limits the number of requests for one schema, and the depth of the recursion. */
+  /**
+   * The maximum number of references that are followed for one schema. This limits the number of
+   * requests and the depth of the recursion.
+   */
   private static final int MAX_REFERENCES = 1_000;
 
   private static final int MAX_CHARACTERS = 300;
@@ -87,7 +90,8 @@ final class RegistryClient {
 
   /**
    * Parses a schema after fetching its references. Avro refuses a second definition of a name, so
-   * {@code seen} holds the paths and the texts of the references that are already parsed.
+   * each reference must be parsed only once. For that purpose, {@code seen} holds the paths and the
+   * texts of the references so far.
    */
   private Schema parse(
       JsonNode answer, Schema.Parser parser, Set<String> seen, Consumer<RegistryException> waiting)
@@ -179,7 +183,8 @@ final class RegistryClient {
     try {
       return known.password().value();
     } catch (IOException e) {
-      throw RegistryException.permanentError("the password for " + name + ": " + e.getMessage(), e);
+      throw RegistryException.permanentError(
+          "cannot read the password for " + name + ": " + e.getMessage(), e);
     }
   }
 
@@ -231,8 +236,8 @@ final class RegistryClient {
     if (status == OK && json.has(expected)) {
       return json;
     }
-    // The status 404 alone is not enough. A wrong address returns it too, and then every message
-    // would be skipped as broken.
+    // Only the registry's own error code proves that a schema is missing. A wrong address also
+    // returns status 404, and trusting that status would skip every message as broken.
     if (json.path("error_code").asInt() == SCHEMA_NOT_FOUND && path.startsWith(BY_ID)) {
       throw new UnusableSchemaException(name + " has no schema with this id");
     }
@@ -249,7 +254,7 @@ final class RegistryClient {
   private static String advice(int status, boolean isFromRegistry) {
     return switch (status) {
       case 401 -> "check the user and the password that the job gives to login(…)";
-      case 403 -> "grant the job's user this right in the registry";
+      case 403 -> "grant the job's user this permission in the registry";
       case 409 -> "make the record compatible with the subject's schemas, or name another subject";
       case 422 -> "check the record's schema, and the mode of the subject";
       default ->
@@ -268,7 +273,8 @@ final class RegistryClient {
   }
 
   /**
-   * Returns an error text as one line without credentials, which a proxy's error page may repeat.
+   * Returns an error text as one line, with the credentials removed. A proxy's error page may
+   * repeat the credentials of the request.
    */
   private String reason(String text) throws RegistryException {
     if (login.isEmpty() || password(login.get()).isEmpty()) {

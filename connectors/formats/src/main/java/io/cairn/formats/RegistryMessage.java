@@ -78,8 +78,8 @@ final class RegistryMessage<T extends Record> implements MessageForm<T> {
   }
 
   /**
-   * Returns a schema if its background lookup has finished. Until then, it throws a transient
-   * {@link RegistryException}.
+   * Returns a schema if its background lookup has finished. Until then, this method throws a
+   * transient {@link RegistryException}.
    */
   private Schema fetched(int id) throws IOException {
     SchemaLookup open = lookup;

@@ -6,7 +6,10 @@ import io.cairn.api.TypedInput;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Supplies message forms and knows the class of their records, so that a job need not name it. */
+/**
+ * Supplies message forms and knows the class of their records, so that a job need not name the
+ * class.
+ */
 record TypedForms<T>(Class<T> type, Supplier<MessageForm<T>> forms)
     implements Supplier<MessageForm<T>>, TypedInput<T> {
   @Override

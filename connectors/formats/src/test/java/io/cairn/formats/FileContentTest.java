@@ -100,7 +100,7 @@ class FileContentTest {
   void whatMayMeanTwoThingsStaysText(String table) throws Exception {
     FileContent content = shown(MemoryFiles.of(table));
     assertEquals("String", content.columns().get(0).type());
-    assertTrue(content.notes().get(0).contains("so it stays text. Say Spelling."));
+    assertTrue(content.notes().get(0).contains("so it stays text. Use Spelling."));
   }
 
   @Test
@@ -115,12 +115,14 @@ class FileContentTest {
     assertEquals(
         List.of(
             "The header is in line 3. The lines above it are left out.",
-            "Column 2 is left out: another is called 'x'. Give it a name of its own in the file.",
-            "Column 3 is left out: another is called 'x'. Give it a name of its own in the file.",
-            "A job takes line 6 for a bad record: it has 4 columns instead of 3"),
+            "Column 2 is left out: another column is called 'x'."
+                + " Give it a name of its own in the file.",
+            "Column 3 is left out: another column is called 'x'."
+                + " Give it a name of its own in the file.",
+            "A job would treat line 6 as a bad record: it has 4 columns instead of 3"),
         shown(MemoryFiles.of("Sales\n\nid,x,x\n1,2,3\n4,5,6\n7,8,9,10\n")).notes());
     List<String> json = shown(MemoryFiles.of("{\"a\":1}\n{\"a\":2}\n{\"a\":\n")).notes();
-    assertTrue(json.get(0).startsWith("A job takes line 3 for a bad record"), json::toString);
+    assertTrue(json.get(0).startsWith("A job would treat line 3 as a bad record"), json::toString);
   }
 
   record Pair(int a, int b) {}

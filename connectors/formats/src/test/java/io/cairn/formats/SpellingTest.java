@@ -94,14 +94,14 @@ class SpellingTest {
   @ValueSource(
       strings = {
         "03/04/2024: is it 2024-04-03 or 2024-03-04?"
-            + " Say Spelling.days(\"dd/MM/yyyy\") or days(\"MM/dd/yyyy\")",
-        "31/12/24, not a day like 2001-01-31; say Spelling.days(\"dd/MM/yy\")",
-        "12/31/2024, not a day like 2001-01-31; say Spelling.days(\"MM/dd/yyyy\")",
-        "1.12.2024, not a day like 2001-01-31; say Spelling.days(\"d.MM.yyyy\")",
-        "2024/12/31, not a day like 2001-01-31; say Spelling.days(\"yyyy/MM/dd\")",
+            + " Use Spelling.days(\"dd/MM/yyyy\") or days(\"MM/dd/yyyy\")",
+        "31/12/24, not a day like 2001-01-31; use Spelling.days(\"dd/MM/yy\")",
+        "12/31/2024, not a day like 2001-01-31; use Spelling.days(\"MM/dd/yyyy\")",
+        "1.12.2024, not a day like 2001-01-31; use Spelling.days(\"d.MM.yyyy\")",
+        "2024/12/31, not a day like 2001-01-31; use Spelling.days(\"yyyy/MM/dd\")",
         "2024-02-30, not a day like 2001-01-31",
         "0/0/2024, not a day like 2001-01-31",
-        "NA, not a day like 2001-01-31; if that means nothing, say Spelling.nulls(\"NA\")",
+        "NA, not a day like 2001-01-31; if that marks a missing value, use Spelling.nulls(\"NA\")",
       })
   void aDayThatIsWrittenOtherwiseIsRefusedWithTheSettingForIt(String expected) {
     int end = expected.startsWith("NA") ? 2 : expected.replace(", not", ": not").indexOf(": ");
@@ -112,7 +112,7 @@ class SpellingTest {
   @Test
   void whatCouldMeanTwoNumbersIsRefusedWithBoth() throws Exception {
     assertEquals(
-        "value is '1,234': is it 1234 or 1.234? Say Spelling.thousandsComma() or decimalComma()",
+        "value is '1,234': is it 1234 or 1.234? Use Spelling.thousandsComma() or decimalComma()",
         refusal(Amount.class, "\"1,234\""));
     Spelling comma = Spelling.standard().decimalComma();
     for (String text : List.of("1.234,50", "1 234,50", "1234,50", "1\u202F234,50")) {
@@ -197,8 +197,8 @@ class SpellingTest {
     Csv<Note> csv = Csv.of(Note.class).withoutQuotes();
     Note nothing = new Note(null, null);
     assertEquals(
-        "all of it is null, which cannot be written without quotes; set a null marker with"
-            + " Spelling.nulls()",
+        "all values of the row are null, which cannot be written without quotes; set a"
+            + " null marker with Spelling.nulls()",
         assertThrows(IOException.class, () -> lines(csv, List.of(nothing))).getMessage());
     assertEquals(
         List.of("value,number", "\\N,\\N"),

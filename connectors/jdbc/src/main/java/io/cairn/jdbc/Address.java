@@ -63,8 +63,8 @@ final class Address {
   }
 
   /**
-   * Returns the servers and the name of the database, or its file. Returns an empty string if they
-   * are not recognized.
+   * Returns the servers and the name of the database, or the file of an embedded database. Returns
+   * an empty string if the form of the URL is not recognized.
    */
   String place() {
     int slashes = head.indexOf("//");
@@ -72,8 +72,8 @@ final class Address {
     if (at >= 0 || slashes >= 0) {
       String rest = head.substring(at >= 0 ? at + 1 : slashes).replaceFirst("^//", "");
       String servers = rest.replaceFirst("(?s)[?;].*", "");
-      // A password that looks like a setting cuts the head short, so the head may end inside the
-      // password.
+      // If a password contains text that looks like a setting, the head ends inside the password.
+      // The supposed server name could then be a piece of the password.
       boolean doubtful = url.indexOf('@', head.length()) >= 0 && !servers.contains("/");
       return (!doubtful || scheme().equals("sqlserver")) && SERVERS.matcher(servers).matches()
           ? servers

@@ -104,8 +104,9 @@ public final class Database {
 
   /**
    * Returns a sink that applies changes to a table in order, so that the table becomes a copy of
-   * their source. A complete upsert is written as by {@link #upsert}. An incomplete one updates
-   * only the columns whose values it has. A delete removes the row with its key, if there is one.
+   * the source table. An upsert that has all values is written in the same way as with {@link
+   * #upsert}. An upsert that lacks some values updates only the other columns. A delete removes the
+   * row with its key, if there is one.
    *
    * @param keys the components that form the key; the table must have a unique index on their
    *     columns

@@ -11,17 +11,17 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the rows that a database has refused to a table of dead letters. The database must never
- * refuse a dead letter too. So all text is printable ASCII and is cut to the size that the server
- * accepts, the columns have no length limit, and the table has no constraints. This class is not
- * thread-safe.
+ * Writes the rows that a database has refused to a table of dead letters. It must be impossible for
+ * the database to refuse the dead letter as well. So all text is printable ASCII and is truncated
+ * to the size that the server accepts. The columns have no length limit, and the table has no
+ * constraints. This class is not thread-safe.
  */
 final class DeadLetterTable {
   static final String DEFAULT_NAME = "cairn_dead_letters";
   private static final String COLUMNS =
       "outbox_position TEXT, target TEXT, row_json TEXT, error_text TEXT, written_at TIME";
 
-  /** The greatest length of each text column except {@code row_json}. */
+  /** The maximum length of the text in each column except {@code row_json}. */
   private static final int MAX_CHARACTERS = 4_000;
 
   private static final int MAX_ROW_CHARACTERS = 64 << 20;
@@ -37,7 +37,7 @@ final class DeadLetterTable {
 
   /** Returns the advice for a permanent error with this table. */
   String advice() {
-    return "the job's user needs select and insert on %s, which is made by: %s"
+    return "the job's user needs select and insert on %s, which can be created with: %s"
         .formatted(table, session.dialect().createTable(table, COLUMNS));
   }
 
@@ -55,7 +55,8 @@ final class DeadLetterTable {
 
   /** Adds dead letters to the current transaction. */
   void write(List<RefusedRecord<Row>> letters, RowWriter rows) throws SQLException {
-    // Escaping can double the size of the row, and the other columns need room too.
+    // The row gets only a third of the statement's size limit, because escaping can double its size
+    // and the other columns need room too.
     int room = (int) Math.min(MAX_ROW_CHARACTERS, session.statementBytes() / 3);
     String sql =
         "insert into %s (outbox_position, target, row_json, error_text, written_at)"

@@ -15,9 +15,10 @@ enum Dialect {
 
   MARIADB("mysql|mariadb", "bigint", "datetime", "longtext") {
     /**
-     * Returns an upsert that fails if it conflicts with the row of another key. The update clause
-     * fires for a conflict on any unique index, and would overwrite that row. SQL has no expression
-     * that raises an error, so the statement causes one with a subquery that returns two rows.
+     * Returns an upsert that fails if it conflicts with a row that has a different key. MariaDB
+     * runs the update clause for a conflict on any unique index, so a plain upsert would overwrite
+     * that row. SQL has no expression that raises an error, so the statement causes one with a
+     * subquery that returns two rows.
      */
     @Override
     String upsert(String table, List<String> columns, List<String> keys) {
@@ -52,7 +53,7 @@ enum Dialect {
   /** Standard SQL, without {@code bigint}, which Oracle lacks. */
   OTHER(".*", "numeric(19)", "timestamp", "clob");
 
-  /** A regular expression that is found in the product names of these databases. */
+  /** A regular expression that matches within the product names of this dialect's databases. */
   private final String products;
 
   private final String longType;

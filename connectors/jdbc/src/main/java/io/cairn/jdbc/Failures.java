@@ -40,8 +40,8 @@ final class Failures {
       Set.of(90067, 90020, 90098, 90007, 90097, 90121, 90131, 90135, 90028, 90031);
 
   /**
-   * The transient error codes of MariaDB and MySQL. Their SQLSTATE does not help, because it is the
-   * general one or that of a syntax error.
+   * The transient error codes of MariaDB and MySQL. These errors cannot be recognized by SQLSTATE,
+   * because they have either the generic state or that of a syntax error.
    */
   private static final Set<Integer> TRANSIENT_IN_MARIADB =
       Set.of(
@@ -91,7 +91,7 @@ final class Failures {
   }
 
   /**
-   * Returns the exception to throw for a failure to connect that may be transient.
+   * Returns the exception to throw if a failure to connect may be transient.
    *
    * @throws IllegalStateException if the failure is permanent
    */
@@ -107,8 +107,7 @@ final class Failures {
     }
     String message = login + ": connecting: " + reason;
     if (chain.stream().anyMatch(CertificateException.class::isInstance)) {
-      throw new IllegalStateException(
-          message + "; give the driver the certificate of the server's authority");
+      throw new IllegalStateException(message + "; give the driver the server's CA certificate");
     }
     Dialect dialect = login.dialect();
     boolean refused =
@@ -169,7 +168,7 @@ final class Failures {
           default -> state(error);
         };
     return switch (byCode) {
-      case "42501" -> "grant the job's user that right";
+      case "42501" -> "grant the job's user the missing privilege";
       case "42P01", "42S02", "42S03", "42S04" -> "create the table, or correct its name in the job";
       case "42703", "42S22" -> "add the column, or correct its name in the job";
       case "23502" -> "give the column a default, or let the job write it";
@@ -189,7 +188,8 @@ final class Failures {
     }
     String line = firstLine(login.hideIn(String.valueOf(error.getMessage())));
     if (WITHOUT_VALUES.contains(stateClass(error)) || error.getErrorCode() == 1364) {
-      // MariaDB quotes the statement after "near".
+      // MariaDB quotes the statement, with its values, after the word "near", so that text is
+      // removed.
       return line.replaceFirst(" near '.*", "") + code;
     }
     return line.replaceFirst("['\"`].*", "...").replaceAll("\\b\\d+\\b", "...") + code;

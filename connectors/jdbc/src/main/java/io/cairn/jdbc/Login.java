@@ -24,8 +24,8 @@ final class Login {
   static final int TIMEOUT_SECONDS = 60;
 
   /**
-   * The timeout for connecting. It is shorter, so that the alarm about an unresponsive server can
-   * name its cause early.
+   * The timeout for connecting. It is shorter than {@link #TIMEOUT_SECONDS}, so that the alarm
+   * about an unresponsive server can include the connection error early.
    */
   private static final int CONNECT_SECONDS = 20;
 
@@ -66,19 +66,19 @@ final class Login {
   /**
    * Opens a connection, within a time limit.
    *
-   * @throws IOException if the password cannot be read, or the database may answer later
+   * @throws IOException if the password cannot be read, or the database is temporarily unavailable
    * @throws IllegalStateException if trying again would not help
    */
   Connection connect() throws IOException {
     if (List.of("postgresql", "mariadb").contains(address.scheme())
         && address.hasLoginBeforeHost()) {
       throw new IllegalStateException(
-          this + ": the driver reads no user or password before the host; use Database.login");
+          this + ": the driver does not accept user:password@host; use Database.login");
     }
     try {
       if (address.scheme().equals("postgresql")) {
-        // This driver logs any URL that it cannot parse, so it first gets the URL without its
-        // settings.
+        // PostgreSQL's driver logs any URL that it cannot parse. So the URL is first tested without
+        // its settings, which may hold a password.
         var unused = DriverManager.getDriver(address.url().replaceFirst("(?s)\\?.*", ""));
       }
       var unused = DriverManager.getDriver(address.url());

@@ -13,8 +13,8 @@ import java.util.OptionalLong;
  * thread-safe.
  *
  * <p>The column {@code written_at} is optional, because tables that release 0.3.0 created lack it.
- * The column has no default value. Release 0.3.0 would never update such a value, so its rows would
- * look old while they are in use.
+ * The column deliberately has no default value. With a default, a row that release 0.3.0 inserts
+ * would get a time that is never updated, and would look stale while it is still in use.
  */
 final class MarkTable {
   static final String NAME = "cairn_outbox";
@@ -38,7 +38,7 @@ final class MarkTable {
 
   /** Returns the advice for a permanent error with this table. */
   static String advice(Dialect dialect) {
-    return "the job's user needs select, insert and update on %s, which is made by: %s"
+    return "the job's user needs select, insert and update on %s, which can be created with: %s"
         .formatted(NAME, create(dialect));
   }
 
@@ -84,7 +84,9 @@ final class MarkTable {
         throw e;
       }
     }
-    if (changed == 0 && from == to) { // Some drivers do not count a row whose values stay the same.
+    // Some drivers do not count an updated row whose values stay the same, so a query checks the
+    // mark.
+    if (changed == 0 && from == to) {
       changed =
           session
               .query("select 1 from " + NAME + " where outbox = ? and part = " + to, outbox)

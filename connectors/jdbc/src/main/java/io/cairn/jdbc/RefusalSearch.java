@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefusalSearch {
   /**
-   * A search ends after finding this many rows, or after {@link #SEARCH_NANOS} if it has found any.
-   * The next search finds the rest.
+   * A search ends after finding this many refused rows. It also ends after {@link #SEARCH_NANOS},
+   * provided that it has found at least one. The next search finds the rest.
    */
   private static final int MAX_REFUSALS = 2_000;
 
@@ -83,8 +83,8 @@ final class RefusalSearch {
   }
 
   /**
-   * Returns whether the search can end early. With deferred constraints it cannot, because any
-   * later row may satisfy a constraint.
+   * Returns whether the search can end early. A search with deferred constraints never can, because
+   * any later row may satisfy a constraint.
    */
   private boolean hasEnough() {
     return !deferred && !suspects.isEmpty() && (suspects.size() >= MAX_REFUSALS || isLate());
@@ -124,10 +124,10 @@ final class RefusalSearch {
   }
 
   /**
-   * Retries the suspects singly and in pairs at their original positions. A row may be valid only
-   * there, such as the delete of a parent that is then inserted again. It may also be valid only
-   * together with another, such as two rows that refer to each other. Each try writes the whole
-   * transaction, so this step has a time limit.
+   * Retries the suspects at their original positions, singly and in pairs. A row may be valid only
+   * at its original position, such as the delete of a parent that is then inserted again. A row may
+   * also be valid only together with a second one, such as when two rows refer to each other. Each
+   * try writes the whole transaction, so this step has a time limit.
    */
   private void retryInOriginalPositions() throws SQLException {
     begunNanos = System.nanoTime();
@@ -192,7 +192,8 @@ final class RefusalSearch {
   private void undo(Savepoint savepoint) throws SQLException {
     try {
       connection.rollback(savepoint);
-      // A deadlock later in the batch rolls back the transaction and discards its savepoints.
+      // The savepoint may be gone: a deadlock on a later row of the batch rolls back the whole
+      // transaction.
     } catch (SQLException e) {
       throw new SQLTransientException(
           "the transaction has ended during the search for a refused row", "40000");

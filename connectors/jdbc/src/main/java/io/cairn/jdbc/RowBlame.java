@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the error that one row has caused is the fault of that row. A table that does not
- * fit the job refuses every row with the same errors that a bad value causes. Skipping such rows as
- * bad records would lose all of them.
+ * Decides whether the error for a refused row is the fault of that row or of the table. If the
+ * table's definition does not fit the job, every row fails with the same errors that a bad value
+ * would cause. Treating those rows as bad records would lose all output.
  */
 record RowBlame(Session session, Target target, Row row, SQLException error) {
 
@@ -58,8 +58,9 @@ record RowBlame(Session session, Target target, Row row, SQLException error) {
   }
 
   /**
-   * Guesses whether a NULL in this column may have come from the row. The guess is needed for a
-   * job's own statement, and for a column of another table that a trigger writes.
+   * Guesses whether a NULL in this column may have come from the row. A guess is needed where the
+   * written columns are unknown: when the job uses its own SQL statement, and when a trigger writes
+   * to another table.
    */
   private boolean mayComeFromRow(String column) {
     String sql = target.writing().sql();
@@ -72,9 +73,10 @@ record RowBlame(Session session, Target target, Row row, SQLException error) {
   }
 
   /**
-   * Fails if a component has the wrong type for its column. A job may well write text to a number
-   * or date column and let the database convert it. So text counts as the wrong type only if the
-   * column holds no value yet.
+   * Fails if a component has the wrong type for its column. A job may legitimately write text to a
+   * number or date column and let the database convert it. If the column already holds values, such
+   * conversions have presumably worked before. So text counts as the wrong type only if the column
+   * holds no value yet.
    */
   private void checkTypes(Columns columns, Optional<Column> named) throws SQLException {
     for (int place : places().toArray()) {

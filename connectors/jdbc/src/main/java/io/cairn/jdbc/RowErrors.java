@@ -24,8 +24,9 @@ final class RowErrors {
   private static final Set<Integer> IN_MARIADB = Set.of(1265, 1366, 1411, 1526, 1644, 3819, 3140);
 
   /**
-   * The MariaDB error codes in those classes that no row causes, such as for exhausted
-   * auto-increment values, an ambiguous column or a wrong number of columns.
+   * The MariaDB error codes that belong to one of the {@link #CLASSES} but are never caused by a
+   * row. Examples are exhausted auto-increment values, an ambiguous column and a wrong number of
+   * columns.
    */
   private static final Set<Integer> NOT_IN_MARIADB = Set.of(167, 1052, 1058, 1136, 1222, 1241);
 
@@ -83,8 +84,8 @@ final class RowErrors {
   }
 
   /**
-   * Returns whether a trigger or a function has raised the error, so that its message may be any
-   * text.
+   * Returns whether a trigger or a function has raised the error. The message of such an error may
+   * be any text.
    */
   static boolean isRaised(SQLException error) {
     return Set.of("45", "P0").contains(Failures.stateClass(error))

@@ -29,7 +29,7 @@ final class RowForm<T extends Record> {
     for (Component component : components) {
       if (!RowBytes.canWrite(component.type())) {
         throw new IllegalArgumentException(
-            "%s.%s: no column takes a %s; convert it to text or to a number"
+            "%s.%s: no column can hold a %s; convert it to text or to a number"
                 .formatted(
                     type.getSimpleName(),
                     component.name(),
@@ -69,8 +69,9 @@ final class RowForm<T extends Record> {
   }
 
   /**
-   * Unwraps an {@code Optional}, and replaces an enum constant by its name. Drivers take no enums,
-   * and the row of a dead letter may reach the driver without passing through {@link RowBytes}.
+   * Unwraps an {@code Optional}, and replaces an enum constant by its name, because drivers do not
+   * accept enums. {@link RowBytes} converts enums too, but the row of a dead letter may reach the
+   * driver without being serialized.
    */
   private static @Nullable Object columnValue(@Nullable Object value) {
     Object present = value instanceof Optional<?> optional ? optional.orElse(null) : value;

@@ -25,7 +25,11 @@ final class RowStatement {
    */
   private static final int SMALL_VALUE_BYTES = 48;
 
-  /** UTF-8 needs up to three bytes for a {@code char}, and an escaped character needs two. */
+  /**
+   * An upper bound on the bytes that one {@code char} takes in a statement. UTF-8 needs at most
+   * three. Escaping does not raise the bound, because it only turns one-byte characters into two
+   * bytes.
+   */
   private static final int MAX_BYTES_OF_CHAR = 3;
 
   private final Session session;
@@ -80,9 +84,10 @@ final class RowStatement {
       }
     }
     if (bytes > session.statementBytes() && escapedBytes(row) > session.statementBytes()) {
-      // The server would close the connection, which would look like an outage.
+      // If the row were sent, the server would close the connection, which would look like an
+      // outage.
       throw new UnwritableRowException(
-          "the row is larger than the %d bytes that the server takes%s"
+          "the row is larger than the %d bytes that the server accepts%s"
               .formatted(
                   session.statementBytes(),
                   dialect == Dialect.MARIADB ? " (max_allowed_packet)" : ""));
@@ -92,19 +97,20 @@ final class RowStatement {
 
   private void set(int index, Parameter parameter, @Nullable Object value) throws SQLException {
     if (value instanceof Instant) {
-      throw unwritable(parameter, "a time beyond the calendar");
+      throw unwritable(parameter, "a time outside the supported range");
     } else if (dialect == Dialect.POSTGRESQL) {
       setInPostgres(index, parameter, value);
     } else if (value instanceof UUID && !dialect.hasUuid()) {
       statement.setString(index, value.toString());
     } else if (dialect == Dialect.MARIADB && value instanceof OffsetDateTime time) {
-      // The driver would convert this time to the machine's zone. The value and the session are
-      // both in UTC.
+      // The driver would convert an OffsetDateTime to the machine's zone. The value and the session
+      // are both in UTC, so the local time can be sent instead.
       statement.setObject(index, time.toLocalDateTime());
     } else if (dialect == Dialect.MARIADB
         && value instanceof Long
         && parameter.family() == Family.TEXT) {
-      // If it were compared as a number, the key 1 would also match the rows '01' and '1.0'.
+      // A number for a text column is sent as text. In a numeric comparison, the key 1 would also
+      // match the rows '01' and '1.0'.
       statement.setString(index, value.toString());
     } else if (dialect == Dialect.MARIADB && !isFinite(value)) {
       throw unwritable(parameter, "a number that is not finite");
@@ -122,14 +128,17 @@ final class RowStatement {
     if (parameter.family() == Family.TEXT && (value instanceof String || value instanceof UUID)) {
       statement.setObject(index, value.toString(), Types.OTHER);
     } else if (value instanceof LocalDateTime time && isSkippedHere(time)) {
-      // The driver would shift this time out of the gap.
+      // This local time does not exist in the machine's zone, so the driver would change it. It is
+      // sent as text instead.
       statement.setObject(index, time.toString(), Types.OTHER);
     } else {
       statement.setObject(index, value);
     }
   }
 
-  /** Returns whether the machine's time zone skips this local time when summer time begins. */
+  /**
+   * Returns whether the machine's time zone skips this local time when daylight saving time begins.
+   */
   private boolean isSkippedHere(LocalDateTime time) {
     return !machineZone.isFixedOffset() && machineZone.getValidOffsets(time).isEmpty();
   }

@@ -64,8 +64,9 @@ final class Session {
   }
 
   /**
-   * Prepares settings that are applied in each transaction. Behind a connection pool, session
-   * settings would leak to other clients and be missing here.
+   * Prepares settings that are applied at the start of each transaction. Session settings would not
+   * work behind a connection pool: they would leak to other clients, and the next transaction might
+   * run on a server connection that lacks them.
    */
   private void setUpPostgres() throws SQLException {
     if (!login.sets("prepareThreshold")) {
@@ -82,10 +83,10 @@ final class Session {
 
   /**
    * Turns off named prepared statements if the connection goes through a pool such as PgBouncer. A
-   * pool may use another server connection for each transaction, where a statement's name is
-   * unknown or means another statement. A pool can be recognized because it announces a process id
-   * that differs from the server's. The driver comes from the job's jar, so it is called by
-   * reflection.
+   * pool may use a different server connection for each transaction. On that connection, a
+   * statement's name may be unknown or refer to another statement. A pool can be recognized because
+   * it announces a process id that differs from the server's. The driver comes from the job's jar,
+   * so it is called by reflection.
    */
   private void avoidNamedStatementsBehindPool() throws SQLException {
     try {
@@ -94,7 +95,8 @@ final class Session {
         connection.getClass().getMethod("setPrepareThreshold", int.class).invoke(connection, 0);
       }
     } catch (ReflectiveOperationException anotherDriver) {
-      // If there is a pool after all, the later error names the setting to change.
+      // An unknown driver cannot be checked. If it does go through a pool, a later error message
+      // tells the user which setting to change.
     }
   }
 

@@ -57,8 +57,8 @@ record TableChecks(Session session, Columns columns) {
         };
     if (!unique) {
       throw new IllegalStateException(
-          ("%s: table %s has no unique index on the key %s; name the columns of one as the key, or"
-                  + " run: alter table %s add unique (%s)")
+          ("%s: table %s has no unique index on the key %s; use the columns of a unique"
+                  + " index as the key, or run: alter table %s add unique (%s)")
               .formatted(session.login(), columns.table(), names, columns.table(), list));
     }
   }

@@ -42,8 +42,9 @@ record TableOutput<T>(
   }
 
   /**
-   * Creates the trial's table from the model, with only the columns that the job writes. A
-   * generated column such as a serial number would differ from run to run.
+   * Creates the trial's table as an empty copy of the model table, with only the columns that the
+   * job writes. Other columns are left out, because a generated one such as a serial number would
+   * differ from run to run.
    */
   @Override
   public void makeLike(String model) throws SQLException, IOException {

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the batches of an outbox to database tables. Each transaction first changes the outbox's
- * mark, and then writes the dead letters and the rows. The mark comes first because its lock keeps
- * out other writers of the same outbox. Their rows would otherwise make this writer's rows look
- * like duplicates.
+ * mark, and then writes the dead letters and the rows. The mark comes first because its row lock
+ * keeps out other writers of the same outbox. Without that lock, another writer could insert the
+ * same rows first, and the database would refuse this writer's rows as duplicates.
  */
 final class TableStore implements OutboxStore<Row> {
   /**
-   * The number of {@link Writing}s that are kept in state, including those of older versions of the
-   * job.
+   * The maximum number of {@link Writing}s that are kept in state, including those of older
+   * versions of the job.
    */
   private static final int MAX_WRITINGS = 100;
 
@@ -92,8 +92,8 @@ final class TableStore implements OutboxStore<Row> {
   }
 
   /**
-   * Returns true regardless of the job's policy, because a person may switch a stuck job to dead
-   * letters.
+   * Returns true regardless of the job's policy, because an administrator may change the policy of
+   * a stuck job to dead letters at any time.
    */
   @Override
   public boolean takesDeadLetters() {

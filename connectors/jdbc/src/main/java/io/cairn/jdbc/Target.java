@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Target {
   /**
-   * Each combination of unchanged columns needs its own update statement. Beyond this number, all
-   * statements are closed and prepared again when needed.
+   * The maximum number of prepared statements. Each combination of unchanged columns needs its own
+   * update statement. Above the limit, all statements are closed, and prepared again when needed.
    */
   private static final int MAX_STATEMENTS = 64;
 
@@ -90,8 +90,8 @@ final class Target {
         if (Failures.isTransient(session.dialect(), e)) {
           throw e;
         }
-        // The job's user may lack the right to read. If the table is missing, the statement itself
-        // reports that.
+        // The check is skipped, because the job's user may be allowed to write the table but not to
+        // read it. If the table is missing, the job's statement will report that.
         return;
       }
       new TableChecks(session, columns).requireTransactions();
@@ -137,8 +137,8 @@ final class Target {
   }
 
   /**
-   * Updates the columns whose values a change has. It never inserts, because that would invent
-   * values for the other columns.
+   * Updates only those columns for which the change has a value. This method never inserts a row,
+   * because it would have to invent values for the other columns.
    */
   void updatePartly(Row row) throws SQLException {
     RowShape shape = writing.shapeOf(row);
@@ -158,7 +158,8 @@ final class Target {
         return;
       }
     }
-    // Some drivers do not count a row whose values stay the same.
+    // Some drivers do not count an updated row whose values stay the same, so a query checks
+    // whether the row exists.
     RowStatement select = whereKey("select 1 from " + writing.table(), new ArrayList<>(), row);
     long unused = select.bind(row);
     try (ResultSet found = select.statement().executeQuery()) {
@@ -175,13 +176,13 @@ final class Target {
       int place = keyPlaces.get(i);
       if (!shape.knows(place)) {
         throw new UnwritableRowException(
-            ("the change does not know the key component '%s'; have the source log it (in"
+            ("the change has no value for the key component '%s'; have the source log it (in"
                     + " PostgreSQL: REPLICA IDENTITY FULL)")
                 .formatted(writing.names().get(place)));
       }
       if (row.values().get(place) == null && !nullIsKey) {
         throw new UnwritableRowException(
-            ("the key component '%s' is NULL, which the unique index does not match with itself;"
+            ("the key component '%s' is NULL, and the unique index treats NULLs as distinct;"
                     + " give it a value, or in PostgreSQL make the index NULLS NOT DISTINCT")
                 .formatted(writing.names().get(place)));
       }

@@ -15,9 +15,9 @@ import java.util.List;
  */
 record Writing(String table, List<String> names, List<String> keys, String sql) {
   /**
-   * The name of a change's last value, which is its {@link RowShape}. No component can have this
-   * name. So a release that does not support changes fails on such rows, instead of mistaking a
-   * delete for an upsert.
+   * The name of the extra value at the end of a change's row, which holds its {@link RowShape}. No
+   * component can have this name. So a release that does not support changes fails on such rows,
+   * instead of mistaking a delete for an upsert.
    */
   private static final String SHAPE = "(change)";
 

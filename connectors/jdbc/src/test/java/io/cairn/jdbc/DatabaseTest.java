@@ -255,7 +255,7 @@ class DatabaseTest {
         () -> LocalJob.run(counting(database.insert(Count.class, "words"), 1), Map.of()));
     assertFailsWith("no component 'wrod'", () -> database.upsert(Count.class, "words", "wrod"));
     assertFailsWith("no such component", () -> database.execute(Count.class, "delete :wrod"));
-    assertFailsWith("no column takes a", () -> database.insert(Lists.class, "words"));
+    assertFailsWith("no column can hold a", () -> database.insert(Lists.class, "words"));
     assertFailsWith("jdbc:postgresql", () -> Database.at("postgres://host"));
   }
 

@@ -15,14 +15,17 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * The partitions of one source instance, as its fetcher sees them. It tracks how far each partition
- * has been handed over to the task, and whether it can be fetched now. A partition is fetched only
- * while Kafka lists its topic with the topic id that its position refers to. Otherwise the
- * partition waits and keeps its position.
+ * has been handed over to the task, and whether the partition can be fetched now. Each position
+ * records the id of its topic. A partition is fetched only while Kafka lists the topic with that
+ * same id. Otherwise the partition waits and keeps its position.
  *
  * <p>Only the thread that owns the consumer may use this class, except for {@link #trouble}.
  */
 final class Assignment {
-  /** Stale broker metadata or a change of permissions hides a topic for less time than this. */
+  /**
+   * How long a topic may be missing or forbidden before the source acts on it. Stale broker
+   * metadata or a change of permissions can hide a topic briefly.
+   */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /**
@@ -31,7 +34,8 @@ final class Assignment {
   private static final long ALLOWED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * Positions in deleted topics of a pattern are dropped after this time, so they do not pile up.
+   * For a source that reads a pattern, the positions in a deleted topic are dropped after this
+   * time, so that they do not pile up.
    */
   private static final long FORGET_NANOS = TimeUnit.DAYS.toNanos(1);
 
@@ -57,11 +61,15 @@ final class Assignment {
     State state = State.UNCONFIRMED;
     long sinceNanos = System.nanoTime();
 
-    /** Whether the job may have read the partition before, so that a refusal may be temporary. */
+    /**
+     * Whether the job may have read the partition before. If so, a denial of access may be
+     * temporary.
+     */
     boolean wasRead;
 
     /**
-     * When the present run of refused fetches began. It is valid only if {@link #refused} is set.
+     * The time of the first of the consecutive refused fetches. It is valid only if {@link
+     * #refused} is set.
      */
     long refusedNanos;
 
@@ -88,7 +96,8 @@ final class Assignment {
   /**
    * Adds a partition, which is fetched once a listing has confirmed it.
    *
-   * @param jobHasRun whether the job was already running before it came to this partition
+   * @param jobHasRun whether the partition was restored or discovered later, rather than found at
+   *     the job's first start
    */
   void add(ReadPosition at, boolean jobHasRun) {
     Split split = new Split(at);
@@ -198,8 +207,9 @@ final class Assignment {
   }
 
   /**
-   * Lets a forbidden topic wait. A named topic fails the task after a while, because the job needs
-   * it. The topics of a pattern may come and go, so the source continues with the others.
+   * Keeps a partition waiting while access to its topic is denied. If the job has named the topic,
+   * the task fails after the grace period, because the job needs that topic. The topics of a
+   * pattern may come and go, so a source that reads a pattern continues with its other topics.
    */
   private Optional<String> waitFor(Split split, String why) throws IOException {
     if (named && System.nanoTime() - split.sinceNanos > GRACE_NANOS) {

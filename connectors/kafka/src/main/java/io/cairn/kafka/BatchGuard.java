@@ -6,12 +6,14 @@ import java.util.Map;
 /**
  * Keeps a message that may be too large from sharing a producer batch with a tiny message.
  *
- * <p>When the broker finds a batch too large, Kafka's producer splits it, but never below its
- * estimate of the largest message. That estimate leaves about 16 spare bytes. A tiny message fits
- * into them, so the pair is sent again and again until it times out, which looks like an outage. To
- * prevent this, the guard asks for a flush between a tiny message and one that is larger than any
- * that its topic has accepted. Output that does not mix the two kinds is never flushed. This class
- * is not thread-safe.
+ * <p>When the broker rejects a batch as too large, Kafka's producer splits the batch. But it never
+ * makes a batch smaller than its size estimate for the largest message, and that estimate is about
+ * 16 bytes too high. A tiny message fits into those spare bytes, so it is never separated from the
+ * large one. The pair is then sent again and again until it times out, which looks like an outage.
+ *
+ * <p>To prevent this, the guard asks for a flush between a tiny message and a large one. A message
+ * counts as large if its topic has not yet accepted a message of that size. Output that does not
+ * mix the two kinds causes no extra flush. This class is not thread-safe.
  */
 final class BatchGuard {
   private static final int TINY_BYTES = 16;
@@ -34,8 +36,8 @@ final class BatchGuard {
    * Creates a guard that knows no sizes yet.
    *
    * @param learns whether to trust the sizes that topics have accepted. If false, tiny messages are
-   *     separated from all others. That is needed when a message is within 16 bytes of the limit,
-   *     because it is accepted alone but not with a neighbour.
+   *     separated from all others. That is needed for a message within 16 bytes of the topic's size
+   *     limit, which Kafka accepts alone but not together with a tiny message.
    */
   BatchGuard(boolean learns) {
     this.learns = learns;

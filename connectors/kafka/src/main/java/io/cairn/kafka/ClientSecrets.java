@@ -32,7 +32,8 @@ final class ClientSecrets {
     try {
       JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(jaas)));
     } catch (IllegalArgumentException e) {
-      // Other errors quote nothing, so the client may report them itself.
+      // Only parse errors quote the configuration. Any other error is left for the Kafka client to
+      // report.
       if (String.valueOf(e.getMessage()).contains("JAAS config")) {
         throw new IllegalStateException(
             "the property sasl.jaas.config is malformed; write it as MODULE required"

@@ -21,7 +21,9 @@ import org.slf4j.LoggerFactory;
 final class DataLosses {
   private static final Logger log = LoggerFactory.getLogger(DataLosses.class);
 
-  /** Limits a request for offsets, during which no other partition is fetched. */
+  /**
+   * The timeout of a request for offsets. No partition is fetched while such a request is waiting.
+   */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final boolean fails;
@@ -100,7 +102,10 @@ final class DataLosses {
     }
   }
 
-  /** Moves a position. The end of a bounded input moves too if the log no longer reaches it. */
+  /**
+   * Moves a position to another offset. If the log now ends before the end offset of a bounded
+   * input, that end offset is lowered too.
+   */
   private ReadPosition moved(ReadPosition at, long offset) {
     ReadPosition moved = at.at(offset, Optional.empty());
     return at.end() == PartitionOffset.NEVER

@@ -13,19 +13,25 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a sink's own topic for dead letters, and builds the messages for it. Whatever made Kafka
- * refuse the original message cannot make it refuse the dead letter. A dead letter always has a
- * key, the present time and no fixed partition, and it is cut to a size that the topic accepts.
- * This class is not thread-safe.
+ * Creates a sink's own topic for dead letters, and builds the messages for it. A dead letter is
+ * built so that Kafka cannot refuse it for the same reason as the original message. It always has a
+ * key, the current time as its timestamp, and no fixed partition. It is also truncated to a size
+ * that the topic accepts. This class is not thread-safe.
  */
 final class DeadLetterTopic {
   private static final String SUFFIX = "-dead-letters";
   private static final int MOST_NAME_CHARS = 249;
 
-  /** Leaves room for Kafka's framing below the default limit of 1 MiB in brokers and producers. */
+  /**
+   * The initial size limit for a dead letter. Brokers and producers accept 1 MiB by default, and
+   * the difference leaves room for Kafka's framing.
+   */
   private static final int MOST_BYTES = 900 << 10;
 
-  /** The position and the header names alone need about this many bytes. */
+  /**
+   * The smallest useful size limit. The position and the header names alone need about this many
+   * bytes.
+   */
   private static final int LEAST_BYTES = 256;
 
   /** Kafka frames a header with two lengths of up to 5 bytes each. */
@@ -150,8 +156,9 @@ final class DeadLetterTopic {
   }
 
   /**
-   * Sends dead letters in separate rounds, and shortens them until Kafka accepts them. Returns
-   * whether they had to be shortened. A transactional sender aborts these rounds.
+   * Sends dead letters in a round of their own, and repeats that with shorter ones until Kafka
+   * accepts them. Returns whether they had to be shortened. With a transactional sender these
+   * rounds are only tests, because their transactions are aborted.
    */
   boolean fit(MessageSender sender, List<RefusedRecord<Message>> letters) {
     for (boolean shrunk = false; ; shrunk = true) {

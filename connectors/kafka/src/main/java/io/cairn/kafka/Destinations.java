@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a message's topic and partition exist before the message is sent. The producer would
- * report a missing one as a timeout, just like an outage. So only an answer from the brokers counts
- * as proof that it is missing. This class is not thread-safe.
+ * report a missing topic or partition as a timeout, just like an outage. So a destination counts as
+ * missing only if the brokers have answered that it does not exist. This class is not thread-safe.
  */
 final class Destinations {
   private static final Pattern LEGAL = Pattern.compile("(?!\\.{1,2}$)[a-zA-Z0-9._-]{1,249}");
@@ -37,7 +37,8 @@ final class Destinations {
   /**
    * Creates a checker with an empty cache.
    *
-   * @param ownTopic the topic that the sink names. If that one is missing, no record is at fault.
+   * @param ownTopic the topic that the sink names. If this topic is missing, the task fails instead
+   *     of treating its records as bad.
    */
   Destinations(Kafka kafka, String ownTopic, Producer<byte[], byte[]> producer) {
     this.kafka = kafka;
@@ -94,7 +95,8 @@ final class Destinations {
     return message.partition() < count
         ? null
         : MessageFault.of(
-            "its partition does not exist: topic %s has only %d".formatted(topic, count));
+            "its partition does not exist: topic %s has only %d partitions"
+                .formatted(topic, count));
   }
 
   private int count(String topic, int partition) throws IOException, InterruptedException {

@@ -22,14 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The at-least-once sink. It sends each message at once, and a checkpoint waits until Kafka has
- * acknowledged all earlier messages. It keeps each message until then, because the good messages in
- * a batch fail together with a bad one and must be sent again. Only the task's thread may use this
- * class.
+ * acknowledged all earlier messages. The sink keeps each message until it is acknowledged, because
+ * the good messages in a batch fail together with a bad one and must be sent again. Only the task's
+ * thread may use this class.
  */
 final class DirectSink<T> implements Sink<T> {
   /**
-   * Twice the size of the producer's buffer. This much piles up only behind a message for a slow
-   * partition, and the task then waits for that message.
+   * The limit on the size of the pending messages, which is twice the size of the producer's
+   * buffer. The limit is reached only if a slow partition leaves an old message unacknowledged. The
+   * task then waits for that message.
    */
   private static final long MOST_PENDING_BYTES = 32 << 20;
 
@@ -46,8 +47,8 @@ final class DirectSink<T> implements Sink<T> {
   private final Deque<Message> pending = new ArrayDeque<>();
 
   /**
-   * Kafka's answers to the pending messages. The last message has none if the round had already
-   * failed.
+   * Kafka's answers to the pending messages. The last message has no answer if it was not sent
+   * because the sender's round had already failed.
    */
   private final Deque<Future<?>> answers = new ArrayDeque<>();
 
@@ -60,7 +61,10 @@ final class DirectSink<T> implements Sink<T> {
   private @Nullable Opened opened;
   private long pendingBytes;
 
-  /** The number of records so far, the number of the last bad one, and the length of its run. */
+  /**
+   * The number of records so far. {@code lastBad} is the sequence number of the last bad record,
+   * and {@code run} counts the consecutive bad records that end with it.
+   */
   private long records;
 
   private long lastBad;
@@ -108,7 +112,7 @@ final class DirectSink<T> implements Sink<T> {
     try {
       MessageFault fault = sender.faultOf(message);
       if (fault != null) {
-        settle(); // Bad records must be counted in their order.
+        settle(); // Earlier messages are settled first, so that bad records are counted in order.
         bad(++records, message, fault);
         return;
       }
@@ -119,7 +123,8 @@ final class DirectSink<T> implements Sink<T> {
       if (answer != null) {
         answers.add(answer);
       }
-      // The sender learns of an error before the answer is done, so isDone is checked first.
+      // The sender learns of an error before the message's future completes. Checking isDone before
+      // failed() therefore never mistakes a failed message for a written one.
       while (!answers.isEmpty() && answers.element().isDone() && !sender.failed()) {
         answers.remove();
         pendingBytes -= weight(pending.remove());

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which partitions a source instance reads, and where it starts in those for which it has
- * no position yet. Only the thread that owns the consumer may use this class.
+ * Decides which partitions a source instance reads. It also chooses the start offset of each
+ * partition that has no position yet. Only the thread that owns the consumer may use this class.
  */
 final class Discovery {
   private static final Logger log = LoggerFactory.getLogger(Discovery.class);
@@ -60,8 +60,8 @@ final class Discovery {
   }
 
   /**
-   * Returns whether there are topics that the job has not begun, to which its {@link Start}
-   * applies.
+   * Returns whether there are topics that the job has not begun to read. The job's {@link Start}
+   * applies to those topics.
    */
   boolean hasNewTopics() {
     return !restored.hasBegun() || !restored.topics().containsAll(input.named());
@@ -111,7 +111,8 @@ final class Discovery {
         // If retention has already deleted messages, the first fetch reports the loss.
         from.put(partition, 0L);
       } else {
-        // The topic may be old and may only now have become visible to the job.
+        // The topic may be old and may only now have become visible to the job. So reading starts
+        // at its oldest message, and earlier deletions do not count as data loss.
         unsure.add(partition);
       }
     }

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks the brokers for the end offsets of a source's partitions. Their answers are the only proof
  * that a partition is idle. An empty poll proves nothing, and neither does the consumer's cached
- * lag, because both look the same when the broker is unreachable.
+ * lag, because an unreachable broker gives the same results as an idle partition.
  *
  * <p>The proof uses Kafka's high watermark, not the last stable offset. The messages of an open
- * transaction lie between the two, and they may be older than anything that is written later.
+ * transaction lie between those two offsets. They may have older timestamps than any later message,
+ * so the partition must not count as idle while they are pending.
  *
  * <p>The fetcher thread sends the requests, the admin client's thread records the answers, and the
  * task's thread reads them. So the proofs stay fresh even if the task rarely polls.
@@ -108,7 +109,8 @@ final class EndOffsets {
     }
 
     private void answered(long highWatermark, long askedNanos, long fetchedThen) {
-      // A log that ends before the fetched offset cannot be the log that was fetched from.
+      // If the log ends before the offset that was already fetched, it has been truncated or
+      // replaced, and the answer proves nothing.
       proof = highWatermark < fetchedThen ? null : new Proof(highWatermark, askedNanos);
       answeredNanos = System.nanoTime();
     }

@@ -11,7 +11,10 @@ import org.apache.kafka.common.TopicPartition;
  * object, and the task's thread queries it.
  */
 final class FetchHealth {
-  /** A broker may fail to answer for this long, which is longer than a usual leader election. */
+  /**
+   * A broker counts as unreachable after this time without an answer. A leader election usually
+   * takes less.
+   */
   private static final long NO_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(8);
 
   /** A listing counts as fresh for this long. The listings for a pattern are five seconds apart. */

@@ -47,7 +47,8 @@ final class GroupOffsets {
    * Sends the newest offsets once, without waiting. If that fails, the next checkpoint's offsets
    * make up for it.
    */
-  // Equal offsets are sent again so that the group does not expire.
+  // Offsets are compared by identity, so that each checkpoint commits even if they are unchanged.
+  // This keeps the group from expiring.
   @SuppressWarnings("ReferenceEquality")
   void commit() {
     Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
@@ -70,8 +71,8 @@ final class GroupOffsets {
   }
 
   /**
-   * Commits and waits for the answer, which is needed while the consumer is not being polled. After
-   * a temporary error, the next call tries again.
+   * Commits and waits for the answer. An asynchronous commit would not complete while the consumer
+   * is not being polled. After a temporary error, the next call tries again.
    */
   void commitAndWait() {
     Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
@@ -91,7 +92,8 @@ final class GroupOffsets {
   /** Waits for the last commit, because a later job may start from it with {@link Start#group}. */
   void flush() {
     long deadline = System.nanoTime() + LAST_COMMIT.toNanos();
-    // The wakeup that was meant for the fetcher's poll may abort the first try, so there are two.
+    // There are two tries, because a wakeup that was meant for the fetcher's poll may abort the
+    // first.
     for (int tries = 0; tries < 2 && System.nanoTime() - deadline < 0; tries++) {
       commitAndWait();
     }
@@ -106,7 +108,7 @@ final class GroupOffsets {
     } else {
       warned = true;
       log.warn(
-          "offsets are not committed to group {}, which needs the right Read and no active"
+          "offsets are not committed to group {}, which requires Read permission and no active"
               + " members: {}",
           group,
           failure.toString());

@@ -31,7 +31,10 @@ final class Handover {
   /** An entry in the queue. */
   sealed interface Item {}
 
-  /** Messages that continue from the positions that the task knows at this point in the queue. */
+  /**
+   * Fetched messages. They start at the positions that the task has reached after all earlier items
+   * in the queue.
+   */
   record Batch(ConsumerRecords<byte[], byte[]> messages, long bytes) implements Item {
     static Batch of(ConsumerRecords<byte[], byte[]> messages) {
       long bytes = BYTES_PER_MESSAGE;
@@ -51,7 +54,8 @@ final class Handover {
   record Removed(TopicPartition partition) implements Item {}
 
   /**
-   * The job has begun to read these topics, so partitions that appear later are read completely.
+   * The job has begun to read these topics, so partitions that appear later are read from their
+   * beginning.
    */
   record Begun(Set<String> topics) implements Item {}
 

@@ -41,7 +41,8 @@ public final class Kafka {
    * @param brokers the addresses of some brokers, as in {@code host:9092,other:9092}
    */
   public static Kafka at(String brokers) {
-    // The text may contain a password, so it is not quoted here or stored for later messages.
+    // An address with an @ may contain a password. It is rejected without being quoted, so that no
+    // error message can show it.
     if (brokers.contains("@")) {
       throw new JobDefinitionException(
           "the address of Kafka holds a user or a password; write host:port, and use Kafka.login");
@@ -60,7 +61,7 @@ public final class Kafka {
   public Kafka property(String name, Secret value) {
     if (name.equals(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
       throw new JobDefinitionException(
-          "transactional.id is no secret; give its prefix with Kafka.transactionalIdPrefix");
+          "transactional.id is not a secret; give its prefix with Kafka.transactionalIdPrefix");
     }
     Map<String, Secret> more = new TreeMap<>(secrets);
     more.put(name, value);

@@ -21,10 +21,10 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads and builds the marks of outboxes, which show how far each has been written to Kafka. Each
- * transaction adds a mark to a compacted topic, so the newest mark of each outbox is kept. The
- * offsets of a consumer group would not work for this, because brokers delete them after a week.
- * This class is not thread-safe.
+ * Reads and builds the marks of outboxes. A mark is the number of the last batch that an outbox has
+ * written to Kafka. Each transaction adds a mark to a compacted topic, so the newest mark of each
+ * outbox is kept. The offsets of a consumer group would not work for this, because brokers delete
+ * them after a week. This class is not thread-safe.
  */
 final class Marks {
   /** The topic of the marks. Only its first partition is used. */
@@ -33,19 +33,21 @@ final class Marks {
   private static final TopicPartition PLACE = new TopicPartition(TOPIC, 0);
 
   /**
-   * Long enough for the transaction of a crashed writer to end. It times out after 15 s, and the
-   * broker checks for timeouts every 10 s.
+   * How long reading may make no progress. This is long enough for the open transaction of a
+   * crashed writer to be aborted: the transaction times out after 15 s, and the broker checks for
+   * timeouts every 10 s.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /**
-   * Keeps fetches short. The topic ends with a commit marker, and the broker would otherwise wait
-   * for a message after it.
+   * The maximum time for which the broker may delay a fetch. The topic ends with a commit marker,
+   * and with the default value the broker would wait for a message after that marker.
    */
   private static final int ANSWER_WITHIN_MILLIS = 10;
 
   /**
-   * Even under a quota of 10 KB/s, the pause after such a fetch is shorter than {@link #PATIENCE}.
+   * The maximum size of a fetch. It is small enough that, even under a quota of 10 KB/s, the broker
+   * throttles the consumer for less than {@link #PATIENCE}.
    */
   private static final int FETCH_BYTES = 256 << 10;
 
@@ -72,10 +74,10 @@ final class Marks {
   }
 
   /**
-   * Returns the newest committed mark of each of these outboxes that has one. A consumer of
-   * committed messages stops at the first open transaction of any writer, and newer marks may lie
-   * behind it. So this method asks for the true end of the topic, and waits until it has read that
-   * far.
+   * Returns the newest committed mark for each of the given outboxes, omitting those without a
+   * mark. A {@code read_committed} consumer stops at the first open transaction of any writer, and
+   * newer marks may follow that transaction. So this method asks for the topic's high watermark,
+   * and waits until it has read that far.
    */
   Map<String, Long> read(SinkAdmin admin, Set<String> outboxes)
       throws IOException, InterruptedException {
@@ -113,7 +115,8 @@ final class Marks {
   }
 
   /**
-   * Applies one message of the topic. A tombstone deletes a mark, and foreign messages are ignored.
+   * Applies one message of the topic. A tombstone deletes a mark. Messages that are not marks of
+   * the given outboxes are ignored.
    */
   private static void note(
       ConsumerRecord<byte[], byte[]> mark, Set<String> outboxes, Map<String, Long> newest) {
@@ -135,7 +138,7 @@ final class Marks {
             ? "a transaction is open there; kafka-transactions.sh find-hanging shows whose it is"
             : "the broker sends nothing; check its health and the consumer's quota";
     return new IOException(
-        "reading topic %s of %s has stood at offset %d of %d for %d s: %s"
+        "reading topic %s of %s has been stuck at offset %d of %d for %d s: %s"
             .formatted(TOPIC, kafka, reached, end, patience.toSeconds(), why));
   }
 

@@ -21,9 +21,10 @@ final class MarksTopic {
       Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
 
   /**
-   * These settings keep the topic short. Kafka compacts only closed segments. It also keeps the
-   * commit marker of each transaction for {@code delete.retention.ms} after the mark is gone, which
-   * is a day by default. That time must be longer than it ever takes to read the topic.
+   * These settings keep the topic short. Segments are small, because Kafka compacts only closed
+   * segments. Kafka also keeps each transaction's commit marker for {@code delete.retention.ms}
+   * after its mark has been compacted away. That time is lowered from a day to an hour. It must
+   * stay longer than it ever takes to read the topic.
    */
   private static final Map<String, String> SHORT =
       Map.of(
@@ -89,6 +90,6 @@ final class MarksTopic {
                   + " kafka-configs.sh --alter --topic %s --add-config cleanup.policy=compact")
               .formatted(Marks.TOPIC, kafka, Marks.TOPIC));
     }
-    log.warn("topic {} of {} deleted old marks; it is compacted from now on", Marks.TOPIC, kafka);
+    log.warn("topic {} of {} was set to delete old marks; it is now compacted", Marks.TOPIC, kafka);
   }
 }

@@ -18,7 +18,8 @@ final class MessageBytes implements Serializer<Message> {
   private static final int MOST_BYTES = 1 << 30;
 
   /**
-   * Reused for equal topic names, so that the producer's lookups compute the string's hash once.
+   * The topic name that was read last. Consecutive messages for one topic share this string, so
+   * that the producer's lookups compute its hash only once.
    */
   private String lastTopic = "";
 
@@ -74,7 +75,7 @@ final class MessageBytes implements Serializer<Message> {
       return null;
     }
     if (length > MOST_BYTES) {
-      throw new IOException("a message of " + length + " bytes");
+      throw new IOException("a staged message has an invalid length of " + length + " bytes");
     }
     byte[] bytes = new byte[length];
     in.readFully(bytes);

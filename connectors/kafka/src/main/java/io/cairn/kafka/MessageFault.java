@@ -47,7 +47,10 @@ record MessageFault(String reason, String detail) {
     return new MessageFault(reason, error.getClass().getSimpleName() + ": " + error.getMessage());
   }
 
-  /** Describes a message that is {@link #alike} another one, which was refused with this error. */
+  /**
+   * Describes the fault of a message that was not tried itself, because it is {@link #alike}
+   * another message that Kafka refused with this error.
+   */
   static MessageFault like(Message message, Exception error) {
     // Kafka's error message would give the other message's size or timestamp.
     String reason = of(message, error).reason();
@@ -55,9 +58,9 @@ record MessageFault(String reason, String detail) {
   }
 
   /**
-   * Returns whether this error was caused by the content of some message. It need not be the
-   * message that received the error, because the producer fails the rest of a transaction with the
-   * same one.
+   * Returns whether this error was caused by the content of some message. The message that received
+   * the error may be a good one, because the producer fails all remaining messages of a transaction
+   * with the same error.
    */
   static boolean isRefusal(@Nullable Throwable error) {
     return isTooLarge(error)
@@ -87,8 +90,8 @@ record MessageFault(String reason, String detail) {
       return sameTopic.and(other -> isNoSmaller(other, refused));
     }
     if (error instanceof InvalidTimestampException) {
-      // The error gives the accepted range by the broker's clock, which may differ from the
-      // agent's.
+      // The accepted range is taken from the error, because it depends on the broker's clock, which
+      // may differ from the agent's.
       return sameTopic.and(outsideRange(String.valueOf(error.getMessage())));
     }
     return lacksKey(refused, error) ? sameTopic.and(other -> other.key() == null) : other -> false;
@@ -103,7 +106,8 @@ record MessageFault(String reason, String detail) {
     }
     long framing = 15;
     for (var header : refused.headers()) {
-      framing += 10 + 2L * header.getKey().length(); // A character takes up to 3 bytes.
+      // A character takes up to 3 bytes, of which sizeOf counts only one.
+      framing += 10 + 2L * header.getKey().length();
     }
     return sizeOf(other) >= sizeOf(refused) + framing;
   }
@@ -115,8 +119,8 @@ record MessageFault(String reason, String detail) {
     }
     long first = Long.parseLong(range.group(1));
     long last = Long.parseLong(range.group(2));
-    // The broker adds its limit to the present time. Without a limit, that sum overflows and is
-    // negative.
+    // The broker computes the upper bound as the current time plus the topic's limit. If the topic
+    // has no limit, that sum overflows, so a negative bound is ignored.
     return other ->
         other.millis() != Message.NOW
             && (other.millis() < first || (last > 0 && other.millis() > last));
@@ -125,7 +129,7 @@ record MessageFault(String reason, String detail) {
   /** Returns the size of the key, the value and the headers, without Kafka's framing. */
   static long sizeOf(Message message) {
     long size = lengthOf(message.key()) + lengthOf(message.value());
-    // An iterator would be allocated for every record.
+    // This loop uses an index, because an iterator would be allocated for every record.
     for (int i = 0; i < message.headers().size(); i++) {
       var header = message.headers().get(i);
       size += header.getKey().length() + lengthOf(header.getValue());

@@ -34,13 +34,18 @@ import org.slf4j.LoggerFactory;
 final class MessageReader<T> {
   private static final Logger log = LoggerFactory.getLogger(MessageReader.class);
 
-  /** A character takes at most three bytes in UTF-8, so this is enough for any dead letter. */
+  /**
+   * How many bytes of a key or value are decoded for a dead letter. A character takes at most three
+   * bytes in UTF-8, so this many are enough to fill the dead letter's text.
+   */
   private static final int MAX_TEXT_BYTES = 3 * DeadLetter.MAX_CHARACTERS;
 
   /** Limits the walk along the causes of an exception, which may form a cycle. */
   private static final int MAX_CAUSES = 10;
 
-  /** Fetching a schema from a healthy registry takes less time than this. */
+  /**
+   * A wait for a schema is reported as trouble after this time. A healthy registry answers sooner.
+   */
   private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final TopicInput<T> input;
@@ -102,7 +107,8 @@ final class MessageReader<T> {
 
   private boolean unread(ConsumerRecord<byte[], byte[]> message, Exception why, Output<T> out)
       throws Exception {
-    // After these errors the message itself may be good, so no policy may skip it.
+    // A registry failure or an interrupt does not mean that the message is bad, so no policy may
+    // skip the message.
     for (Throwable cause : causes(why)) {
       if (cause instanceof RegistryException registry) {
         if (!registry.isTransient()) {

@@ -25,10 +25,13 @@ final class MessageSender {
   private final Destinations destinations;
   private final BatchGuard guard;
 
-  /** One callback serves all messages, so that sending allocates none. */
+  /** All messages share this callback, so that sending does not allocate one for each message. */
   private final Callback noteError = (written, error) -> note(error);
 
-  /** The first error of this round, and the first one that was caused by a message's content. */
+  /**
+   * The first error of this round. {@code refusal} is the first error that was caused by a
+   * message's content.
+   */
   private volatile @Nullable Exception failure;
 
   private volatile @Nullable Exception refusal;
@@ -125,7 +128,9 @@ final class MessageSender {
 
   private @Nullable Future<RecordMetadata> sendRecord(
       ProducerRecord<byte[], byte[]> record, Callback callback) {
-    if (failed()) { // Each further message might block for as long as the first one did.
+    // Nothing more is sent, because each further message might block for as long as the failed one
+    // did.
+    if (failed()) {
       return null;
     }
     try {
@@ -172,7 +177,7 @@ final class MessageSender {
    * @return false if Kafka has refused a message
    */
   boolean abort() {
-    // If the failure were a refusal, that field would have been set first.
+    // note() sets refusal before failure, so reading failure first cannot miss a refusal.
     if (failure instanceof ApiException known && refusal == null) {
       throw known; // A flush would only wait for the same outage again.
     }

@@ -1,8 +1,9 @@
 package io.cairn.kafka;
 
 /**
- * Identifies the log that a stored {@link PartitionOffset} refers to. Checkpoints contain it from
- * format level 7 on. It is used only if a stored offset has the same topic, partition and offset.
+ * Identifies the log that a stored {@link PartitionOffset} refers to. Checkpoints contain these
+ * identities from format level 7 on. An identity is used only if a stored offset has the same
+ * topic, partition and offset.
  *
  * @param topicId the topic's id as Kafka prints it, or an empty string if the broker has no topic
  *     ids

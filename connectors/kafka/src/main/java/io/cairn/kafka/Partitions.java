@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Partitions {
   /**
-   * Names the split of an instance without partitions. That split is idle only while a recent
-   * listing confirms that there are none.
+   * The name of the placeholder split that an instance has while it has no partitions. That split
+   * is idle only while a recent listing confirms that the instance has no partitions.
    */
   private static final String PLACEHOLDER = "no-partition";
 
@@ -29,11 +29,15 @@ final class Partitions {
   private static final int AGED_PROOF_LEVEL = 7;
 
   /**
-   * How long a proof of idleness is valid if its age is reported, so the runtime can allow for it.
+   * How long a proof of idleness is valid if its age is reported to the runtime, which then takes
+   * the age into account.
    */
   private static final long AGED_PROOF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** How long a proof is valid if its age is not reported. By then three answers are overdue. */
+  /**
+   * How long a proof of idleness is valid if its age is not reported. End offsets are requested
+   * every 500 ms, so after this time three answers are overdue.
+   */
   private static final long FRESH_PROOF_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final TaskContext context;
@@ -120,8 +124,9 @@ final class Partitions {
   }
 
   /**
-   * Records that a batch which ends at these offsets has been emitted. Transaction markers and
-   * aborted messages have offsets too, and would otherwise count as lag forever.
+   * Records that a batch which ends at these offsets has been emitted. This moves the positions
+   * past transaction markers and aborted messages, which have offsets too and would otherwise count
+   * as lag forever.
    */
   void emitted(Map<TopicPartition, OffsetAndMetadata> next) {
     next.forEach(
@@ -132,7 +137,8 @@ final class Partitions {
   }
 
   /**
-   * Reports for each partition whether it is idle. A partition without a proof holds the watermark.
+   * Reports for each partition whether it is idle. A partition without a proof of idleness holds
+   * the watermark back.
    *
    * @param allAreKnown whether a recent listing has shown that there are no other partitions
    */
@@ -188,7 +194,8 @@ final class Partitions {
   }
 
   /**
-   * Returns the offsets to commit to a consumer group. Kafka would refuse those of deleted topics.
+   * Returns the offsets to commit to a consumer group. Deleted topics are left out, because Kafka
+   * would refuse their offsets.
    */
   Map<TopicPartition, OffsetAndMetadata> forGroup() {
     Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();

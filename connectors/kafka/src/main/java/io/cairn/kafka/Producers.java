@@ -23,7 +23,10 @@ final class Producers {
   /** How long a call of the producer may block. The caller decides whether to try again. */
   private static final int BLOCKED_MILLIS = 10_000;
 
-  /** How long a transactional producer waits for a batch to fill. A commit sends it at once. */
+  /**
+   * How long a transactional producer waits for a batch to fill. A commit sends the batch without
+   * waiting.
+   */
   private static final int FULL_BATCHES_MILLIS = 20;
 
   private static final int ANSWER_MILLIS = 15_000;

@@ -5,14 +5,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Holds the options of a {@link TopicInput} that are not among its components. An instance takes
- * the place of the component {@code form}. Further components would change that record's public
- * constructor, which compiled jobs may call. This class is immutable.
+ * Holds the options of a {@link TopicInput} that are not among its record components. Adding
+ * components would change that record's public constructor, which compiled jobs may call. So these
+ * options wrap the input's {@code form}, and are stored in that component instead. This class is
+ * immutable.
  *
  * @param badRecords the policy for bad messages, which replaces {@link TopicInput#broken} if
  *     present
- * @param brokenIsChosen whether the job has set {@link TopicInput#broken} itself, so that a value
- *     of {@code FAIL} is not just the default
+ * @param brokenIsChosen whether the job has set {@link TopicInput#broken} itself. This
+ *     distinguishes an explicit {@code FAIL} from the default.
  * @param ignoresTombstones whether messages without a value are skipped whatever the policy is
  * @param failsOnDataLoss whether the task fails if Kafka has lost what the job's offsets refer to
  */
@@ -25,7 +26,8 @@ record ReadingOptions<T>(
     implements Supplier<TopicInput.Reading<T>> {
 
   /** Returns the options that this form carries, or the defaults if it carries none. */
-  @SuppressWarnings("unchecked") // Options supply readings of their own record type.
+  // A ReadingOptions that supplies Reading<T> is a ReadingOptions<T>.
+  @SuppressWarnings("unchecked")
   static <T> ReadingOptions<T> of(Supplier<? extends TopicInput.Reading<T>> form) {
     Object given = form;
     return given instanceof ReadingOptions<?>

@@ -20,18 +20,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds exactly those messages in a list that Kafka refuses.
  *
- * <p>The error that a message receives proves nothing. A producer batch fails as a whole, and the
- * rest of the transaction receives the same error. So a message counts as refused only if it fails
- * when it is sent alone, or if it breaks the same rule as one that did. After a failed round, the
- * first message with an error is tried alone, and the others are tried in smaller groups, in their
- * order.
+ * <p>An error for a message does not prove that the message is bad. A producer batch fails as a
+ * whole, and the rest of the transaction receives the same error. So a message counts as refused
+ * only if it fails when it is sent alone, or if it breaks the same rule as a message that failed
+ * alone. After a failed round, the first message with an error is tried alone. The others are tried
+ * in smaller groups, in their original order.
  *
- * <p>A transactional sender aborts every round. With any other sender, the search also delivers the
- * accepted messages, and the last message of each key is still written last. An instance serves for
- * one search by one thread.
+ * <p>A transactional sender aborts every round. With a non-transactional sender, the search also
+ * delivers the accepted messages, and the last message of each key is still written last. An
+ * instance is used for a single search, on one thread.
  */
 final class RefusalSearch {
-  /** The error of a message that failed alone, and a test for other messages that would fail so. */
+  /**
+   * The error of a message that failed alone, and a test for other messages that would fail for the
+   * same reason.
+   */
   private record Rule(Exception error, Predicate<Message> breaks) {}
 
   /** Collects Kafka's answers in one round. The producer's thread adds them. */
@@ -75,7 +78,10 @@ final class RefusalSearch {
     return within(Duration.ofNanos(Long.MAX_VALUE));
   }
 
-  /** Searches as {@link #all} does, but stops after the given time if it has found any. */
+  /**
+   * Searches as {@link #all} does, but stops after the given time, provided that at least one
+   * refused message has been found.
+   */
   SortedMap<Integer, MessageFault> within(Duration limit) {
     long begun = System.nanoTime();
     groups.push(IntStream.range(0, messages.size()).boxed().toList());

@@ -45,8 +45,8 @@ final class SinkAdmin implements AutoCloseable {
   private static final long ANSWER_SECONDS = 12;
 
   /**
-   * How often to check for a new topic, which takes a moment to reach the brokers. This is 5
-   * seconds.
+   * The maximum number of checks for a new topic, which takes a moment to reach the brokers. The
+   * checks last 5 seconds in total.
    */
   private static final int MOST_CHECKS = 100;
 

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * temporary error becomes an {@link IOException}, after which an outbox tries again. A permanent
  * error becomes an {@link IllegalStateException} whose message gives the remedy.
  *
- * <p>A fenced producer counts as a temporary error. Brokers before Kafka 4 also fence a producer
- * whose transaction has timed out, and the mark tells the next producer where to continue.
+ * <p>A fenced producer counts as a temporary error, because fencing does not always mean that
+ * another writer has taken over. Brokers before Kafka 4 also fence a producer whose transaction has
+ * timed out. Retrying is safe, because the mark tells the next producer where to continue.
  */
 final class SinkErrors {
   /** Bounds the walk along the causes, which may form a cycle. */
@@ -43,7 +44,8 @@ final class SinkErrors {
       return new InterruptedIOException("interrupted while writing to " + kafka);
     }
     List<Throwable> causes = causes(thrown);
-    // Kafka's clients quote a setting that they cannot use, and it may be a password.
+    // Kafka's clients quote any setting that they cannot use, which may be a password. Such an
+    // exception is not attached as the cause.
     boolean quotesSecret =
         causes.stream().map(Throwable::toString).anyMatch(t -> !kafka.redact(t).equals(t));
     Throwable shown = quotesSecret ? null : thrown;
@@ -54,7 +56,7 @@ final class SinkErrors {
       }
     }
     return new IOException(
-        kafka + " does not take messages: " + describe(kafka, causes.get(causes.size() - 1)),
+        kafka + " does not accept messages: " + describe(kafka, causes.get(causes.size() - 1)),
         shown);
   }
 
@@ -78,18 +80,18 @@ final class SinkErrors {
       return deniedTopics(List.copyOf(denied.unauthorizedTopics()));
     }
     if (one instanceof AuthorizationException) {
-      return "denies access: " + describe(kafka, one) + "; grant the right to the job's user";
+      return "denies access: " + describe(kafka, one) + "; grant the permission to the job's user";
     }
     if (one instanceof AuthenticationException) {
       return "refuses the login: %s; check the user, the password and the TLS and SASL settings"
           .formatted(describe(kafka, one));
     }
     if (one instanceof InvalidTimestampException) {
-      return "refuses the present time of this agent as a timestamp; correct the clock of the agent"
+      return "refuses this agent's current time as a timestamp; correct the clock of the agent"
           + " or of the brokers";
     }
     if (String.valueOf(one.getMessage()).contains("transaction.max.timeout.ms")) {
-      return "allows only shorter transactions; set the property transaction.timeout.ms to no more"
+      return "refuses the transaction timeout; set the property transaction.timeout.ms to no more"
           + " than the brokers' transaction.max.timeout.ms";
     }
     if (isBadSetting(one, all)) {
@@ -101,7 +103,8 @@ final class SinkErrors {
             || MessageFault.isRefusal(one)
             || one instanceof UnsupportedVersionException
             || one instanceof PolicyViolationException;
-    // Too few brokers for the replicas of a new topic is temporary, because others may be starting.
+    // Having too few brokers for a new topic's replicas counts as temporary, because more brokers
+    // may be starting.
     return refused && !(one instanceof InvalidReplicationFactorException)
         ? "refuses: " + describe(kafka, one)
         : null;

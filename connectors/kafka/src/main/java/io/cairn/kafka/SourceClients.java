@@ -49,8 +49,8 @@ final class SourceClients {
     }
     readsCommitted = text(settings, ConsumerConfig.ISOLATION_LEVEL_CONFIG).equals(READ_COMMITTED);
     offsetReset = text(settings, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG);
-    // The consumer would skip lost messages without reporting it. DataLosses applies the job's
-    // choice instead.
+    // With auto.offset.reset, the consumer would silently skip lost messages. So the setting is
+    // turned off here, and DataLosses applies the job's value instead.
     settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, NO_RESET);
     admin = Admin.create(input.kafka().settings(Map.of()));
     try {

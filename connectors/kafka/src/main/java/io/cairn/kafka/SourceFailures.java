@@ -59,8 +59,8 @@ record SourceFailures(Kafka kafka, String operatorId) {
   }
 
   String denied(Collection<String> topics) {
-    return ("%s does not let the job read %s: grant its user Read and Describe there,"
-            + " or take it out of the source's topics")
+    return ("%s does not let the job read %s: grant its user Read and Describe on those topics,"
+            + " or remove them from the source")
         .formatted(kafka, topics);
   }
 
@@ -69,7 +69,10 @@ record SourceFailures(Kafka kafka, String operatorId) {
         .formatted(kafka, topics);
   }
 
-  /** Describes a topic that has lost a partition, when no topic id shows that it is a new topic. */
+  /**
+   * Describes a partition that has disappeared from its topic. This is used when there are no topic
+   * ids to show that the topic was recreated.
+   */
   String missing(ReadPosition at) {
     return ("%s lacks the partition %s, which the job has read up to offset %d, so its topic was"
             + " probably deleted and created again; to read it as a new topic, submit the job"

@@ -25,14 +25,15 @@ import org.jspecify.annotations.Nullable;
  * as text, and two headers hold the reason and the detail. Only one thread may use this class.
  */
 final class Staging<T> {
-  /** No topic can have this name. */
+  /** The topic name of stand-in messages. It is not a legal name, so no real topic can have it. */
   static final String STAND_IN = "(not serializable)";
 
   /** The format level from which stand-ins are staged. Older releases would try to send them. */
   private static final int STAND_INS_SINCE_LEVEL = 7;
 
   /**
-   * {@link MessageBytes} uses two bytes each for the number of headers and the length of a name.
+   * The limits that result from {@link MessageBytes}, which stores the number of headers and the
+   * length of each name in two bytes.
    */
   private static final int MOST_HEADERS = 0xffff;
 
@@ -105,7 +106,7 @@ final class Staging<T> {
     new BadRecords(task, policy, true).check(position(task, records), reason, 1);
     if (task.formatLevel() < STAND_INS_SINCE_LEVEL) {
       throw new IllegalStateException(
-          "bad record at %s: %s; it can be left out when the cluster's upgrade is complete"
+          "bad record at %s: %s; it can be skipped only after the cluster's upgrade is complete"
               .formatted(position(task, records), reason));
     }
     return new Message(

@@ -35,8 +35,8 @@ final class StoredPositions {
   /**
    * The restored positions of all instances.
    *
-   * @param topics the topics that the job has begun to read. Their new partitions are read
-   *     completely.
+   * @param topics the topics that the job has begun to read. Their new partitions are read from the
+   *     beginning.
    * @param hasBegun whether the job was restored from a checkpoint
    */
   record Restored(Set<String> topics, List<ReadPosition> positions, boolean hasBegun) {}

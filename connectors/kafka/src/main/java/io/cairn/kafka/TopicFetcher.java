@@ -28,9 +28,10 @@ import org.slf4j.LoggerFactory;
  * thread never blocks. It owns the consumer once {@link #start} is called, and passes the fetched
  * messages to the task through a {@link Handover}.
  *
- * <p>If a topic is replaced by a new one with the same name, Kafka's consumer keeps its offsets and
- * reports nothing. This can happen only after the consumer has updated its metadata. So after each
- * update, the fetched messages are held back until a newer listing has confirmed the topic ids.
+ * <p>If a topic is replaced by a new one with the same name, Kafka's consumer silently reads the
+ * new topic at the old offsets. The consumer can switch to the new topic only after it has updated
+ * its metadata. So after each update, the fetched messages are held back until a newer topic
+ * listing has confirmed the topic ids.
  */
 final class TopicFetcher {
   private static final Logger log = LoggerFactory.getLogger(TopicFetcher.class);
@@ -65,13 +66,14 @@ final class TopicFetcher {
   private long confirmedNanos = System.nanoTime();
 
   /**
-   * The consumer's last result or error. It is held until it is confirmed and can be handed over.
+   * The messages of the consumer's last poll, or in {@code refusal} its error. Either is held until
+   * a listing has confirmed the topic ids and it can be handed over.
    */
   private Handover.@Nullable Batch batch;
 
   private @Nullable OffsetOutOfRangeException refusal;
 
-  /** A listing confirms the held result or error if it was requested after this time. */
+  /** Only a listing that was requested after this time can confirm the held messages or error. */
   private long neededNanos;
 
   TopicFetcher(TopicInput<?> input, TaskContext context, StoredPositions.Restored restored)
@@ -266,8 +268,8 @@ final class TopicFetcher {
     }
     consumer.wakeup();
     LockSupport.unpark(thread);
-    // A cancelled task is interrupted. It must wait anyway, because its class loader must outlive
-    // the clients.
+    // A cancelled task is interrupted, but it must still wait for the thread. The clients have to
+    // be closed before the job's class loader is.
     boolean interrupted = Thread.interrupted();
     try {
       TimeUnit.NANOSECONDS.timedJoin(thread, CLOSING.toNanos());

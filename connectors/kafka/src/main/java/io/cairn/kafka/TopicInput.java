@@ -166,7 +166,7 @@ public record TopicInput<T>(
 
   /**
    * Skips tombstones, the messages without a value that a compacted topic contains. This is the
-   * default as long as nothing is chosen for the bad messages of this source.
+   * default as long as the job has chosen no policy for the bad messages of this source.
    */
   public TopicInput<T> ignoreTombstones() {
     return with(options().ignoreTombstones());
@@ -206,8 +206,8 @@ public record TopicInput<T>(
   }
 
   /**
-   * Returns whether a tombstone is a bad message. It is not by default, so that a job which has
-   * chosen nothing can read a compacted topic.
+   * Returns whether a tombstone is a bad message. By default tombstones are skipped instead, so
+   * that a job without a policy for bad messages can read a compacted topic.
    */
   boolean refusesTombstones() {
     return !options().ignoresTombstones()

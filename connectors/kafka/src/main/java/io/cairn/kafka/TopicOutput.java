@@ -136,7 +136,10 @@ public record TopicOutput<T>(
     return writing instanceof Changed<?> changed ? ((Changed<T>) changed).key() : Optional.empty();
   }
 
-  /** Returns a hash of the message key if there is one, so that equal keys take the same path. */
+  /**
+   * Returns a hash of the message key if there is one, so that records with equal keys go to the
+   * same sink instance.
+   */
   @Override
   public Optional<KeyBy<T, ?>> outputKey() {
     return keyFunction()

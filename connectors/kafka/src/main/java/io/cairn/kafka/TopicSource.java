@@ -42,7 +42,9 @@ final class TopicSource<T> implements Source<T> {
   private final TopicInput<T> input;
   private final TopicInput.Reading<T> form;
 
-  /** The topics that the job has begun to read. Their new partitions are read completely. */
+  /**
+   * The topics that the job has begun to read. Their new partitions are read from the beginning.
+   */
   private final Set<String> topics = new TreeSet<>();
 
   private @Nullable Opened<T> opened;
@@ -98,7 +100,8 @@ final class TopicSource<T> implements Source<T> {
   @Override
   public Poll poll(Output<T> out) throws Exception {
     Opened<T> open = opened();
-    // This is read first, so that every partition it vouches for is already in the handover.
+    // This flag is read before the handover queue. If it is true, all partitions of the listing are
+    // then already in the queue.
     boolean allAreKnown = open.fetcher().knowsAllPartitions(System.nanoTime());
     boolean emitted = findMessages(open) && emitSome(open.reader(), out);
     long now = System.nanoTime();

@@ -27,13 +27,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicStore implements OutboxStore<Message> {
   /**
-   * Limits a search for refused messages. Those that are not found in time are found next round.
+   * The time limit of a search for refused messages. Any that it misses are found by the next
+   * search.
    */
   private static final Duration SEARCH = Duration.ofSeconds(10);
 
   /**
-   * The largest factor for timeouts. In eight times the usual 15 s of a transaction, a block of 256
-   * KiB passes a quota of 3 KB/s.
+   * The maximum factor by which timeouts are extended under a quota. The usual transaction timeout
+   * of 15 s then becomes 120 s, which is enough to write a block of 256 KiB at 3 KB/s.
    */
   private static final int MOST_PATIENCE = 8;
 
@@ -118,15 +119,16 @@ final class TopicStore implements OutboxStore<Message> {
     close();
     deadLetters.forget();
     try (SinkAdmin admin = new SinkAdmin(kafka)) {
-      // The admin client's errors are clearer than the producer's.
+      // This request comes first because, if Kafka cannot be used, the admin client's errors are
+      // clearer than the producer's.
       var unused = admin.describe(Marks.TOPIC);
       Producer<byte[], byte[]> next = Producers.transactional(kafka, outbox, patience);
       sender =
           new MessageSender(
               kafka, output.place(), next, true, new BatchGuard(!failedWhileSplitting));
       next.initTransactions();
-      // The topic is prepared only now, because in a starting cluster initTransactions waits until
-      // enough brokers are up.
+      // The marks topic is prepared after initTransactions. In a cluster that is starting, that
+      // call waits until enough brokers are up for the topic's replicas.
       marksTopic.prepare(admin);
       Long found = marks.read(admin, Set.of(outbox)).get(outbox);
       mark = found == null ? OptionalLong.empty() : OptionalLong.of(found);
@@ -212,10 +214,11 @@ final class TopicStore implements OutboxStore<Message> {
     if (faults.isEmpty() && all.isEmpty()) {
       throw new KafkaException(refusal); // Kafka has refused the mark itself.
     }
-    // A timestamp has come into range since, or the topic's settings have changed.
+    // The search has found no refused message. Since the refusal, a timestamp must have come into
+    // the accepted range, or the topic's settings must have changed.
     if (faults.isEmpty()) {
       throw new IOException(
-          "%s has refused a transaction (%s), but takes each of its messages"
+          "%s has refused a transaction (%s), but accepts each of its messages on a retry"
               .formatted(kafka, refusal == null ? "" : refusal.getClass().getSimpleName()));
     }
     return faults;
@@ -234,7 +237,10 @@ final class TopicStore implements OutboxStore<Message> {
     }
   }
 
-  /** Sends messages until one has no valid destination, and returns all messages without one. */
+  /**
+   * Sends messages up to the first one that has no valid destination. The remaining messages are
+   * only checked. Returns the faults of all messages without a valid destination, by index.
+   */
   private static SortedMap<Integer, MessageFault> send(
       MessageSender open, Iterable<Message> messages) throws IOException, InterruptedException {
     SortedMap<Integer, MessageFault> faults = new TreeMap<>();
@@ -252,8 +258,9 @@ final class TopicStore implements OutboxStore<Message> {
   }
 
   /**
-   * Prepares the next attempt after a failure, and returns the exception to throw. If a throttled
-   * batch fails twice, the outbox cannot make it smaller, so the timeouts are doubled.
+   * Prepares the next attempt after a failure, and returns the exception to throw. If the same
+   * batch fails again while the producer is throttled, the outbox was unable to make the batch
+   * smaller. In that case the timeouts are doubled.
    */
   private Exception failed(MessageSender open, String outbox, long batch, KafkaException error) {
     boolean throttled = Producers.metric(open.producer(), "produce-throttle-time-max") > 0;

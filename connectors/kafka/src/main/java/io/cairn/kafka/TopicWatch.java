@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks Kafka regularly which of a source's topics exist, with their ids and partitions. Topics that
- * are being read are requested by name, because Kafka's list of all topics omits a forbidden topic
- * just like a deleted one.
+ * are being read are requested by name. Kafka's list of all topics omits forbidden topics, so in
+ * that list a forbidden topic could not be told from a deleted one.
  *
  * <p>The task's thread uses this class in {@code open}. After that, only the fetcher thread does.
  */

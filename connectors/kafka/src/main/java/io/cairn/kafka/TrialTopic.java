@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 record TrialTopic(Kafka kafka, String name) {
   /**
-   * The time limit for reading. It is four times as long as a crashed writer's transaction lasts.
+   * The time limit for reading. It is four times the transaction timeout, so a transaction that a
+   * crashed writer has left open ends in time.
    */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -58,7 +59,8 @@ record TrialTopic(Kafka kafka, String name) {
             .poll(Duration.ofMillis(20))
             .forEach(one -> messages.add(text(one.key()) + ": " + text(one.value())));
         if (System.nanoTime() > deadline) {
-          throw new IOException("topic " + name + " is not read within a minute; try less input");
+          throw new IOException(
+              "topic " + name + " could not be read within a minute; try less input");
         }
       }
     }
@@ -66,7 +68,8 @@ record TrialTopic(Kafka kafka, String name) {
   }
 
   /**
-   * Decodes bytes as UTF-8, or as hexadecimal if they are no text, so that no difference is lost.
+   * Decodes bytes as UTF-8. Bytes that are not valid UTF-8 are shown as hexadecimal, so that
+   * different bytes do not look equal.
    */
   private static String text(byte @Nullable [] bytes) {
     if (bytes == null) {

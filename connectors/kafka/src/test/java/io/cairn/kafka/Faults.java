@@ -27,7 +27,7 @@ final class Faults {
   private static final Logger log = LoggerFactory.getLogger(Faults.class);
   private static final Duration BOUND = Duration.ofMinutes(2);
 
-  /** A checkpoint, and the commit behind it, takes about as long: a strike may hit either. */
+  /** A checkpoint and its commit take about this long, so a fault may hit either of them. */
   private static final int MOMENTS_MILLIS = 700;
 
   private static final int LOG_LINES = 60;
@@ -86,7 +86,7 @@ final class Faults {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(MOMENTS_MILLIS)));
     long before = topics.size("out");
 
-    log.info("strikes {}", struck);
+    log.info("injecting fault {}", struck);
     switch (struck) {
       case "kafka" -> {
         server.kill();

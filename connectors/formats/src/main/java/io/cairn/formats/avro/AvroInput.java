@@ -34,7 +34,9 @@ public final class AvroInput {
 
   private record Pair(Schema schema, RecordType type) {}
 
-  /** The readers built so far. They are needed because a schema may be recursive. */
+  /**
+   * The readers built so far. Reusing them keeps a recursive schema from causing endless recursion.
+   */
   private final Map<Pair, Components> known = new HashMap<>();
 
   private final Map<String, String> columnNames;

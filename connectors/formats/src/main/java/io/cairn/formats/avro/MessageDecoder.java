@@ -10,10 +10,10 @@ import org.apache.avro.util.Utf8;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Avro binary decoder for one message at a time, which refuses any length that exceeds the size
- * of the message. Avro's own decoder allocates the declared length before it reads. Five corrupt
- * bytes could make it allocate 2 GiB, and fail the task with an error that no bad-record policy can
- * skip.
+ * An Avro binary decoder for one message at a time. It refuses any value whose declared length
+ * exceeds the size of the message. Avro's own decoder allocates the declared length before it
+ * reads. Five corrupt bytes could make that decoder allocate 2 GiB, and fail the task with an
+ * {@code OutOfMemoryError} that no bad-record policy can skip.
  */
 public final class MessageDecoder extends Decoder {
   private BinaryDecoder in = DecoderFactory.get().binaryDecoder(new byte[0], null);
@@ -33,7 +33,8 @@ public final class MessageDecoder extends Decoder {
   private int readLength() throws IOException {
     long length = in.readLong();
     if (length < 0 || length > size) {
-      throw new IOException("a value of " + length + " bytes cannot be in a message of " + size);
+      throw new IOException(
+          "a value of " + length + " bytes cannot be in a message of " + size + " bytes");
     }
     return (int) length;
   }

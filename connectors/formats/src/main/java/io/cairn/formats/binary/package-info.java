@@ -1,6 +1,7 @@
 /**
- * What the binary formats Avro and Parquet share: a seekable stream over a file, and the
- * explanation of why a file cannot be opened. It knows neither of their libraries.
+ * Code that the binary formats Avro and Parquet share: a seekable stream over a file, and the
+ * explanation of why a file cannot be opened. This package depends on neither the Avro nor the
+ * Parquet library.
  */
 @Internal
 @NullMarked

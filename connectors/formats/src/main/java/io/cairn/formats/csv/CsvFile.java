@@ -128,7 +128,8 @@ public record CsvFile<T extends Record>(
     }
     if (cell.isEmpty()) {
       SpellingRules spelling = mapping.spelling();
-      // If the job has named its null markers, an empty cell is null only if it is one of them.
+      // If the job has set its own null markers, an empty cell is null only if the empty string is
+      // one of those markers.
       boolean marked = !spelling.nullMarker().isEmpty() && !spelling.isEmptyCellNull();
       boolean none = quoted ? !marksNull && optional : marksNull || optional;
       return none && !marked ? null : cell;

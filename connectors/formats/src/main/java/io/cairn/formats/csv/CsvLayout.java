@@ -90,7 +90,7 @@ public record CsvLayout(
       }
     }
     if (best == null
-        // The file has content, so it must not be read as an empty file.
+        // The file has only broken rows. It must not be read as an empty file.
         && !head.broken.isEmpty()) {
       throw new IOException(head.broken.get(0).getMessage(), head.broken.get(0));
     }

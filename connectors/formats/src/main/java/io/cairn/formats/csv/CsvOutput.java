@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a CSV file in UTF-8. A list, a map or a nested record is written to its cell as JSON.
  *
- * <p>An empty string is written as a pair of quotes, and null as an empty cell. Other programs do
- * not make this distinction, so Cairn's reader needs to know when it applies. The writer signals it
- * by quoting the first column name of the header, which other programs ignore.
+ * <p>An empty string is written as a pair of quotes, and null as an empty cell. Files from other
+ * programs do not make this distinction, so Cairn's reader must be able to recognize the files that
+ * do. The writer marks them by quoting the first column name of the header. Other programs ignore
+ * those quotes.
  */
 public final class CsvOutput<T extends Record> implements RecordWriter<T> {
   private static final String ROW_END = "\r\n";
@@ -47,7 +48,7 @@ public final class CsvOutput<T extends Record> implements RecordWriter<T> {
    * Creates a writer and writes the header.
    *
    * @param marksNull whether the header signals that null and an empty string are distinguished
-   * @param mapper writes those values inside JSON cells whose type only Jackson supports
+   * @param mapper writes a value inside a JSON cell if only Jackson supports the value's type
    */
   public CsvOutput(
       RecordMapping<T> mapping,
@@ -108,8 +109,8 @@ public final class CsvOutput<T extends Record> implements RecordWriter<T> {
             i == 0 && nothing && !marksNull && mapping.spelling().nullMarker().isEmpty();
         if (emptyRow && !style.quotes()) {
           throw new IOException(
-              "all of it is null, which cannot be written without quotes; set a null marker"
-                  + " with Spelling.nulls()");
+              "all values of the row are null, which cannot be written without quotes; set a"
+                  + " null marker with Spelling.nulls()");
         }
         separate(i);
         row.append(emptyRow ? "\"\"" : mapping.spelling().nullMarker());

@@ -37,7 +37,7 @@ public final class Excel {
   /** The countries that use a decimal point but still separate fields with semicolons. */
   private static final Set<String> POINT_AND_SEMICOLON = Set.of("CH", "LI");
 
-  /** The greatest length of a string literal in an Excel formula. */
+  /** The maximum length of a string literal in an Excel formula. */
   private static final int MAX_CHARACTERS = 255;
 
   private final Locale locale;

@@ -26,7 +26,8 @@ import org.apache.avro.Schema;
 final class AvroColumns {
 
   /**
-   * The record types found so far, by full name. They are needed because a schema may be recursive.
+   * The record types found so far, by full name. Reusing them keeps a recursive schema from causing
+   * endless recursion.
    */
   private final Map<String, RecordType> known = new HashMap<>();
 

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * The guessed columns of a CSV file for which no record class exists yet.
  *
  * @param type a record type with one component for each column
- * @param spelling the spelling under which the most columns have a type other than text
+ * @param spelling the spelling that lets the largest number of columns be read as a type other than
+ *     text
  * @param notes sentences for the user about columns that were skipped or are ambiguous
  */
 record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
@@ -100,7 +101,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
                     i + 1,
                     columnName.isEmpty()
                         ? "it has no name"
-                        : "another is called '" + columnName + "'"));
+                        : "another column is called '" + columnName + "'"));
       } else {
         columns.add(new Column(columnName, values));
       }
@@ -117,7 +118,10 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
         .anyMatch(one -> one.isTyped(Setting.PLAIN) && !one.isTyped(Setting.DECIMAL_COMMA));
   }
 
-  /** Returns a note if a column can be read in another way. The note names the setting for that. */
+  /**
+   * Returns a note if the values of a column are ambiguous. The note names the setting that
+   * resolves the ambiguity.
+   */
   private static Optional<String> doubt(Column column, Setting setting, boolean decimalsClear) {
     if (column.isTyped(setting)) {
       boolean number = Number.class.isAssignableFrom(column.type(setting).type());
@@ -139,7 +143,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
           .findFirst()
           .map(
               value ->
-                  "%s may be %s or %s, so it stays text. Say %s."
+                  "%s may be %s or %s, so it stays text. Use %s."
                       .formatted(
                           value,
                           value.replace(",", ""),
@@ -150,7 +154,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
       return Optional.of(
           column.values.get(0)
               + " may begin with the day or the month, so it stays text."
-              + " Say Spelling.days(\"dd/MM/yyyy\") or days(\"MM/dd/yyyy\").");
+              + " Use Spelling.days(\"dd/MM/yyyy\") or days(\"MM/dd/yyyy\").");
     }
     return Optional.empty();
   }
@@ -165,8 +169,8 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
   }
 
   /**
-   * Adds the best date pattern to a spelling. Patterns that begin with the day or the month and use
-   * slashes are considered only if the values show which of the two comes first.
+   * Adds the best date pattern to a spelling. The patterns {@code dd/MM/yyyy} and {@code
+   * MM/dd/yyyy} are considered only if the values show whether the day or the month comes first.
    */
   private static Setting withDays(Setting numbers, List<Column> columns) {
     List<Setting> others = new ArrayList<>();

@@ -37,7 +37,8 @@ public record CsvSample(char separator, List<Line> rows, int header) {
   private static final int NONE = -1;
 
   /**
-   * Sampling with a separator stops after this many broken rows, because the separator is wrong.
+   * Sampling with a separator stops after this many broken rows, because that separator is probably
+   * the wrong one.
    */
   private static final int MAX_BROKEN = 20;
 
@@ -150,8 +151,9 @@ public record CsvSample(char separator, List<Line> rows, int header) {
             rows.add(row);
           }
         } catch (BrokenRecordException e) {
-          // A wrongly encoded line further down is only one broken row. Dropping the cause keeps it
-          // from failing the whole file.
+          // An encoding error in the first rows fails the whole file, but a later one only breaks
+          // its own row. The caller recognizes encoding errors by their cause, so the cause of a
+          // later error is dropped.
           boolean early = rows.size() < CsvLayout.ROWS_BEFORE_HEADER;
           broken.add(early ? e : new BrokenRecordException(String.valueOf(e.getMessage())));
         }
@@ -170,8 +172,8 @@ public record CsvSample(char separator, List<Line> rows, int header) {
       if (row.cells.size() < width || (2 * named <= width && !isIndexed(row, width))) {
         continue;
       }
-      // A caption such as "Author,Ann" may be as wide as the table. So a possible header after an
-      // empty row is preferred.
+      // A caption above the table, such as "Author,Ann", may be as wide as the table and look like
+      // a header. So a later candidate wins if it follows an empty row.
       if (first != NONE && row.afterGap && namesValues(rows, i)) {
         return i;
       }
@@ -188,7 +190,10 @@ public record CsvSample(char separator, List<Line> rows, int header) {
     return width == 2 && row.cell(0).isEmpty();
   }
 
-  /** Returns how many columns are filled in the rows of the most common length. */
+  /**
+   * Returns the width of the table. It takes the rows with the most common number of cells, and
+   * returns the highest {@link Line#filled} count among them.
+   */
   private static int widthOf(List<Line> rows) {
     Map<Integer, List<Line>> byLength =
         rows.stream()
@@ -206,7 +211,10 @@ public record CsvSample(char separator, List<Line> rows, int header) {
         .orElse(0);
   }
 
-  /** Returns whether all cells of a row are distinct and none is empty, a number or a time. */
+  /**
+   * Returns whether all cells of a row are distinct, and no cell is empty or holds a number or a
+   * time.
+   */
   private static boolean areNames(Line row) {
     List<String> cells = row.cells.subList(0, row.filled());
     return new HashSet<>(cells).size() == cells.size()

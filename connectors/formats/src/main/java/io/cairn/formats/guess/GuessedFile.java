@@ -109,7 +109,8 @@ public record GuessedFile(
         try {
           columns.add(mapper.readTree(lines.next()));
         } catch (JsonProcessingException | BrokenRecordException e) {
-          // Once some fields are known, a bad line is left for the reader to report.
+          // A bad line is an error only before the first good one. Later bad lines are left for the
+          // reader to report.
           if (columns.record().components().isEmpty()) {
             String why =
                 e instanceof JsonProcessingException json

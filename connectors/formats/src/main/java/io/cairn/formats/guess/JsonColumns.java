@@ -16,10 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonColumns {
 
-  /**
-   * The kinds of JSON values. Among the kinds of numbers, a later constant can hold the earlier
-   * ones.
-   */
+  /** The kinds of JSON values. The numeric kinds are ordered from the narrowest to the widest. */
   private enum Shape {
     NOTHING,
     BOOLEAN,

@@ -44,8 +44,8 @@ final class TextColumn {
   }
 
   /**
-   * Returns a guesser for JSON strings. JSON has its own numbers and booleans, so they are no
-   * candidates.
+   * Returns a guesser for JSON strings. JSON has its own numbers and booleans, so a string is never
+   * guessed to be one of those.
    */
   static TextColumn ofTexts() {
     return new TextColumn(

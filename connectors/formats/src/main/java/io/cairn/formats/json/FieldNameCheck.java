@@ -15,8 +15,9 @@ import java.util.Set;
 
 /**
  * Checks the first objects of a JSON Lines file for signs that a component name is misspelled. A
- * missing field alone is no error, because many writers omit null values. It is an error if no
- * component has a field at all, or if an unused field has nearly the name of the component.
+ * missing field alone is not an error, because many writers omit null values. The check fails if
+ * none of the components matches a field. It also fails if a component's field is missing and an
+ * unused field has nearly the same name.
  */
 record FieldNameCheck(RecordMapping<?> mapping, ObjectMapper mapper) {
 

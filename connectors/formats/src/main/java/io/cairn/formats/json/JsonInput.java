@@ -49,8 +49,8 @@ public final class JsonInput {
   }
 
   /**
-   * Returns the field names of a record type. The first call for a type sets them to the given
-   * names.
+   * Returns the field names of a record type. The given names are used on the first call for that
+   * type, and are ignored on later calls.
    */
   JsonNames names(RecordType record, List<String> columnNames) {
     return names.computeIfAbsent(record, unused -> new JsonNames(columnNames));

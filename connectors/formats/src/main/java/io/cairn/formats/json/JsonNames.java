@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonNames {
 
-  /** Limits the cache, because some files use data as field names. */
+  /**
+   * The maximum size of the cache. Some files use data as field names, and so have any number of
+   * different names.
+   */
   private static final int MAX_KNOWN = 1_000;
 
   private final List<String> columnNames;

@@ -41,8 +41,8 @@ public final class JsonOutput {
   }
 
   /**
-   * Returns the field names of a record type. The first call for a type sets them to the given
-   * names.
+   * Returns the field names of a record type. The given names are used on the first call for that
+   * type, and are ignored on later calls.
    */
   public SerializableString[] names(RecordType record, List<String> columnNames) {
     return names.computeIfAbsent(

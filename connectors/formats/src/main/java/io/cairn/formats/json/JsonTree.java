@@ -30,8 +30,9 @@ public final class JsonTree {
   private JsonTree() {}
 
   /**
-   * Escapes every control character by its code. The text of a key decides which instance of a sink
-   * gets a record, so that text must stay the same between releases.
+   * Escapes every control character by its hexadecimal code, instead of using short forms such as
+   * {@code \n}. A key's JSON text decides which instance of a sink gets a record, so the escaping
+   * must not change between releases.
    */
   private static final class HexEscapes extends CharacterEscapes {
     private static final long serialVersionUID = 1L;

@@ -36,7 +36,8 @@ public record LegacyColumns<T extends Record>(LegacySchema type, String extensio
 
   /**
    * Returns the format that writes the given version. That is the legacy format if the version is
-   * old and 0.2.0 supports all types of the record. Otherwise it is {@code present}.
+   * at most {@link #VERSION} and release 0.2.0 supports all types of the record. Otherwise the
+   * result is the current format, {@code present}.
    */
   public static <T extends Record> WriteFormat<T> orCurrent(
       int version, Class<T> type, WriteFormat<T> present) {

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses and formats the common forms of ISO 8601 dates and times. It exists for speed: with Java's
- * general {@code DateTimeFormatter}, times accounted for most of the cost of a row.
+ * general {@code DateTimeFormatter}, dates and times took most of the CPU time for a row.
  */
 final class IsoText {
   private static final int DAY_LENGTH = 10;
   private static final int NANO_DIGITS = 9;
   private static final int MILLION = 1_000_000;
 
-  /** Later years are written with a sign and more than four digits. */
+  /** The last year with four digits. Later years are written with a sign and more digits. */
   private static final int LAST_YEAR = 9_999;
 
   private IsoText() {}

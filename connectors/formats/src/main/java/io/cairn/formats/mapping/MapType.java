@@ -16,8 +16,8 @@ public record MapType(ValueType key, ValueType value, Supplier<Map<Object, Objec
     implements ValueType {
 
   /**
-   * The field name of an entry's key. A format that has no map for the key type stores a list of
-   * entries, each with the fields {@code KEY} and {@link #VALUE}.
+   * The field name of an entry's key. If a format's own maps do not support the key type, the map
+   * is stored as a list of entries. Each entry has the fields {@code KEY} and {@link #VALUE}.
    */
   public static final String KEY = "key";
 

@@ -34,7 +34,7 @@ enum NumberText {
                 + "\\d{3}(?:\\3\\d{3})*|\\d*)(?:([.,])(\\d*))?([eE][-+]?\\d+)?");
   }
 
-  /** A longer text is rejected without being parsed. */
+  /** The maximum length of a number. A longer text is rejected without being parsed. */
   private static final int MAX_CHARACTERS = 1_000;
 
   /** Converts a number in this notation to the notation that Java parses. */
@@ -75,7 +75,8 @@ enum NumberText {
     }
     if (this == POINT && (group.equals(".") || point.equals(","))) {
       throw new UnfitValueException(
-          "is '" + text + "', not a number with a point; see Spelling.decimalComma()", null);
+          "is '" + text + "', not a number with a decimal point; see Spelling.decimalComma()",
+          null);
     }
     if (point.equals(comma ? "." : ",")) {
       throw new UnfitValueException(
@@ -94,7 +95,7 @@ enum NumberText {
             + text
             + "': is it "
             + readings
-            + "? Say Spelling.thousandsComma() or decimalComma()",
+            + "? Use Spelling.thousandsComma() or decimalComma()",
         null);
   }
 

@@ -9,7 +9,7 @@ import java.math.BigInteger;
  */
 final class Numbers {
 
-  /** The greatest number of digits in a {@code long}. */
+  /** The maximum number of digits in a {@code long}. */
   private static final int MAX_DIGITS = 19;
 
   /**
@@ -78,13 +78,14 @@ final class Numbers {
       return new BigDecimal(number);
     }
     if (found instanceof Double || found instanceof Float) {
-      // Going through text gives 0.1, and not the nearest binary fraction.
+      // Converting through text turns the double 0.1 into the decimal 0.1, instead of its exact
+      // binary value.
       return new BigDecimal(found.toString());
     }
     if (found instanceof String text) {
       return new BigDecimal(spelling.number(text));
     }
-    throw new IllegalArgumentException("it is no number");
+    throw new IllegalArgumentException("it is not a number");
   }
 
   static double floating(Object found, SpellingRules spelling) {

@@ -15,7 +15,7 @@ public record OtherType(Type type) implements ValueType {
     return found;
   }
 
-  /** Returns the exception with which a format that has columns refuses this type. */
+  /** Returns the exception that CSV, Avro and Parquet throw to refuse this type. */
   IllegalArgumentException refused() {
     return new IllegalArgumentException("no column can hold a " + type.getTypeName());
   }

@@ -101,11 +101,11 @@ public final class RecordType implements ValueType {
     try {
       return (Object) constructor.invokeExact(values);
     } catch (RuntimeException e) {
-      throw new UnfitValueException("is refused by its record: " + e.getMessage(), e);
+      throw new UnfitValueException("is refused by its record's constructor: " + e.getMessage(), e);
     } catch (Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new UnfitValueException("is refused by its record: " + e, e);
+      throw new UnfitValueException("is refused by its record's constructor: " + e, e);
     }
   }
 }

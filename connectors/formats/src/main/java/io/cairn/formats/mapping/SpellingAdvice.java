@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Suggests the {@code Spelling} setting under which a text that could not be converted would be
- * valid.
+ * Gives advice for a text that could not be converted, by suggesting a {@code Spelling} setting
+ * that would make the text valid.
  */
 public final class SpellingAdvice {
 
@@ -37,7 +37,7 @@ public final class SpellingAdvice {
   static String after(String text, ScalarType type, String wanted, SpellingRules spelling) {
     String not = ", not " + wanted;
     if (NULLS.contains(text)) {
-      return not + "; if that means nothing, say Spelling.nulls(\"" + text + "\")";
+      return not + "; if that marks a missing value, use Spelling.nulls(\"" + text + "\")";
     }
     if (type.kind() == ScalarType.Kind.BOOLEAN) {
       return not + "; other words can be set with Spelling.booleans()";
@@ -66,7 +66,7 @@ public final class SpellingAdvice {
     }
     try {
       int in = Integer.parseInt(last) + (last.length() > 2 ? 0 : 2_000);
-      return ": is it %s or %s? Say Spelling.days(\"%s\") or days(\"%s\")"
+      return ": is it %s or %s? Use Spelling.days(\"%s\") or days(\"%s\")"
           .formatted(
               LocalDate.of(in, other, one), LocalDate.of(in, one, other), dayFirst, monthFirst);
     } catch (DateTimeException e) {
@@ -74,12 +74,15 @@ public final class SpellingAdvice {
     }
   }
 
-  /** Repeats a pattern letter once for each digit. A single letter also accepts two digits. */
+  /**
+   * Repeats a date pattern letter once for each of the given digits. A pattern with a single letter
+   * also accepts two digits.
+   */
   private static String like(String letter, String digits) {
     return letter.repeat(digits.length());
   }
 
   private static String by(String pattern) {
-    return "; say Spelling.days(\"" + pattern + "\")";
+    return "; use Spelling.days(\"" + pattern + "\")";
   }
 }

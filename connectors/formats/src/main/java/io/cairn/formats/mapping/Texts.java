@@ -21,7 +21,7 @@ final class Texts {
       try {
         return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       } catch (CharacterCodingException e) {
-        throw new IllegalArgumentException("no UTF-8", e);
+        throw new IllegalArgumentException("it is not valid UTF-8", e);
       }
     }
     if (found instanceof Object[] || found instanceof Iterable) {
@@ -62,7 +62,7 @@ final class Texts {
     String text = text(found, spelling);
     UUID id = UUID.fromString(text);
     if (text.length() != id.toString().length()) {
-      throw new IllegalArgumentException("Java also takes 1-1-1-1-1 for one");
+      throw new IllegalArgumentException("it is not a full-length UUID");
     }
     return id;
   }

@@ -124,7 +124,7 @@ public record TimeText(
     }
     LocalDateTime time = dayTime(text);
     if (!time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
-      throw new DateTimeException("it is more than a day");
+      throw new DateTimeException("it has a time of day");
     }
     return time.toLocalDate();
   }
@@ -152,7 +152,7 @@ public record TimeText(
     }
     if (zone == null) {
       throw new UnfitValueException(
-          "is '" + text + "', a time of an unknown zone; set one with Spelling.zone()", null);
+          "is '" + text + "', a time without a time zone; set one with Spelling.zone()", null);
     }
     return OffsetDateTime.ofInstant(at(moment.local, zone), zone);
   }

@@ -17,8 +17,8 @@ import java.time.ZonedDateTime;
 final class Times {
 
   /**
-   * The start of the year 2200 in epoch seconds. A larger number could also be milliseconds in the
-   * 1970s.
+   * The start of the year 2200 in epoch seconds. A larger number is ambiguous, because it could
+   * also be epoch milliseconds in the 1970s.
    */
   private static final long PLAIN_SECONDS = 7_258_118_400L;
 
@@ -38,7 +38,7 @@ final class Times {
     }
     LocalDateTime time = found instanceof Number ? null : dayTime(found, spelling);
     if (time == null || !time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
-      throw new IllegalArgumentException("it is no day");
+      throw new IllegalArgumentException("it is not a date");
     }
     return time.toLocalDate();
   }
@@ -105,9 +105,9 @@ final class Times {
   }
 
   /**
-   * Converts a number to an instant, and infers the unit from the number's size. The number counts
-   * seconds since 1970, or milliseconds, microseconds or nanoseconds if the larger unit would give
-   * a year after 9999. A number that is plausible in two units is refused.
+   * Converts a time since 1970 to an instant, and infers the unit from the size of the number. The
+   * units are tried in the order seconds, milliseconds, microseconds and nanoseconds. A unit is
+   * skipped if it would give a year after 9999. A number that is plausible in two units is refused.
    */
   private static Instant fromEpoch(BigDecimal number) {
     BigDecimal seconds = number;
@@ -133,6 +133,6 @@ final class Times {
       }
       seconds = seconds.movePointLeft(3);
     }
-    throw new IllegalArgumentException("it is no time");
+    throw new IllegalArgumentException("it is not a time");
   }
 }

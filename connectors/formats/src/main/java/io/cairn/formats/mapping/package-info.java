@@ -1,6 +1,6 @@
 /**
- * Converts between Java records and the raw values that file formats read and write. It knows no
- * format and no library.
+ * Converts between Java records and the raw values that file formats read and write. This package
+ * depends on no particular format and on no library.
  *
  * <p>Begin reading at {@code ValueType}, which describes the type of a component. {@code
  * ValueTypes} finds the types of a record class by reflection. {@code RecordMapping} adds the job's
@@ -9,7 +9,8 @@
  *
  * <p>{@code cairn-jdbc} and {@code cairn-connect} also use {@code ValueTypes} and the types that it
  * returns. A job's jar holds those connectors in the version that the job was built with, while the
- * agent provides this package. So the declarations that they call must stay in later releases.
+ * agent provides this package. So later releases must keep the declarations that those connectors
+ * call.
  */
 @Internal
 @NullMarked

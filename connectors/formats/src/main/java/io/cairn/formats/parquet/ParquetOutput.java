@@ -74,8 +74,8 @@ record ParquetOutput(RecordMapping<?> mapping) {
   }
 
   /**
-   * Returns the repetition of a column that is not a primitive. Callers pass {@code REPEATED} to
-   * ask for the default, which is {@code OPTIONAL}.
+   * Returns the repetition of a column whose Java type is not a primitive. Callers pass {@code
+   * REPEATED} as a placeholder for the default, which is {@code OPTIONAL}.
    */
   private static Type.Repetition repetitionOf(Type.Repetition wanted) {
     return wanted == Type.Repetition.REPEATED ? Type.Repetition.OPTIONAL : wanted;

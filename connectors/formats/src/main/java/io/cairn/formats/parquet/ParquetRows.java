@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes records to a Parquet file, one row group at a time. The library's {@code ParquetWriter}
- * needs a Hadoop configuration, which only the blob store has, so this class uses the library's
- * lower-level writers. Only the task's thread may use it.
+ * needs a Hadoop configuration, and in Cairn only the blob store has one. So this class uses the
+ * library's lower-level writers instead. Only the task's thread may use it.
  */
 public final class ParquetRows<T extends Record> implements RecordWriter<T> {
 
   /** The size at which a row group is written out. Until then, the group stays in memory. */
   public static final long GROUP_BYTES = 16 << 20;
 
-  /** The greatest number of rows between two checks of the group's size. */
+  /** The maximum number of rows between two checks of the group's size. */
   private static final long MAX_ROWS_BETWEEN_CHECKS = 10_000;
 
   private final ParquetOutput.Column record;

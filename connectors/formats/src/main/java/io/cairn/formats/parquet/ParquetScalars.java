@@ -116,7 +116,10 @@ record ParquetScalars(LongFunction<Object> number, Function<Binary, Object> byte
         : Binary::getBytes;
   }
 
-  /** Decodes UTF-8 text. Bytes that may not be valid UTF-8 are returned as bytes. */
+  /**
+   * Decodes UTF-8 text. If the result contains a replacement character, the input may be invalid
+   * UTF-8, so the raw bytes are returned instead.
+   */
   private static Object text(Binary bytes) {
     String text = bytes.toStringUsingUTF8();
     return text.indexOf('\uFFFD') < 0 ? text : bytes.getBytes();
@@ -124,8 +127,9 @@ record ParquetScalars(LongFunction<Object> number, Function<Binary, Object> byte
 
   /**
    * Decodes an INT96 timestamp from Impala, Hive or Spark, which holds the nanoseconds of the day
-   * and a Julian day. Spark's microsecond arithmetic overflows for very late dates when it writes
-   * and when it reads, so this method overflows in the same way.
+   * and a Julian day. For very late dates, Spark's microsecond arithmetic overflows when it writes,
+   * and overflows back to the original value when it reads. This method deliberately overflows in
+   * the same way, so that it reads the same dates as Spark.
    */
   private static Object impalaTime(Binary bytes) {
     var fields = bytes.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);

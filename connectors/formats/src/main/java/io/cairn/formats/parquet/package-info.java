@@ -1,8 +1,8 @@
 /**
  * Reads and writes Parquet files with the Parquet library, without using Hadoop's configuration.
  *
- * <p>Begin reading at {@code ParquetFile} and {@code ParquetInput} for reading, and at {@code
- * ParquetRows} and {@code ParquetOutput} for writing.
+ * <p>Begin reading at {@code ParquetFile} and {@code ParquetInput} for input, and at {@code
+ * ParquetRows} and {@code ParquetOutput} for output.
  */
 @Internal
 @NullMarked

@@ -13,7 +13,7 @@ import java.util.Arrays;
  * <p>Whether a byte is inside quotes depends on everything before it. The search therefore starts
  * one candidate parser for each possible state, and runs them side by side. A wrong candidate soon
  * fails: either it finds an illegal character after what it takes for a closing quote, or its
- * record exceeds the greatest length. The answer is the record start on which all remaining
+ * record exceeds the maximum length. The answer is the record start on which all remaining
  * candidates agree, provided that they continue for a while without failing.
  *
  * <p>If no candidate remains, or the candidates can never agree, the file is read from its
@@ -33,9 +33,9 @@ public final class RecordStart {
   private static final int BUFFER_BYTES = 1 << 16;
 
   /**
-   * The number of bytes that are read as confirmation once the candidates agree. A broken row may
-   * have eliminated the right candidate, and then the wrong ones are likely to fail within this
-   * distance.
+   * The number of bytes that are read as confirmation once the candidates agree. Agreement alone is
+   * not proof, because a broken row may have eliminated the right candidate. In that case the
+   * remaining candidates are wrong, and are likely to fail within this distance.
    */
   private static final int CONFIRMATION_BYTES = 1 << 14;
 

@@ -51,7 +51,7 @@ public record TextEncoding(Charset charset, int unit, boolean little, int begin,
       throw new IOException("it is a workbook or an archive (zip); save it as text first");
     }
     if (begins(head, 0xD0, 0xCF, 0x11, 0xE0)) {
-      throw new IOException("it is a workbook of an older Excel; save it as text first");
+      throw new IOException("it is an Excel workbook in the older format; save it as text first");
     }
     if (begins(head, 'O', 'b', 'j', 1)) {
       throw new IOException("it is an Avro file, not text");

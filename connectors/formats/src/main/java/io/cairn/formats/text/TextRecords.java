@@ -12,14 +12,14 @@ import java.nio.charset.CharacterCodingException;
 
 /**
  * Splits a text file into the texts of its records, and tracks the byte offset of each. A record
- * with unbalanced quotes is broken. It is taken to end with its first line, so that the following
- * records are not lost with it. This class is not thread-safe.
+ * with unbalanced quotes is broken. Only the first line of a broken record is skipped, so that the
+ * records on the following lines are not lost. This class is not thread-safe.
  */
 public final class TextRecords implements Closeable {
 
   /**
-   * The greatest length of a record. A longer one is broken. This limits the memory that a reader
-   * needs.
+   * The maximum length of a record. A longer record counts as broken. This limits the memory that a
+   * reader needs.
    */
   static final int MAX_BYTES = 16 << 20;
 
