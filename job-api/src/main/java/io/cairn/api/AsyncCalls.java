@@ -47,10 +47,12 @@ public final class AsyncCalls<T, R> {
       boolean ordered, int atMost, Duration within, Instead<T, Collection<? extends R>> instead) {
     Settings {
       if (atMost < 1) {
-        throw new IllegalArgumentException("at most " + atMost + " calls: it must be 1 or more");
+        throw new IllegalArgumentException(
+            "at most " + atMost + " calls: the limit must be 1 or more");
       }
       if (within.isNegative() || within.isZero()) {
-        throw new IllegalArgumentException("a timeout of " + within + ": it must be positive");
+        throw new IllegalArgumentException(
+            "a timeout of " + within + " is invalid: it must be positive");
       }
     }
   }

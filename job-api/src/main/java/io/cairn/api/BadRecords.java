@@ -80,7 +80,10 @@ public final class BadRecords {
     }
     if (policy.action() == Action.DEAD_LETTER && !hasDeadLetters) {
       throw new IllegalStateException(
-          found + "; the job has no place for its dead letters; to skip it: " + command + " skip");
+          found
+              + "; the job has no destination for dead letters; to skip it: "
+              + command
+              + " skip");
     }
     if (run > policy.limit()) {
       String action = policy.action() == Action.SKIP ? "skip" : "dead-letter";

@@ -197,7 +197,7 @@ public final class Change<T extends Record> {
   }
 
   private String lacks(String components) {
-    return ("this %s of %s does not know %s; check isComplete() or has() first, or have the"
+    return ("this %s of %s has no value for %s; check isComplete() or has() first, or have the"
             + " database log whole rows (in PostgreSQL: REPLICA IDENTITY FULL)")
         .formatted(isDelete() ? "delete" : "upsert", type.getSimpleName(), components);
   }

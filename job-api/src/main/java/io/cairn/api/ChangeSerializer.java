@@ -37,7 +37,7 @@ final class ChangeSerializer<T extends Record> implements Serializer<Change<T>> 
   public Change<T> read(DataInput in) throws IOException {
     int flags = in.readUnsignedByte();
     if (flags > (DELETE | PARTIAL)) {
-      throw new IOException("a change has the flags " + flags + ": this is not what was written");
+      throw new IOException("a change has the flags " + flags + ": the data is corrupt");
     }
     Change.Kind kind = (flags & DELETE) == 0 ? Change.Kind.UPSERT : Change.Kind.DELETE;
     return (flags & PARTIAL) == 0

@@ -41,7 +41,8 @@ public record GraphDescription(
         return i;
       }
     }
-    throw new IllegalArgumentException("task " + task + " of " + first);
+    throw new IllegalArgumentException(
+        "task " + task + " is out of range; the task count is " + first);
   }
 
   /** Returns the index of a task among the tasks of its operator. */

@@ -134,14 +134,14 @@ public final class JobArguments {
       }
     } catch (URISyntaxException e) {
       throw new JobDefinitionException(
-          "argument '" + name + "': '" + value + "' is no URI: " + e.getMessage());
+          "argument '" + name + "': '" + value + "' is not a valid URI: " + e.getMessage());
     }
     throw new JobDefinitionException(
         "argument '"
             + name
             + "': '"
             + value
-            + "' names no place; write file:///path or hdfs://host:port/path");
+            + "' is not absolute; write file:///path or hdfs://host:port/path");
   }
 
   private static URI located(String value) throws URISyntaxException {

@@ -76,7 +76,7 @@ public final class JobBuilder {
   public JobBuilder parallelism(int parallelism) {
     check(
         parallelism >= 1 && parallelism <= MAX_TASKS,
-        "parallelism(" + parallelism + "): give 1 to " + MAX_TASKS);
+        "parallelism(" + parallelism + "): the value must be from 1 to " + MAX_TASKS);
     defaultParallelism = parallelism;
     return this;
   }
@@ -89,10 +89,12 @@ public final class JobBuilder {
    * @param count 1 to {@value #MAX_KEY_GROUPS}
    */
   public JobBuilder keyGroups(int count) {
-    check(graph.operators().isEmpty(), "keyGroups(" + count + ") comes after the first operator");
+    check(
+        graph.operators().isEmpty(),
+        "keyGroups(" + count + ") must be called before the first operator is added");
     check(
         count >= 1 && count <= MAX_KEY_GROUPS,
-        "keyGroups(" + count + "): give 1 to " + MAX_KEY_GROUPS);
+        "keyGroups(" + count + "): the value must be from 1 to " + MAX_KEY_GROUPS);
     keyGroups = count;
     return this;
   }

@@ -69,7 +69,7 @@ final class JobGraphDraft {
 
   Added operator(String id) {
     int index = indexOf(id);
-    check(index >= 0, "'" + id + "' is no operator of this job");
+    check(index >= 0, "'" + id + "' is not an operator of this job");
     return operators.get(index);
   }
 
@@ -85,7 +85,7 @@ final class JobGraphDraft {
     check(parallelism >= 1, "operator '" + id + "': parallelism " + parallelism + " is below 1");
     check(
         parallelism <= JobBuilder.MAX_TASKS - tasks,
-        "operator '%s': %d tasks more than the %d before it are more than the %d of a job"
+        "operator '%s': adding its %d tasks to the existing %d exceeds the limit of %d per job"
             .formatted(id, parallelism, tasks, JobBuilder.MAX_TASKS));
     tasks += parallelism;
     List<Input<?>> timed = inputs.stream().filter(input -> !input.isBroadcast()).toList();

@@ -145,7 +145,8 @@ public record JobPlan(
         return node;
       }
     }
-    throw new IllegalArgumentException("task " + task + " of " + first);
+    throw new IllegalArgumentException(
+        "task " + task + " is out of range; the task count is " + first);
   }
 
   /** Returns the index in {@link #nodes} of the operator with this id. */

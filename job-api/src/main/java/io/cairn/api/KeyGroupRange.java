@@ -13,7 +13,8 @@ public record KeyGroupRange(int first, int last) {
 
   public KeyGroupRange {
     if (first < 0 || last < first) {
-      throw new IllegalArgumentException("key groups " + first + " to " + last + ": no range");
+      throw new IllegalArgumentException(
+          "key groups " + first + " to " + last + ": the range is invalid");
     }
   }
 

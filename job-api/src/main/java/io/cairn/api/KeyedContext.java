@@ -95,7 +95,7 @@ public interface KeyedContext extends TaskContext {
   @Internal
   default <M, V> SpanState<M, V> spans(
       String name, Serializer<M> keySerializer, Serializer<V> serializer) {
-    throw new UnsupportedOperationException("this context has no state by spans: " + name);
+    throw new UnsupportedOperationException("this context does not support span state: " + name);
   }
 
   /**

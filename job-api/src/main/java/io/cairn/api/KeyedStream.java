@@ -303,7 +303,7 @@ public final class KeyedStream<K, T> {
   private Stream<T> deduplicate(String id, int parallelism, Duration within, boolean eventTime) {
     if (within.toMillis() < 1) {
       throw new JobDefinitionException(
-          "deduplicate within " + within + ": give a millisecond or more");
+          "deduplicate within " + within + ": the interval must be at least 1 ms");
     }
     Optional<ToLongFunction<? super T>> at = records.at();
     return add(

@@ -43,7 +43,7 @@ public final class Secret {
     if (reference.startsWith(VARIABLE)) {
       String value = System.getenv(reference.substring(VARIABLE.length()));
       if (value == null) {
-        throw new IOException(this + ": the agent has no such variable");
+        throw new IOException(this + ": the agent has no such environment variable");
       }
       return value;
     }

@@ -268,7 +268,7 @@ public final class Serializers {
 
   private static int checkedLength(int length) throws IOException {
     if (length < 0) {
-      throw new IOException("length " + length + " is negative: this is not what was written");
+      throw new IOException("length " + length + " is negative: the data is corrupt");
     }
     return length;
   }

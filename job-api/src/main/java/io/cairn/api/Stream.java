@@ -366,7 +366,7 @@ public final class Stream<T> extends FormerStreamMethods<T> {
    * {@link #rebalance}, call it on the union and not on its inputs.
    */
   public Stream<T> union(Stream<T> other) {
-    JobGraphDraft.check(other.job == job, "union of streams of two jobs");
+    JobGraphDraft.check(other.job == job, "union cannot combine the streams of two different jobs");
     List<Origin<T>> both = new ArrayList<>(origins);
     for (Origin<T> origin : other.origins) {
       JobGraphDraft.check(

@@ -21,7 +21,7 @@ public final class Ttl {
   public static Ttl of(Duration time) {
     if (time.toMillis() < 1) {
       throw new JobDefinitionException(
-          "state that expires after " + time + " is never there; give a TTL of 1 ms or more");
+          "state that expires after " + time + " could never be read; give a TTL of 1 ms or more");
     }
     return new Ttl(time.toMillis(), false);
   }

@@ -70,7 +70,7 @@ public final class Windows {
   public static Windows sliding(Duration size, Duration step) {
     if (step.toMillis() < 1 || size.compareTo(step) < 0) {
       throw new JobDefinitionException(
-          "windows of %s with a step of %s: the step must be from a millisecond to the size"
+          "windows of %s with a step of %s: the step must be at least 1 ms and at most the size"
               .formatted(size, step));
     }
     return new Windows(size.toMillis(), step.toMillis(), null, false);
@@ -83,7 +83,7 @@ public final class Windows {
   public static Windows session(Duration gap) {
     if (gap.toMillis() < 1) {
       throw new JobDefinitionException(
-          "sessions with a gap of " + gap + ": give a millisecond or more");
+          "sessions with a gap of " + gap + ": the gap must be at least 1 ms");
     }
     return new Windows(gap.toMillis(), 0, null, false);
   }

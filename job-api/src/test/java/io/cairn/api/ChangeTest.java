@@ -69,7 +69,7 @@ class ChangeTest {
     Change<Order> change = Change.upsert(Order.class, Map.of("id", 7));
     assertEquals(7, change.get("id"));
     assertFalse(change.has("text"));
-    assertRefused("does not know text", () -> change.get("text"));
+    assertRefused("has no value for text", () -> change.get("text"));
     assertRefused("REPLICA IDENTITY FULL", change::row);
     assertEquals(new Order(7, "old"), change.completedFrom(new Order(7, "old")));
   }

@@ -26,7 +26,7 @@ public record FlightsCsv(long flights, long brokenLines, String firstBroken) {
       throw new FlightsCsvException(file + ": there is no such file");
     }
     if (!Files.isRegularFile(file)) {
-      throw new FlightsCsvException(file + ": this is no file but a directory or a device");
+      throw new FlightsCsvException(file + ": this is a directory or a device, not a file");
     }
     Count count = new Count();
     try {
@@ -43,7 +43,7 @@ public record FlightsCsv(long flights, long brokenLines, String firstBroken) {
     }
     if (count.flights == 0) {
       throw new FlightsCsvException(
-          file + ": it holds no flight" + (count.broken > 0 ? ", all lines are broken" : ""));
+          file + ": it holds no flight" + (count.broken > 0 ? ", only bad records" : ""));
     }
     return new FlightsCsv(count.flights, count.broken, count.firstBroken);
   }

@@ -94,7 +94,7 @@ public final class Nexmark implements Job {
 
   private static JobDefinitionException unknown(int query) {
     return new JobDefinitionException(
-        "query " + query + ": give one from 0 to 23, but not 10, 14, 21 or 22");
+        "query " + query + " is not implemented; choose 0 to 23, except 10, 14, 21 and 22");
   }
 
   private static <R extends Record> void write(Stream<R> results, Class<R> type, URI output) {

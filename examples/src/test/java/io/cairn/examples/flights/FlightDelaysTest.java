@@ -52,7 +52,7 @@ class FlightDelaysTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "input        | flights.csv | argument 'input': 'flights.csv' names no place; "
+        "input        | flights.csv | argument 'input': 'flights.csv' is not absolute; "
             + "write file:///path or hdfs://host:port/path",
         "onBrokenLine | maybe | argument 'onBrokenLine': 'maybe' is neither skip nor fail",
         "repeat       | 0     | argument 'repeat': '0' is not a whole number from 1 to 1000000",

@@ -30,7 +30,7 @@ class FlightsCsvTest {
 
     assertEquals(file + ": there is no such file", refusal(file, BadLinePolicy.SKIP));
     assertEquals(
-        directory + ": this is no file but a directory or a device",
+        directory + ": this is a directory or a device, not a file",
         refusal(directory, BadLinePolicy.SKIP));
   }
 
@@ -97,7 +97,7 @@ class FlightsCsvTest {
     Path file = file(TITLES + "\nbroken\n");
 
     assertEquals(
-        file + ": it holds no flight, all lines are broken", refusal(file, BadLinePolicy.SKIP));
+        file + ": it holds no flight, only bad records", refusal(file, BadLinePolicy.SKIP));
   }
 
   private static String refusal(Path file, BadLinePolicy policy) {

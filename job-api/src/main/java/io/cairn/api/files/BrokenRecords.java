@@ -100,7 +100,8 @@ final class BrokenRecords {
         String shown = cause instanceof BadRecordException ? why : where + " (see the agent's log)";
         throw new BrokenLineException(why + refusal.get(), shown + refusal.get(), line, cause);
       }
-      log.warn("{}; it is left out, and further ones are only counted", why);
+      log.warn(
+          "{}; the record is skipped, and further bad records are counted but not logged", why);
     }
     if (isDeadLetter(lines)) {
       emitDeadLetter(at, broken.text(), String.valueOf(broken.getMessage()), out);

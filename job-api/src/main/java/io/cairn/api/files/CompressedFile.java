@@ -43,7 +43,7 @@ public final class CompressedFile<T> implements RecordFile<T> {
     Optional<String> other = UnsupportedCompression.of(file);
     if (other.isPresent()) {
       throw new IOException(
-          "it is compressed with " + other.get() + ", and only gzip and zstd can be read");
+          "the file is compressed with " + other.get() + ", and only gzip and zstd can be read");
     }
     return format.open(file);
   }

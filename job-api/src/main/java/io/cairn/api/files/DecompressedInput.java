@@ -30,7 +30,7 @@ final class DecompressedInput implements BlobInput {
   public void readFully(long position, byte[] bytes, int offset, int count) throws IOException {
     try (InputStream in = stream(position)) {
       if (in.readNBytes(bytes, offset, count) < count) {
-        throw new EOFException("it ends at byte " + length);
+        throw new EOFException("the decompressed content ends at byte " + length);
       }
     }
   }

@@ -19,7 +19,7 @@ final class FileChanges {
   private static final Logger log = LoggerFactory.getLogger(FileChanges.class);
 
   private static final String ADVICE =
-      "Give each file a name of its own, and write it under another until it is complete";
+      "Give each file a unique name, and write it under a temporary name until it is complete";
 
   private final InputFiles files;
   private final TaskMetrics.Counter changed;
@@ -66,14 +66,14 @@ final class FileChanges {
         return replaced(file, before);
       }
       if (touched && before.wasGone) {
-        warn(file, "begins as an earlier file of this name, and is read as a new file");
+        warn(file, "has the same start as an earlier file of this name, and is read as a new file");
         return Verdict.whole(file);
       }
       if (file.length() > before.length) {
         return grown(file, before, now);
       }
       if (touched) {
-        warn(file, "was written again and seems to hold the same, so it is not read again");
+        warn(file, "was written again and seems to have the same content, so it is not read again");
       }
       return Verdict.nothing(before.content);
     }
@@ -93,7 +93,9 @@ final class FileChanges {
       warn(file, grown + " after it was read; it is compressed, so the rest is not read");
       return Verdict.nothing(content);
     }
-    warn(file, grown + " after it was read; the rest is read, but a line there may be cut");
+    warn(
+        file,
+        grown + " after it was read; the rest is read, but the line at the old end may be cut");
     FileSplit whole = FileSplit.whole(file.path(), file.length());
     return new Verdict(Optional.of(whole.tail(before.length)), content);
   }

@@ -55,7 +55,7 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
     String path = file.getPath();
     if (file.getScheme() == null || path == null || !path.startsWith("/")) {
       throw new IllegalArgumentException(
-          "'" + file + "' names no file or directory; write file:///path or hdfs://host:port/path");
+          "'" + file + "' is not an absolute URI; write file:///path or hdfs://host:port/path");
     }
     this.file = file;
     this.format = format;

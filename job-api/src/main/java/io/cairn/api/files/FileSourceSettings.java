@@ -47,7 +47,7 @@ public record FileSourceSettings<T>(
     String path = file.getPath();
     if (file.getScheme() == null || path == null || !path.startsWith("/")) {
       throw new IllegalArgumentException(
-          "'" + file + "' names no file or directory; write file:///path or hdfs://host:port/path");
+          "'" + file + "' is not an absolute URI; write file:///path or hdfs://host:port/path");
     }
     if (headerLines < 0 || repeat < 1 || !(ratePerSecond >= 0)) {
       throw new IllegalArgumentException(

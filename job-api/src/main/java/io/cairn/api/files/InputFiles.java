@@ -88,7 +88,7 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
             .toList();
     if (complete.size() > MOST_FILES) {
       throw new IOException(
-          "%s has %d files, and a source watches at most %d: move away those that are read"
+          "%s has %d files, and a source watches at most %d: move away files that have been read"
               .formatted(given, complete.size(), MOST_FILES));
     }
     return complete;
@@ -118,7 +118,10 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
       for (BlobInfo one : seen) {
         if (one.directory()) {
           throw new IOException(
-              given + " has the directory '" + one.name() + "': say which of its files are meant");
+              given
+                  + " has the directory '"
+                  + one.name()
+                  + "': subdirectories are not read; use a file name pattern");
         }
       }
       if (seen.isEmpty() || seen.size() > MOST_FILES) {
@@ -172,7 +175,7 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
   BlobInput open(String name) throws IOException {
     if (name.isEmpty() && areSeveral()) {
       throw new IOException(
-          given + " was a file when the position was taken, and is a directory now");
+          given + " was a file when the checkpoint was taken, and is a directory now");
     }
     return store.openForeign(name.isEmpty() ? single : name);
   }

@@ -65,7 +65,7 @@ final class LineReader implements Closeable {
       int length = end - next;
       if (carried.size() + length > MAX_LINE_BYTES) {
         var unused = skipLine();
-        throw new BrokenRecordException("it is longer than " + MAX_LINE_BYTES + " bytes");
+        throw new BrokenRecordException("the line is longer than " + MAX_LINE_BYTES + " bytes");
       }
       if (end < limit) {
         int begin = next;

@@ -208,7 +208,9 @@ final class LogFiles {
             "{} was deleted, truncated or moved away; {} not read unless it comes back",
             store.displayName(one.known().name()),
             one.hasUnread()
-                ? "it had more than the " + one.known().read() + " bytes that were read, which is"
+                ? "it had more than the "
+                    + one.known().read()
+                    + " bytes that were read, and the rest is"
                 : "whatever was written after byte " + one.known().read() + " is");
       }
     }
@@ -274,7 +276,7 @@ final class LogFiles {
     skipped.increment();
     log.warn(
         "{} is left out: only gzip and zstd can be read. Lines that were not read before it was"
-            + " compressed are missing; use one of these, or logrotate's delaycompress",
+            + " compressed are missing; use gzip, zstd or logrotate's delaycompress",
         store.displayName(path));
     return true;
   }

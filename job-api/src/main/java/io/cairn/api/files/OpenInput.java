@@ -19,8 +19,8 @@ record OpenInput<T>(String name, String displayName, ReopenedInput bytes, Record
   private static final Logger log = LoggerFactory.getLogger(OpenInput.class);
 
   private static final String WAY_OUT =
-      "Files that are written while the job runs are read by FileSource.….tail(), and new ones in a"
-          + " directory by .watch()";
+      "To read files that grow while the job runs, use the file source's tail(). For new files in a"
+          + " directory, use watch()";
 
   static <T> OpenInput<T> open(InputFiles files, String name, ReadFormat<T> format)
       throws IOException {
@@ -64,7 +64,7 @@ record OpenInput<T>(String name, String displayName, ReopenedInput bytes, Record
               .formatted(
                   displayName,
                   split.fileLength(),
-                  now == split.fileLength() ? "others" : now,
+                  now == split.fileLength() ? "different bytes" : now,
                   watched ? "put it back" : "the job cannot go on from there. " + WAY_OUT),
           null);
     }

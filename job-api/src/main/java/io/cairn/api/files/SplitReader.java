@@ -100,7 +100,8 @@ final class SplitReader<T> implements Closeable {
       return new StoreAwayException(displayName, failure);
     } catch (NoSuchFileException | AccessDeniedException e) {
       return new UnreadableFileException(
-          displayName + " is gone, and no checkpoint has it as read; put it back", failure);
+          displayName + " is gone, but no checkpoint records it as fully read; put it back",
+          failure);
     } catch (IOException e) {
       return new StoreAwayException(displayName, e);
     }

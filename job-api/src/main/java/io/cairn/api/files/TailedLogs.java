@@ -127,7 +127,7 @@ final class TailedLogs {
     }
     if (!owners.isOwn(parent) && !dated.readings().isEmpty()) {
       log.warn(
-          "{} belongs to {}, whose instance reads it again. To prevent that from now on, run this"
+          "{} belongs to the log {}, so another task reads it again. To prevent that, run this"
               + " source once with parallelism 1",
           directory.files().displayName(name),
           parent);

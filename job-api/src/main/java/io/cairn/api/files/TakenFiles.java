@@ -85,7 +85,7 @@ final class TakenFiles {
               + " was not watched before: it is unknown which of its files are unread. Submit the"
               + " job with --drop-state "
               + context.operatorId()
-              + " to read all that are there now");
+              + " to read all files that are there now");
     }
     Map<Long, FileVersion> versions = new HashMap<>();
     if (keptVersions != null) {

@@ -66,7 +66,7 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
     }
     String mark = HexFormat.of().formatHex(head);
     if (mark.startsWith("fffe") || mark.startsWith("feff")) {
-      throw new IOException("it is written in UTF-16; save it as UTF-8 first");
+      throw new IOException("the file is written in UTF-16; save it as UTF-8 first");
     }
     return mark.equals("efbbbf") ? MARK_BYTES : 0;
   }
@@ -118,10 +118,10 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
         line = lines.readLine();
       } catch (CharacterCodingException e) {
         throw new BrokenRecordException(
-            "it is not written in UTF-8; convert the file first, as with iconv");
+            "the line is not written in UTF-8; convert the file first, for example with iconv");
       }
       if (line == null && lines.position() < bytes.length()) {
-        throw new EOFException("it ends at byte " + lines.position() + ", too early");
+        throw new EOFException("the file ends at byte " + lines.position() + ", too early");
       }
       if (line == null || line.isEmpty()) {
         return null;

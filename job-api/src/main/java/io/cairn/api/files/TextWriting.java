@@ -25,7 +25,7 @@ record TextWriting<T>(Function<? super T, String> format) implements WriteFormat
     public void write(T record) throws IOException {
       String line = format.apply(record);
       if (line.indexOf('\n') >= 0 || line.indexOf('\r') >= 0) {
-        throw new IllegalArgumentException("a record holds a line end: \"" + line + "\"");
+        throw new IllegalArgumentException("a record contains a line break: \"" + line + "\"");
       }
       bytes.write((line + "\n").getBytes(StandardCharsets.UTF_8));
     }

@@ -267,7 +267,8 @@ public final class TransactionalFileSink<T>
 
   private static void commit(BlobStore store, String directory, String name) throws IOException {
     if (SinkFileName.parse(name).isEmpty()) {
-      throw new NoSuchFileException(name, null, "it names no transaction of a file sink");
+      throw new NoSuchFileException(
+          name, null, "this is not the name of a file sink's transaction");
     }
     String from = PENDING + "/" + name;
     String to = COMMITTED + "/" + name;
@@ -279,11 +280,11 @@ public final class TransactionalFileSink<T>
           new NoSuchFileException(
               "transaction " + name,
               null,
-              "it is lost: neither in "
+              "its file is lost: it is neither in "
                   + directory
-                  + "/pending nor committed, and a completed checkpoint names it; if the job"
-                  + " wrote elsewhere before, give it that output, or leave this sink's state"
-                  + " behind");
+                  + "/pending nor committed, but a completed checkpoint names it; if the job"
+                  + " wrote to another directory before, use that directory, or start without this"
+                  + " sink's state");
       lost.initCause(e);
       throw lost;
     }

@@ -40,8 +40,8 @@ record WatchedLogs(InputFiles files, String pattern) {
     List<ForeignFile> there = files.store().listForeign("");
     if (there.stream().anyMatch(one -> one.directory() && one.name().equals(pattern))) {
       throw new IllegalStateException(
-          "it was missing when the task began, and is a directory now; a restart reads it. End the"
-              + " URI of a directory with a slash");
+          "the path was missing when the task began, and is a directory now; a restart reads it."
+              + " To avoid this, end the URI of a directory with a slash");
     }
     return there.stream()
         .filter(one -> !one.directory() && !UnfinishedFiles.has(one.name(), pattern))

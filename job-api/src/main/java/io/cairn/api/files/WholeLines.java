@@ -110,7 +110,7 @@ final class WholeLines implements BlobInput {
 
   /** Returns the exception for a line that {@linkplain #isTooLong is too long}. */
   static BrokenRecordException tooLong() {
-    return new BrokenRecordException("it is longer than " + MAX_LINE_BYTES + " bytes");
+    return new BrokenRecordException("the line is longer than " + MAX_LINE_BYTES + " bytes");
   }
 
   /** Returns the file's position after reading up to an offset within these lines. */
@@ -129,7 +129,7 @@ final class WholeLines implements BlobInput {
   public void readFully(long position, byte[] bytes, int offset, int count) throws IOException {
     try (InputStream in = stream(position)) {
       if (in.readNBytes(bytes, offset, count) < count) {
-        throw new EOFException("it ends at byte " + end);
+        throw new EOFException("the loaded lines end at byte " + end);
       }
     }
   }

@@ -52,7 +52,11 @@ public final class GeneratorSource<T> implements SplitSource<T> {
   static void checkLimits(long count, double perSecond) {
     if (count < 0 || !(perSecond >= 0) || perSecond > Rate.MAX_PER_SECOND) {
       throw new IllegalArgumentException(
-          "count " + count + " and " + perSecond + " records per second: give numbers from 0");
+          "count "
+              + count
+              + " and "
+              + perSecond
+              + " records per second: both must be 0 or more, and the rate at most 1e9");
     }
   }
 

@@ -214,8 +214,8 @@ final class Delivery<R> {
   }
 
   private String rolledBack() {
-    return "the old job has failed after this savepoint, and has rolled back the output that"
-        + " waits in it in order to produce it again; to start without that output: --drop-state "
+    return "the old job failed after this savepoint, so it rolled back the savepoint's"
+        + " undelivered output to produce it again; to start without that output: --drop-state "
         + operator
         + "/outbox";
   }

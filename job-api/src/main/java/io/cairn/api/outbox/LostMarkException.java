@@ -11,9 +11,9 @@ public final class LostMarkException extends Exception {
 
   LostMarkException(String operator, String outbox, long had, OptionalLong found) {
     super(
-        ("the store has lost what it knew of outbox %s: it had taken block %d, and now has %s."
-                + " Was it replaced, or restored from a backup? To go on without the output that"
-                + " still waits, begin the sink without its state: --drop-state %s/outbox")
+        ("the store has lost what it knew of outbox %s: it had block %d, and now has %s."
+                + " Was the store replaced, or restored from a backup? To go on without the output"
+                + " that still waits, start the sink without its state: --drop-state %s/outbox")
             .formatted(
                 outbox,
                 had,

@@ -59,7 +59,7 @@ final class MarkedWriter<T, R> implements IdempotentWriter<T> {
       try {
         staged.add(staging.of(record));
       } catch (RuntimeException e) {
-        String reason = "it cannot be serialized: " + e.getClass().getName();
+        String reason = "the record cannot be serialized: " + e.getClass().getName();
         throw new RefusedRecordsException(
             List.of(new Refusal(staged.size(), reason, e.toString())));
       }

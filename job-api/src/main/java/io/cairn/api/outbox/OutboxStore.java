@@ -58,7 +58,7 @@ public interface OutboxStore<R> {
   default void write(
       String outbox, long batch, Iterable<R> records, List<RefusedRecord<R>> deadLetters)
       throws Exception {
-    throw new UnsupportedOperationException("this store has no place for dead letters");
+    throw new UnsupportedOperationException("this store has no destination for dead letters");
   }
 
   /** Returns whether the store has its own destination for dead letters, such as a table. */

@@ -124,7 +124,8 @@ public final class ByteReader implements DataInput {
   /** Always throws, because {@link DataInput#readLine} would treat each byte as a character. */
   @Override
   public String readLine() {
-    throw new UnsupportedOperationException("readLine takes bytes for characters; use readUTF");
+    throw new UnsupportedOperationException(
+        "readLine would treat bytes as characters; use readUTF");
   }
 
   @Override
@@ -144,7 +145,7 @@ public final class ByteReader implements DataInput {
   private int take(int count) throws EOFException {
     int from = at;
     if (count > end - from) {
-      throw new EOFException(count + " bytes are wanted, " + (end - from) + " are left");
+      throw new EOFException(count + " bytes are needed, but only " + (end - from) + " are left");
     }
     at = from + count;
     return from;

@@ -27,7 +27,7 @@ public final class DeclaredBytes {
    */
   public static byte[] read(DataInput in, int length) throws IOException {
     if (length < 0) {
-      throw new IOException("length " + length + " is negative: this is not what was written");
+      throw new IOException("length " + length + " is negative: the data is corrupt");
     }
     byte[] bytes = new byte[Math.min(length, CHUNK_BYTES)];
     in.readFully(bytes);

@@ -29,7 +29,8 @@ public final class KeySchemas {
           public Optional<String> plain(Plain plain) {
             boolean unordered = plain.word().equals("map") || plain.word().equals("set");
             if (inRecord && unordered) {
-              return Optional.of("the order of a " + plain.word() + " is not part of its value");
+              return Optional.of(
+                  "the order of a " + plain.word() + " can differ between equal values");
             }
             return first(plain.arguments().stream().map(part -> problem(part, inRecord)));
           }
@@ -59,7 +60,7 @@ public final class KeySchemas {
                 ? Optional.of(
                     "message "
                         + protobuf.root()
-                        + " holds a map, whose order is not part of its value")
+                        + " holds a map, whose order can differ between equal values")
                 : Optional.empty();
           }
         });

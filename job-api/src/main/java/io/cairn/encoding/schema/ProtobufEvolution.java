@@ -42,7 +42,7 @@ final class ProtobufEvolution {
       Field was = before.get(entry.getKey());
       if (was == null) {
         if (is.label().equals("required")) {
-          return Optional.of(place + " is new and required, which old values lack");
+          return Optional.of(place + " is new and required, but old values lack it");
         }
         continue;
       }
@@ -51,7 +51,10 @@ final class ProtobufEvolution {
       }
       if (joinsOthers(entry.getKey(), was, before, now.fields(newMessage))) {
         return Optional.of(
-            place + " has moved into oneof " + is.oneof() + " beside another field of before");
+            place
+                + " has moved into oneof "
+                + is.oneof()
+                + " together with another existing field");
       }
       if (!is.message().isEmpty()) {
         Optional<String> difference = difference(was.message(), is.message());

@@ -102,7 +102,7 @@ public final class SchemaEvolution {
                 + old.arguments().get(0).text()
                 + " and are "
                 + now.arguments().get(0).text()
-                + ", but keys never change");
+                + ", but the type of keys must not change");
       }
       from = 1;
     }
@@ -134,7 +134,14 @@ public final class SchemaEvolution {
       Component is = now.components().get(i);
       if (!was.name().equals(is.name())) {
         return Optional.of(
-            "component " + (i + 1) + " of " + record + " was " + was.name() + ", is " + is.name());
+            "component "
+                + (i + 1)
+                + " of "
+                + record
+                + " was "
+                + was.name()
+                + ", but is now "
+                + is.name());
       }
       Optional<String> difference = difference(was.type(), is.type());
       if (difference.isPresent()) {
@@ -164,7 +171,7 @@ public final class SchemaEvolution {
             + old.constants()
             + " and has "
             + now.constants()
-            + "; new ones are added at the end");
+            + "; constants may only be added at the end");
   }
 
   private static Optional<String> changed(Schema old, Schema now) {

@@ -75,7 +75,7 @@ final class CalendarForms {
           try {
             return reader.read(in);
           } catch (DateTimeException e) {
-            throw new IOException("invalid " + word + ": this is not what was written", e);
+            throw new IOException("invalid " + word + ": the data is corrupt", e);
           }
         });
   }

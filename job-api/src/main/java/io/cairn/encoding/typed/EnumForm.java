@@ -32,7 +32,7 @@ final class EnumForm extends ValueForm {
   void write(Object value, DataOutput out) throws IOException {
     Integer index = indexes.get(value);
     if (index == null) {
-      throw new IOException(value + " is no constant of this enum");
+      throw new IOException(value + " is not a constant of this enum");
     }
     Lengths.write(index, out);
   }
@@ -44,7 +44,7 @@ final class EnumForm extends ValueForm {
       throw new IOException(
           "constant "
               + index
-              + " of an enum of "
+              + " is out of range for an enum of size "
               + constants.length
               + ": a newer version wrote it");
     }

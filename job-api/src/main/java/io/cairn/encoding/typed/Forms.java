@@ -59,7 +59,7 @@ final class Forms {
       return new RecordForm(type, List.copyOf(components), constructor(type, lookup));
     } catch (IllegalAccessException | NoSuchMethodException e) {
       throw new IllegalArgumentException(
-          "record " + type.getName() + " cannot be reached: " + e, e);
+          "record " + type.getName() + " is not accessible: " + e, e);
     } finally {
       within.pop();
     }
@@ -142,7 +142,7 @@ final class Forms {
               + given.schema()
               + "' of the serializer for "
               + type.getSimpleName()
-              + " cannot stand in that of a record; use letters, digits and spaces");
+              + " cannot be embedded in a record's schema; use letters, digits and spaces");
     }
     return new ValueForm(schema) {
       @Override

@@ -34,7 +34,7 @@ final class Lengths {
         return length;
       }
     }
-    throw new IOException("a length is negative or too long: this is not what was written");
+    throw new IOException("a length is negative or too long: the data is corrupt");
   }
 
   static void writeBytes(byte[] bytes, DataOutput out) throws IOException {

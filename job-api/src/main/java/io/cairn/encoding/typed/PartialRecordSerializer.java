@@ -54,7 +54,7 @@ public final class PartialRecordSerializer {
       int index = in.readUnsignedByte();
       if (index >= components.size()) {
         throw new IOException(
-            "record %s has a component at position %d here, but the class has only %d"
+            "record %s has a stored component at position %d, but the class has only %d"
                 .formatted(name, index, components.size()));
       }
       values.put(components.get(index).name(), components.get(index).form().read(in));

@@ -41,7 +41,11 @@ public final class ProtobufSerializer<M> {
     ProtobufSerializer<M> serializer = new ProtobufSerializer<>(type);
     if (serializer.schema.length() > Schema.MAX_CHARS) {
       throw new IllegalArgumentException(
-          "the schema of " + type.getName() + " has " + serializer.schema.length() + " characters");
+          "the schema of "
+              + type.getName()
+              + " has "
+              + serializer.schema.length()
+              + " characters, which exceeds the limit");
     }
     return serializer;
   }

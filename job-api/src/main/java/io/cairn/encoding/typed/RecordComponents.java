@@ -22,7 +22,7 @@ public final class RecordComponents {
             return new RecordComponents(type);
           } catch (IllegalAccessException | NoSuchMethodException e) {
             throw new IllegalArgumentException(
-                "record " + type.getName() + " cannot be reached: " + e, e);
+                "record " + type.getName() + " is not accessible: " + e, e);
           }
         }
       };

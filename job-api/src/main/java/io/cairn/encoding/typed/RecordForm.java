@@ -118,7 +118,12 @@ final class RecordForm extends ValueForm {
     int size = components.size();
     if (stored > size) {
       throw new IOException(
-          "record " + name + " has " + stored + " components here, the class only " + size);
+          "record "
+              + name
+              + " has "
+              + stored
+              + " stored components, but its class has only "
+              + size);
     }
     byte[] bits = new byte[first == WITH_NULLS ? bytesForBits(stored) : 0];
     in.readFully(bits);

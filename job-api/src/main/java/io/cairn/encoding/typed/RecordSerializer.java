@@ -53,7 +53,11 @@ public final class RecordSerializer<R extends Record> {
     RecordSerializer<R> serializer = new RecordSerializer<>(type, new Forms(own).record(type));
     if (serializer.schema.length() > Schema.MAX_CHARS) {
       throw new IllegalArgumentException(
-          "the schema of " + type.getName() + " has " + serializer.schema.length() + " characters");
+          "the schema of "
+              + type.getName()
+              + " has "
+              + serializer.schema.length()
+              + " characters, which exceeds the limit");
     }
     return serializer;
   }

@@ -102,14 +102,14 @@ final class ScalarForms {
     try {
       return time.of(seconds, nanos);
     } catch (DateTimeException | ArithmeticException e) {
-      throw new IOException("no time has " + seconds + " s and " + nanos + " ns", e);
+      throw new IOException("a time is out of range: " + seconds + " s and " + nanos + " ns", e);
     }
   }
 
   private static BigInteger bigInteger(DataInput in) throws IOException {
     byte[] bytes = Lengths.readBytes(in);
     if (bytes.length == 0) {
-      throw new IOException("a number has no digits: this is not what was written");
+      throw new IOException("a number has no digits: the data is corrupt");
     }
     return new BigInteger(bytes);
   }
@@ -120,7 +120,7 @@ final class ScalarForms {
   }
 
   static String names() {
-    return "primitives, String, byte[], BigDecimal, BigInteger, UUID, days, times and durations";
+    return "primitives, String, byte[], BigDecimal, BigInteger, UUID, dates, times and durations";
   }
 
   private static <T> void both(

@@ -84,7 +84,7 @@ public interface BlobStore extends AutoCloseable {
         throw new FileAlreadyExistsException(
             to,
             null,
-            "it does not hold what " + from + " does, which stays; move one of them away");
+            "its content differs from " + from + ", which is kept; move one of them away");
       }
       delete(from);
     } catch (NoSuchFileException e) {

@@ -47,9 +47,9 @@ class SchemaEvolutionTest {
         "value<record R{a:record S{x:int}}>", "value<record R{a:record S{x:int,y:optional(int)}}>");
     refused(old, "value<record R{a:int,b:string,c:long}>", "not an Optional");
     refused(old, "value<record R{a:int}>", "lost its component b");
-    refused(old, "value<record R{b:string,a:int}>", "component 1 of record R was a, is b");
+    refused(old, "value<record R{b:string,a:int}>", "component 1 of record R was a, but is now b");
     refused(old, "value<record R{a:long,b:string}>", "it was int, is long");
-    refused(old, "value<record R{c:optional(int),a:int,b:string}>", "was a, is c");
+    refused(old, "value<record R{c:optional(int),a:int,b:string}>", "was a, but is now c");
     refused(old, "list<record R{a:int,b:string}>", "it was value<");
     refused(old, "value<string>", "is string");
   }
@@ -68,7 +68,7 @@ class SchemaEvolutionTest {
     refused(
         "map<record R{a:int},string>",
         "map<record R{a:int,b:optional(int)},string>",
-        "keys never change");
+        "keys must not change");
   }
 
   @Test

@@ -74,7 +74,7 @@ public final class CommittedOutput {
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       number++;
       if (!add(line.split(",", -1)) && malformedCount++ < MALFORMED_KEPT) {
-        malformed.add(name + ":" + number + ": no line of this job: '" + line + "'");
+        malformed.add(name + ":" + number + ": malformed line: '" + line + "'");
       }
     }
   }

@@ -43,7 +43,10 @@ final class KeyCheck {
     long next = 1;
     for (Update update : sorted) {
       if (update.sequence() < 1 || update.sequence() > n) {
-        add(Kind.UNEXPECTED, 1, "sequence " + update.sequence() + ", the input has 1 to " + n);
+        add(
+            Kind.UNEXPECTED,
+            1,
+            "sequence " + update.sequence() + " is outside the expected range of 1 to " + n);
       } else if (update.sequence() < next) {
         boolean same = update.equals(once.get(once.size() - 1));
         add(
@@ -86,7 +89,7 @@ final class KeyCheck {
       add(
           Kind.BROKEN_CHAIN,
           1,
-          "%s at sequence %d is %d, the one before and the delay of %d make %d"
+          "%s at sequence %d is %d, but the previous value and the delay of %d give %d"
               .formatted(what, now.sequence(), is, now.delay(), must));
     }
   }
@@ -118,7 +121,7 @@ final class KeyCheck {
         add(
             Kind.FINAL_MISMATCH,
             1,
-            "the final line says " + committed + ", the input makes " + expected.last());
+            "the final line says " + committed + ", but the input gives " + expected.last());
       }
     }
   }

@@ -55,8 +55,7 @@ public record OutputVerdict(
     committed.malformed().forEach(line -> differences.add(Kind.UNEXPECTED, line));
     long notKept = committed.malformedCount() - committed.malformed().size();
     if (notKept > 0) {
-      differences.add(
-          Kind.UNEXPECTED, notKept, notKept + " further lines that are none of this job");
+      differences.add(Kind.UNEXPECTED, notKept, notKept + " more malformed lines");
     }
     return new OutputVerdict(
         differences.counts().isEmpty(),

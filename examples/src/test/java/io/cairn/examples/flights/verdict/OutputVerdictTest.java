@@ -125,7 +125,8 @@ class OutputVerdictTest {
 
     assertEquals(Map.of(Kind.UNEXPECTED, 1L), verdict.counts());
     assertEquals(
-        "airport DFW: sequence 2207, the input has 1 to 2206", verdict.first().get(0).detail());
+        "airport DFW: sequence 2207 is outside the expected range of 1 to 2206",
+        verdict.first().get(0).detail());
   }
 
   @Test
@@ -179,7 +180,7 @@ class OutputVerdictTest {
     assertEquals(
         List.of(
             "airport XYZ: a key that the input does not have",
-            "memory:83199: no line of this job: 'update,airport,DF'"),
+            "memory:83199: malformed line: 'update,airport,DF'"),
         verdict.first().stream().map(Difference::detail).toList());
   }
 
