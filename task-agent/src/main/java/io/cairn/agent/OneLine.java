@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OneLine {
 
-  /** Longer texts are cut. */
+  /** The maximum length of a message. A longer one is truncated. */
   private static final int MAX_CHARS = 300;
 
   private OneLine() {}

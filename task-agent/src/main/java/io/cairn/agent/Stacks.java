@@ -3,8 +3,8 @@ package io.cairn.agent;
 /** Formats the stack of a thread for people. */
 public final class Stacks {
   /**
-   * The frames in a short description. At about 80 characters each, they fit into a reason of 512
-   * bytes.
+   * The number of frames in a short description. At about 80 characters each, they fit into the 512
+   * bytes that the protocol allows for a failure reason.
    */
   private static final int SHORT_FRAMES = 4;
 

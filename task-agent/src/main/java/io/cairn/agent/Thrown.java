@@ -156,7 +156,7 @@ public final class Thrown {
       interrupted = true;
       throw new Unanswered("interrupted");
     } catch (OutOfMemoryError e) { // no thread can be created
-      throw new Unanswered("no thread is left");
+      throw new Unanswered("no thread can be created");
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

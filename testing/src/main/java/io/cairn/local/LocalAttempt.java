@@ -135,7 +135,7 @@ public final class LocalAttempt implements AutoCloseable {
     boolean stopped = tasks.stop(STOP_WITHIN);
     channels.close();
     localStages.shutdownNow();
-    if (stopped) { // otherwise user code may still be reading its state
+    if (stopped) { // a task that has not stopped may still be reading its state
       state.close();
     }
   }

@@ -123,7 +123,7 @@ final class LocalCheckpoints implements TaskListener {
       long patience = patienceMillis - TimeUnit.NANOSECONDS.toMillis(now - begunNanos);
       if (patience <= 0) {
         throw new LocalJobException(
-            "the job has not come to its end within " + patienceMillis / 1_000 + " s", null);
+            "the job has not finished within " + patienceMillis / 1_000 + " s", null);
       }
       wait(Math.min(rest, patience));
     }

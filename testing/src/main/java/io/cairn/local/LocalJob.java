@@ -118,12 +118,12 @@ public final class LocalJob implements AutoCloseable {
     try {
       end.get();
     } catch (CancellationException e) {
-      throw new LocalJobException("the job was closed before its end", e);
+      throw new LocalJobException("the job was closed before it finished", e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof LocalJobException failed) {
         throw failed;
       }
-      throw new LocalJobException("the job cannot go on", e.getCause());
+      throw new LocalJobException("the job cannot continue", e.getCause());
     }
   }
 

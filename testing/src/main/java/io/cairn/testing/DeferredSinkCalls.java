@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Queues a sink's calls to its store until the test makes them. Some calls are made twice, as they
+ * Queues a sink's calls to its store until the test runs them. Some calls are run twice, as they
  * would be after a lost response.
  */
 final class DeferredSinkCalls implements SinkCalls {

@@ -21,8 +21,8 @@ final class Emitted<R> extends OperatorOutput<R> {
   }
 
   /**
-   * Ignores reports of an emit from a wrong thread. The output itself throws that error at the next
-   * checkpoint or at the end of the input.
+   * Identifies the test's thread. It ignores reports that another thread has emitted, because the
+   * output itself throws that error at the next checkpoint or at the end of the input.
    */
   private record TestThread(Thread own) implements Caller {
     @Override

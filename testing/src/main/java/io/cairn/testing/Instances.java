@@ -145,7 +145,10 @@ final class Instances<C extends TaskCode> {
     }
   }
 
-  /** Returns a job around the operator. The operator's context takes its answers from this job. */
+  /**
+   * Returns a minimal job that contains the operator. The operator's context needs such a job to
+   * answer questions, for example about the parallelism.
+   */
   private static JobDefinition job(int parallelism) {
     return JobDefinition.of(
         (job, arguments) ->

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * A sink that adds the output of a {@link SteppedJob} to a list. After a failure, it removes the
- * records that were added since the restored checkpoint. It must have exactly one task; {@link
- * io.cairn.api.JobBuilder#keepParallelism} protects it from a rescale.
+ * records that were added since the restored checkpoint. The sink must have exactly one task; use
+ * {@link io.cairn.api.JobBuilder#keepParallelism} to exclude it from rescaling.
  *
  * @param <T> the record type
  */
@@ -27,7 +27,9 @@ public final class ListSink<T> implements Sink<T> {
   public void open(TaskContext context) {
     if (context.parallelism() != 1) {
       throw new IllegalArgumentException(
-          "sink " + context.operatorId() + ": a list is for one instance; use keepParallelism");
+          "sink "
+              + context.operatorId()
+              + ": a ListSink must have exactly one instance; use keepParallelism");
     }
   }
 

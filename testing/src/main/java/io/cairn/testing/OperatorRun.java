@@ -165,7 +165,7 @@ public final class OperatorRun<T, R> implements AutoCloseable {
    */
   public void advanceTo(long millis) throws Exception {
     if (millis < nowMillis) {
-      throw new IllegalArgumentException("it is " + nowMillis + " already, not " + millis);
+      throw new IllegalArgumentException("time cannot go back from " + nowMillis + " to " + millis);
     }
     nowMillis = millis;
     fireTimers();

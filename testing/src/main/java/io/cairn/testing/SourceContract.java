@@ -108,7 +108,9 @@ public final class SourceContract {
           lastRecordNanos = System.nanoTime();
           before = emitted.size();
         } else if (System.nanoTime() - lastRecordNanos > PATIENCE_NANOS) {
-          throw new AssertionError("no record for 30 s, and no end, after " + before);
+          throw new AssertionError(
+              "the source has neither emitted a record nor ended for 30 s; records so far: "
+                  + before);
         }
       }
     }
@@ -151,13 +153,13 @@ public final class SourceContract {
    *
    * @param source makes a new instance each time; all instances read the same input
    * @param records how many records to read, unless the input ends earlier
-   * @throws AssertionError if the source emits other records after a failure than without one
+   * @throws AssertionError if the source emits different records with failures than without
    */
   public static <T> void check(Supplier<? extends Source<T>> source, int records) throws Exception {
     check(source, records, record -> record);
   }
 
-  /** Tests a source, and compares the values that {@code compared} makes of its records. */
+  /** Tests a source, but applies {@code compared} to each record and compares only the results. */
   @Internal
   public static <T> void check(
       Supplier<? extends Source<T>> source, int records, Function<? super T, ?> compared)
@@ -191,7 +193,7 @@ public final class SourceContract {
     for (int i = 0; i < both; i++) {
       if (!expected.get(i).equals(actual.get(i))) {
         throw new AssertionError(
-            "after a failure record %,d is %s; without one it is %s (seed %d)"
+            "after a failure, record %,d is %s; without a failure it is %s (seed %d)"
                 .formatted(i + 1, actual.get(i), expected.get(i), seed));
       }
     }
@@ -205,7 +207,8 @@ public final class SourceContract {
         (record, times) -> {
           if (times != 0) {
             throw new AssertionError(
-                "after failures at another parallelism %s is there %d times too %s (seed %d)"
+                ("after restores with a different parallelism, the record %s appears %d"
+                        + " times too %s (seed %d)")
                     .formatted(record, Math.abs(times), times > 0 ? "seldom" : "often", seed));
           }
         });

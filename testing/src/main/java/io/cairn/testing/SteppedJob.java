@@ -39,8 +39,9 @@ public final class SteppedJob implements AutoCloseable {
   private static final Duration FLUSH_PAUSE = Duration.ofSeconds(1);
 
   /**
-   * How many rounds without work show that the job has settled. A source needs one round each to be
-   * polled, to flush its records, and to send its watermark.
+   * The number of consecutive rounds without work after which the job counts as settled. One round
+   * is not enough, because a source needs separate rounds to be polled, to flush its records, and
+   * to send its watermark.
    */
   private static final int IDLE_ROUNDS = 4;
 
@@ -104,7 +105,9 @@ public final class SteppedJob implements AutoCloseable {
   /** Lets all tasks work until none has anything left to do. */
   public void settle() throws Exception {
     for (int idle = 0; idle < IDLE_ROUNDS; idle++) {
-      if (work() && !clockRuns) { // with a running clock, idle sources never stop reporting
+      // With a running clock, idle sources never stop sending idle markers, so their work must not
+      // reset the count.
+      if (work() && !clockRuns) {
         idle = 0;
       }
       pass(FLUSH_PAUSE);
@@ -181,7 +184,7 @@ public final class SteppedJob implements AutoCloseable {
   /** Advances processing time, and fires the processing-time timers that are due. */
   public void advanceTo(long millis) throws Exception {
     if (millis < nowMillis) {
-      throw new IllegalArgumentException("it is " + nowMillis + " already, not " + millis);
+      throw new IllegalArgumentException("time cannot go back from " + nowMillis + " to " + millis);
     }
     nowMillis = millis;
     tasks.clock(millis);
@@ -232,8 +235,8 @@ public final class SteppedJob implements AutoCloseable {
   }
 
   /**
-   * Takes a checkpoint, and restores it with another definition of the job. That may have another
-   * parallelism, or be a new version that declares all states of the old one.
+   * Takes a checkpoint, and restores it with a different definition of the job. The new definition
+   * may change the parallelism, or may be a new version that declares all states of the old one.
    */
   public void goOn(JobDefinition next) throws Exception {
     take(false, true);

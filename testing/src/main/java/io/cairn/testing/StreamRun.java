@@ -181,7 +181,10 @@ public final class StreamRun<T, R> implements AutoCloseable {
     job.settle();
   }
 
-  /** Advances processing time, which fires processing-time timers and closes such windows. */
+  /**
+   * Advances processing time, which fires processing-time timers and closes processing-time
+   * windows.
+   */
   public void clockReaches(Instant time) throws Exception {
     job.advanceTo(time.toEpochMilli());
   }

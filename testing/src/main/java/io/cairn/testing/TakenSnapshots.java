@@ -56,7 +56,8 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
   /** Returns a copy of the completed checkpoint, which the next checkpoint does not change. */
   TakenSnapshots whole() {
     if (!isWhole()) {
-      throw new IllegalStateException("only " + taken.keySet() + " have taken a snapshot");
+      throw new IllegalStateException(
+          "only the tasks " + taken.keySet() + " have taken a snapshot");
     }
     TakenSnapshots whole = new TakenSnapshots(directory, job);
     whole.checkpoint = checkpoint;
@@ -133,7 +134,7 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
 
   @Override
   public void declined(int task, long checkpointId, String reason) {
-    throw new IllegalStateException("task " + task + " takes no snapshot: " + reason);
+    throw new IllegalStateException("task " + task + " has declined the checkpoint: " + reason);
   }
 
   @Override

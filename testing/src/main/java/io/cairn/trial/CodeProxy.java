@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  * runtime tests for some of them.
  */
 final class CodeProxy implements InvocationHandler {
-  /** The methods at which a task can be killed. The others only answer questions, or close. */
+  /**
+   * The methods at which a task can be killed. The other methods are only queries, or {@code
+   * close}.
+   */
   private static final Set<String> KILLABLE =
       Set.of(
           "open",
@@ -105,7 +108,7 @@ final class CodeProxy implements InvocationHandler {
       collect(of, type, interfaces);
     }
     if (code instanceof IdempotentWriter.Provider<?>) {
-      // Other sinks write the records that their stores refuse through this interface.
+      // Other sinks use this interface to write the records that their own stores refuse.
       interfaces.add(IdempotentWriter.Provider.class);
     }
     return (C)
@@ -158,7 +161,10 @@ final class CodeProxy implements InvocationHandler {
     return result;
   }
 
-  /** Samples the record that a call processes, and replaces its output by one that samples. */
+  /**
+   * Samples the record that a call processes, and wraps the call's output so that emitted records
+   * are sampled too.
+   */
   private void sample(String method, Object[] arguments) {
     int last = arguments.length - 1;
     if (method.equals("process")) {

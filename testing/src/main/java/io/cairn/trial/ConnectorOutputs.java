@@ -37,8 +37,8 @@ final class ConnectorOutputs implements IntFunction<String>, CommittedRecords {
   }
 
   /**
-   * Creates the topic or table for a run, and returns its name. Run 0 is defined but never started,
-   * so nothing is created for it.
+   * Creates the topic or table for a run, and returns its name. Run 0 only defines the job and
+   * never starts it, so nothing is created for that run.
    */
   @Override
   public String apply(int run) {
@@ -52,7 +52,7 @@ final class ConnectorOutputs implements IntFunction<String>, CommittedRecords {
       throw new JobDefinitionException(
           "a trial needs a topic or table like '"
               + model
-              + "', and cannot make one: "
+              + "', but cannot create one: "
               + e.getMessage());
     }
     return place;
@@ -79,7 +79,8 @@ final class ConnectorOutputs implements IntFunction<String>, CommittedRecords {
       }
     }
     throw new JobDefinitionException(
-        "no sink that can be read back writes where the argument '%s' says".formatted(argument)
+        "the argument '%s' does not name the destination of a sink that can be read back"
+                .formatted(argument)
             + "; let it name the topic or table");
   }
 }

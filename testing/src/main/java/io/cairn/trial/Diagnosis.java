@@ -18,7 +18,7 @@ final class Diagnosis {
   /** Returns a line with the kills that cause the wrong output, and one with the likely reason. */
   String why(Runs.Outcome wrong) throws Exception {
     boolean also = JobTrial.wrong(baseline, runs.run(List.of(), Samples.none())).isPresent();
-    String since = also ? "it differs without failures, too, now and then" : failures(wrong);
+    String since = also ? "the output sometimes differs even without failures" : failures(wrong);
     String reason = reason().map("%n  likely reason: %s"::formatted).orElse("");
     return "%n  %s%s".formatted(since, reason);
   }
@@ -29,7 +29,7 @@ final class Diagnosis {
         .map("%n  likely reason: %s"::formatted)
         .orElse(
             ("%n  the records of several sources arrive in any order: compare only what does"
-                    + " not depend on it, with comparing(…)")
+                    + " not depend on that order, with comparing(…)")
                 .formatted());
   }
 

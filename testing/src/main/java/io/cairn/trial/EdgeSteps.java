@@ -16,7 +16,7 @@ import java.util.List;
  * steps that Cairn adds for watermarks, timestamps and dead letters are left out.
  *
  * @param steps the steps in the order in which a record passes them
- * @param received the serializer of the records behind the last step
+ * @param received the serializer of the records that the last step emits
  */
 record EdgeSteps(List<Step<?, ?>> steps, Serializer<?> received) {
 

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Reads the lines of all files that sinks have committed in or below a directory. The header that
- * all CSV files of one directory repeat is left out, because the number of files varies by run.
+ * Reads the lines of all files that sinks have committed in or below a directory. If all CSV files
+ * of one directory begin with the same header, that header is left out. Otherwise the result would
+ * depend on the number of files, which varies from run to run.
  */
 record FileLines(String argument) implements CommittedRecords {
   private static final String TABLE = ".csv";

@@ -184,7 +184,7 @@ public final class JobTrial {
     Optional<String> wrong = wrong(singleTasks.outcome(), once(runs).outcome());
     if (wrong.isPresent()) {
       throw new AssertionError(
-          "%s%n  it differs without failures, too: from one run to the next%s"
+          "%s%n  the output differs from one run to the next even without failures%s"
               .formatted(wrong.get(), new Diagnosis(runs, singleTasks).reasonOrHint()));
     }
     return singleTasks;
@@ -198,8 +198,8 @@ public final class JobTrial {
     }
     if (outcome.output().isEmpty()) {
       throw new AssertionError(
-          "the job has committed nothing where the trial looks, so it proves nothing; see"
-              + " outputArgument(…), outputLike(…) and committedBy(…)");
+          "the job has committed nothing in the place that the trial reads, so the trial"
+              + " proves nothing; see outputArgument(…), outputLike(…) and committedBy(…)");
     }
     return new Baseline(outcome, samples);
   }
@@ -215,7 +215,10 @@ public final class JobTrial {
         : Optional.of("the output is not the same" + difference.describe());
   }
 
-  /** Draws the kills of a run. All methods are equally likely, however often they are called. */
+  /**
+   * Chooses the kills of a run at random. Each method is equally likely to be chosen, however often
+   * it is called.
+   */
   private static List<Kill> kills(Random random, Map<Kill.Call, Long> calls) {
     List<Kill.Call> all = List.copyOf(calls.keySet());
     List<Kill> kills = new ArrayList<>();

@@ -53,7 +53,8 @@ record OperatorReplay(Maker maker, List<Samples.Timed> records, @Nullable Serial
     run.endOfInput();
     List<Sample> all = new ArrayList<>();
     run.emitted().forEach(record -> all.add(Sample.of(record, results)));
-    // The text of a letter is the record's toString, which may hold an identity hash code.
+    // Compare only the reason. A dead letter's text is the record's toString, which may contain an
+    // identity hash code and so differ between replays.
     run.emitted(DeadLetter.OUTPUT)
         .forEach(letter -> all.add(Sample.of("rejected: " + letter.reason())));
     return all;

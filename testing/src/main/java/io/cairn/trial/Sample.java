@@ -43,8 +43,9 @@ final class Sample {
     try {
       serializer.write((T) record, new DataOutputStream(out));
     } catch (IOException | RuntimeException e) {
-      // Records within an operator chain may never be serialized in a cluster. A job that runs
-      // there must not fail only because a trial takes samples.
+      // Keep the record unserialized. In a cluster, records within an operator chain may never be
+      // serialized, so a job can work there although its serializer fails. A trial must not fail
+      // such a job.
       return of(record);
     }
     byte[] bytes = out.toByteArray();

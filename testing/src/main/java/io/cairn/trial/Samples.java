@@ -13,11 +13,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first records that each operator has read during a run, and the first that it has emitted to
- * stateless steps. {@link Suspects} replays them. This class is thread-safe.
+ * The first records that each operator has read during a run, and the first records that it has
+ * emitted to stateless steps. {@link Suspects} replays them. This class is thread-safe.
  */
 final class Samples {
-  /** The limit for each input and output. It reveals most mistakes, and fits into any heap. */
+  /**
+   * The maximum number of records kept for each input and output. This many records reveal most
+   * mistakes, and fit into any heap.
+   */
   private static final int MOST = 2_000;
 
   private final Map<String, Buffer> inputs = new HashMap<>();
@@ -26,7 +29,10 @@ final class Samples {
   /** A sampled record with its timestamp, which is only valid if the operator needs it. */
   record Timed(Sample sample, long timestampMillis) {}
 
-  /** An output of an operator. The side of the main output is the empty string. */
+  /**
+   * An output of an operator. {@code side} is the id of a side output, or the empty string for the
+   * main output.
+   */
   private record Port(String operator, String side) {}
 
   private static final class Buffer {
@@ -111,7 +117,7 @@ final class Samples {
 
   private void addOutput(Port port, @Nullable Object record) {
     Buffer buffer = outputs.get(port);
-    if (buffer != null && record != null) { // the runtime reports a null record
+    if (buffer != null && record != null) { // a null record is left for the runtime to report
       buffer.add(record, Long.MIN_VALUE);
     }
   }
@@ -121,7 +127,9 @@ final class Samples {
     return recordsIn(inputs.get(operator));
   }
 
-  /** Returns the records that an operator has emitted to the steps behind one of its outputs. */
+  /**
+   * Returns the records that an operator has emitted to the steps that follow one of its outputs.
+   */
   List<Sample> outputOf(String operator, String side) {
     return recordsIn(outputs.get(new Port(operator, side))).stream().map(Timed::sample).toList();
   }

@@ -3,9 +3,9 @@ package io.cairn.trial;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Throttles a source, so that even a short input spans many checkpoints. After each checkpoint, the
- * source may be polled a quarter as often as it has been so far. An input of 100 polls gets about
- * 15 checkpoints, and one of a million polls gets about 50.
+ * Throttles a source, so that even a short input spans many checkpoints. Between two checkpoints,
+ * the total number of polls may grow by only a quarter. So an input of 100 polls spans about 15
+ * checkpoints, and an input of a million polls spans about 50.
  */
 final class SourceThrottle {
   /** How long a throttled source pauses before it tries again. A checkpoint takes much longer. */

@@ -33,7 +33,10 @@ final class StaticFields {
     }
   }
 
-  /** Returns the class in whose source the code stands. For a lambda, that is not its own class. */
+  /**
+   * Returns the class whose source text contains the code. For a lambda, that is the class that
+   * declares the lambda.
+   */
   private static Class<?> written(Class<?> code) {
     int lambda = code.getName().indexOf("$$Lambda");
     if (lambda < 0) {

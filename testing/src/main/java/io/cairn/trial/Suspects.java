@@ -19,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Looks for the source, operator or step that makes the output of a job differ between runs. Each
  * one is run several times in isolation, on the records that it has read in the job. The first one
- * whose results vary is blamed, because everything downstream of it gets other records.
+ * whose results vary is blamed, because everything downstream of it then receives varying input.
  *
  * <p>Code that throws an exception here is not blamed. It may depend on something that only the
  * whole job provides, such as an argument.
  */
 final class Suspects {
-  /** The pause between two replays. Code that reads the clock usually keeps at least seconds. */
+  /**
+   * The pause between two replays. It is just over a second, so that code that reads the clock
+   * gives a different result even if it rounds the time to seconds.
+   */
   private static final long CLOCK_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1_050);
 
   private static final int MOST_OF_A_SOURCE = 2_000;
@@ -113,7 +116,7 @@ final class Suspects {
     /**
      * Says what is wrong with the step, if its results vary.
      *
-     * @param used the steps that have made the first replay
+     * @param used the step instances that ran the first replay
      * @param statics the static fields before the first replay
      */
     Optional<String> mistake(EdgeSteps used, StaticFields statics) throws Exception {

@@ -147,7 +147,7 @@ class ContractsTest {
 
   @Test
   void aSourceThatDoesNotIsFound() {
-    assertFound("after a failure record ", () -> SourceContract.check(Skips::new, 400));
+    assertFound("after a failure, record ", () -> SourceContract.check(Skips::new, 400));
     assertFound("too often", () -> SourceContract.check(Repeats::new, 400));
   }
 

@@ -85,7 +85,8 @@ class EmitFromOtherThreadsTest {
         }
       }
       LocalJobException failure = assertThrows(LocalJobException.class, job::awaitEnd);
-      assertTrue(failure.getMessage().contains("emit is called by a thread"), failure.getMessage());
+      assertTrue(
+          failure.getMessage().contains("emit was called from a thread"), failure.getMessage());
     }
   }
 }

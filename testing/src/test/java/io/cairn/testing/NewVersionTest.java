@@ -69,7 +69,8 @@ class NewVersionTest {
   void aRenamedStateIsRefusedNamingItAndWhatToDo() throws Exception {
     refuses(
         "the old version kept state count of operator operator, which the new one does not"
-            + " declare; keep the name, or begin without it: --drop-state operator/count",
+            + " declare; keep the state's name, or start without the state: --drop-state"
+            + " operator/count",
         values("total", "late"),
         saved(values("count", "late")));
   }
@@ -78,7 +79,7 @@ class NewVersionTest {
   void soAreTimersThatWouldNeverFire() throws Exception {
     refuses(
         "the old version kept state cairn.timers.clock of operator operator, which the new one does"
-            + " not declare; keep the name, or begin without it: --drop-state"
+            + " not declare; keep the state's name, or start without the state: --drop-state"
             + " operator/cairn.timers.clock",
         values("count"),
         saved(values("count").andThen(KeyedContext::timers)));

@@ -52,8 +52,8 @@ public final class Agent implements AutoCloseable {
   private static final Duration STOP_TASKS_WITHIN = Duration.ofSeconds(12);
 
   /**
-   * How long a stopping agent waits for its uploads. It is shorter than the time after which other
-   * agents report its absence as a failure.
+   * How long a stopping agent waits for its uploads. This is shorter than the time for which other
+   * agents wait before they report a lost peer as a failure; see {@link PeerGrace}.
    */
   private static final Duration FINISH_UPLOADS_WITHIN = Duration.ofSeconds(5);
 
@@ -61,14 +61,14 @@ public final class Agent implements AutoCloseable {
   private static final long IDLE_POLL_MILLIS = 20;
 
   /**
-   * How often the heartbeat thread checks whether a heartbeat is due. It is a sixth of the shortest
-   * sensible interval.
+   * How often the heartbeat thread checks whether a heartbeat is due. This is a sixth of the
+   * shortest sensible heartbeat interval.
    */
   private static final long KEEP_ALIVE_MILLIS = 50;
 
   /**
    * How often the free disk space is checked. A task that fails on a full disk is placed again
-   * after a second at the earliest.
+   * after a second at the earliest, so the full disk can be noticed by then.
    */
   private static final long DISK_LOOK_MILLIS = 1_000;
 
@@ -208,7 +208,7 @@ public final class Agent implements AutoCloseable {
               cluster::clusterId,
               new ChannelGuard(engines(Peers.AGENTS), agentSecrets())));
     } catch (IOException e) {
-      throw config.faults().bind(e.getMessage() + "; choose another port, or 0 for any");
+      throw config.faults().bind(e.getMessage() + "; choose another port, or 0 for any free port");
     }
   }
 
@@ -376,8 +376,8 @@ public final class Agent implements AutoCloseable {
           thread.scheduleWithFixedDelay(
               () -> {
                 if (isIdle()) {
-                  // Check again after the queued tasks, because the last ack may not have reached
-                  // the session yet.
+                  // Check again after the work that is already queued on this thread, because the
+                  // last ack may not have reached the session yet.
                   thread.execute(
                       () -> {
                         if (isIdle()) {
@@ -393,13 +393,15 @@ public final class Agent implements AutoCloseable {
       polling.cancel(false);
       if (!uploaded) {
         log.warn(
-            "uploads were not finished within {} s; the next process of this agent goes on with"
-                + " those that are still wanted",
+            "uploads were not finished within {} s; when this agent starts again, it resumes"
+                + " the uploads that are still needed",
             FINISH_UPLOADS_WITHIN.toSeconds());
       }
       boolean notified = within(NOTIFY_WITHIN, System.nanoTime(), session.leave());
       log.info(
-          notified ? "the coordinators know that this agent stops" : "no coordinator was told");
+          notified
+              ? "the coordinators were notified that this agent is stopping"
+              : "no coordinator could be notified that this agent is stopping");
       session.close();
       stoppedWell = uploaded;
     }

@@ -59,10 +59,10 @@ public record AgentConfig(
   private static final HostPort DEFAULT_METRICS = new HostPort("127.0.0.1", 7501);
 
   /**
-   * The address of the metrics.
+   * The address at which the metrics are served.
    *
-   * @param inFile whether the file sets the address. If so, it must be free; otherwise any other
-   *     port may be used instead
+   * @param inFile whether the configuration file sets the address. If so, the address must be free.
+   *     If not, the agent uses any free port when the default port is taken
    */
   record MetricsBind(HostPort address, boolean inFile) {}
 
@@ -118,9 +118,10 @@ public record AgentConfig(
   }
 
   /**
-   * Refuses to listen beyond loopback without TLS and authentication, unless the file allows it.
+   * Refuses to listen on a non-loopback address without TLS and authentication, unless the
+   * configuration file explicitly allows that.
    *
-   * @throws ConfigException if an address is unsafe; the message gives the remedy
+   * @throws ConfigException if an address is unsafe; the message says how to fix it
    */
   void requireSafeAddresses() {
     refuse(
@@ -183,7 +184,7 @@ public record AgentConfig(
     String host = data.text("advertisedHost", bind.host());
     if (host.equals("0.0.0.0") || host.equals("::")) {
       throw data.invalid(
-          "bind", "other agents cannot connect to " + host + "; give data.advertisedHost too");
+          "bind", "other agents cannot connect to " + host + "; set data.advertisedHost too");
     }
     return host;
   }

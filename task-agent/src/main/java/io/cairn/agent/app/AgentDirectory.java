@@ -53,14 +53,17 @@ final class AgentDirectory implements AutoCloseable {
         return directory;
       }
     } catch (OverlappingFileLockException e) {
-      // Another agent in this same process has the lock, which gives the same error.
+      // Another agent in this same process has the lock. Report it below, like a lock that another
+      // process holds.
     } catch (IOException e) {
       channel.close();
       throw e;
     }
     channel.close();
     throw new IOException(
-        root + " is in use by another agent process; stop that one, or name another directory");
+        root
+            + " is in use by another agent process; stop that process, or use a different"
+            + " directory");
   }
 
   Path identity() {

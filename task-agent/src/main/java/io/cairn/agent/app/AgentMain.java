@@ -58,7 +58,8 @@ public final class AgentMain {
     boolean askedTo = !agent.ended().isDone();
     boolean well = agent.stop();
     if (askedTo) {
-      // A requested stop that went well is not a failure, but the JVM's own exit code would be 143.
+      // After SIGTERM the JVM would exit with code 143. Set the code here, because a requested stop
+      // that went well is not a failure.
       Runtime.getRuntime().halt(well ? ExitCode.OK : ExitCode.FAILED);
     }
   }

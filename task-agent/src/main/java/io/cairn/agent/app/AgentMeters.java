@@ -82,28 +82,25 @@ final class AgentMeters {
   AgentMeters(Metrics metrics) {
     this.metrics = metrics;
     registry = metrics.registry();
-    align = timer("checkpoint.align", "From a task's first barrier to its last");
-    local =
-        timer(
-            "checkpoint.local",
-            "From a task's last barrier until its snapshot is on the agent's disk");
-    upload = timer("upload", "From the begin of a snapshot's upload to its end");
-    restore = timer("restore", "Restoring the state of one task");
-    uploadedBytes = bytes("upload.size", "Uploaded");
-    fetchedBytes = bytes("restore.fetched", "Read from the blob store to restore");
-    reusedBytes = bytes("restore.reused", "Taken from this disk to restore");
+    align = timer("checkpoint.align", "Time from a task's first barrier to its last barrier");
+    local = timer("checkpoint.local", "Time from the last barrier until the snapshot is on disk");
+    upload = timer("upload", "Duration of a snapshot's upload");
+    restore = timer("restore", "Time to restore the state of one task");
+    uploadedBytes = bytes("upload.size", "Bytes uploaded to the blob store");
+    fetchedBytes = bytes("restore.fetched", "Bytes read from the blob store to restore state");
+    reusedBytes = bytes("restore.reused", "Bytes reused from this agent's disk to restore state");
     declined = counter("snapshots.declined", "Snapshots that could not be taken or uploaded");
     commits = counter("sink.commits", "Commits of sink tasks");
-    sessions = counter("session.begun", "Sessions with a leader that began");
+    sessions = counter("session.begun", "Sessions that this agent has established with a leader");
     metrics.gauge(
         "session.connected", "1 while there is a session with the leader", () -> connected ? 1 : 0);
-    metrics.gauge("attempts", "Attempts of jobs with tasks here", () -> attempts(running));
-    tasks("accumulateBusyTimeMs", "Processing", shown -> millis(shown.load().busyNanos()));
+    metrics.gauge("attempts", "Job attempts with tasks on this agent", () -> attempts(running));
+    tasks("accumulateBusyTimeMs", "Total busy time", shown -> millis(shown.load().busyNanos()));
     tasks(
         "accumulateBackPressuredTimeMs",
-        "Waiting until a receiver takes more",
+        "Total time under backpressure",
         shown -> millis(shown.load().backPressuredNanos()));
-    tasks("accumulateIdleTimeMs", "Waiting for input", shown -> millis(shown.load().idleNanos()));
+    tasks("accumulateIdleTimeMs", "Total idle time", shown -> millis(shown.load().idleNanos()));
     tasks("numRecordsIn", "Records read", shown -> shown.load().read());
     tasks("numRecordsOut", "Records emitted", shown -> shown.load().emitted());
     tasks(
@@ -116,24 +113,30 @@ final class AgentMeters {
         shown -> System.currentTimeMillis() - timeOf(shown.load()));
     tasks(
         "checkpointAlignmentTime",
-        "Alignment in the newest checkpoint, in milliseconds",
+        "Alignment time of the newest checkpoint, in milliseconds",
         shown -> shown.newest() == null ? 0 : shown.newest().alignMillis());
     tasks(
         "stateFiles",
-        "Files of the newest snapshot",
+        "Number of files in the newest snapshot",
         shown -> shown.newest() == null ? 0 : shown.newest().local().files().size());
-    tasks("stateSize", "RocksDB's files, in bytes", shown -> shown.state().fileBytes());
-    tasks("memtableSize", "Rows not in files yet, in bytes", shown -> shown.state().memoryBytes());
+    tasks("stateSize", "Size of RocksDB's files, in bytes", shown -> shown.state().fileBytes());
+    tasks(
+        "memtableSize",
+        "Size of RocksDB's memtables, in bytes",
+        shown -> shown.state().memoryBytes());
     tasks(
         "pendingCompaction",
-        "What RocksDB has to merge, in bytes",
+        "Data that RocksDB still has to compact, in bytes",
         shown -> shown.state().pendingCompactionBytes());
-    tasks("runningCompactions", "Merges under way", shown -> shown.state().runningCompactions());
+    tasks(
+        "runningCompactions",
+        "Number of running RocksDB compactions",
+        shown -> shown.state().runningCompactions());
     metrics.source(this::look);
     metrics.append(ofJobs::page);
   }
 
-  /** Returns the registry for the metrics of user code, which are appended to the page. */
+  /** Returns the registry for the metrics of user code, which are appended to the metrics page. */
   UserMetrics ofJobs() {
     return ofJobs;
   }
@@ -141,17 +144,28 @@ final class AgentMeters {
   /** Registers the gauges of these components. The components must be closed after the metrics. */
   void watch(StateResources memory, SegmentUploader uploader, int slots) {
     metrics.gauge(
-        "state.memory.budget", "bytes", "For the keyed state of all tasks", memory::budgetBytes);
-    metrics.gauge("state.memory.used", "bytes", "In use of it", memory::usedBytes);
+        "state.memory.budget",
+        "bytes",
+        "Memory budget for the keyed state of all tasks",
+        memory::budgetBytes);
     metrics.gauge(
-        "state.memory.pinned", "bytes", "Write buffers, of what is in use", memory::pinnedBytes);
+        "state.memory.used",
+        "bytes",
+        "Part of the state memory budget that is in use",
+        memory::usedBytes);
+    metrics.gauge(
+        "state.memory.pinned",
+        "bytes",
+        "Part of the used state memory that holds write buffers",
+        memory::pinnedBytes);
     metrics.gauge(
         "uploads.unfinished",
         "Snapshots that wait for their upload or are being uploaded",
         uploader::unfinished);
-    // Coordinators also use the older name, for all slots of the cluster.
+    // "slots" is the older name of this metric. Coordinators use that name too, but for the slots
+    // of the whole cluster.
     for (String name : List.of("agent.slots", "slots")) {
-      metrics.gauge(name, "Slots of this agent; an operator chain takes one", () -> slots);
+      metrics.gauge(name, "Slots of this agent; each operator chain takes one slot", () -> slots);
     }
   }
 

@@ -42,7 +42,8 @@ final class AgentSessionListener implements SessionListener {
   private static final Logger log = LoggerFactory.getLogger(AgentSessionListener.class);
 
   /**
-   * The most jobs in one heartbeat. Further jobs that have only snapshots here are reported later.
+   * The maximum number of jobs in one heartbeat. It limits only the jobs that have snapshots but no
+   * tasks on this agent; those that do not fit are reported later.
    */
   private static final int MAX_HOSTED = 1_000;
 
@@ -101,9 +102,10 @@ final class AgentSessionListener implements SessionListener {
     try {
       cluster.joined(welcome.getClusterId());
     } catch (IOException e) {
-      // An agent that forgot its cluster in a restart could join a different one.
+      // Exit, because without the stored cluster id this agent could join a different cluster after
+      // a restart.
       refusedForGood(
-          Refused.Code.UNRECOGNIZED, "cannot remember the cluster on disk: " + e.getMessage());
+          Refused.Code.UNRECOGNIZED, "cannot store the cluster id on disk: " + e.getMessage());
       return;
     }
     members(welcome.getMembersList());
@@ -125,7 +127,7 @@ final class AgentSessionListener implements SessionListener {
       cluster.coordinators(
           members.stream().map(Member::getSessionAddress).filter(a -> !a.isEmpty()).toList());
     } catch (IOException e) {
-      log.warn("cannot remember the coordinators on disk: {}", e.toString());
+      log.warn("cannot store the coordinators' addresses on disk: {}", e.toString());
     }
   }
 
@@ -171,8 +173,8 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public List<HostedAttempt> hosted() {
-    // Jobs that only have snapshots here are reported too. If one has ended meanwhile, its view
-    // makes the agent delete them.
+    // Jobs that have snapshots but no tasks here are reported too. If such a job has ended
+    // meanwhile, the leader answers with the job's view, and the agent then deletes the snapshots.
     List<HostedAttempt> known = new ArrayList<>(jobs.hosted());
     for (SnapshotId kept : pipeline.kept()) {
       if (known.size() < MAX_HOSTED

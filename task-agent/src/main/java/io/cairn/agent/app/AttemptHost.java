@@ -69,8 +69,8 @@ final class AttemptHost implements HostedJobs.Host {
   private volatile boolean cleared;
 
   /**
-   * Whether a worker is creating and starting the tasks. They cannot be stopped until it has
-   * finished.
+   * Whether a worker thread is creating and starting the tasks. The tasks cannot be stopped until
+   * that worker has finished.
    */
   private boolean starting;
 
@@ -156,7 +156,7 @@ final class AttemptHost implements HostedJobs.Host {
       log.atWarn()
           .addKeyValue(LogFields.JOB, jobId())
           .log("job-{} attempt {} cannot be deployed: {}", jobId(), attempt(), reason);
-      log.debug("thrown by the deployment", Thrown.copyOf(e));
+      log.debug("stack trace of the failed deployment", Thrown.copyOf(e));
       boolean incurable = Thrown.isCausedBy(e, IncompatibleStateException.class);
       TaskFailure failure = new TaskFailure(known.task(), reason, null, false, incurable);
       services.agentThread().execute(() -> failed(failure, known.damagedCheckpoint()));
@@ -186,8 +186,9 @@ final class AttemptHost implements HostedJobs.Host {
     try {
       made = new AttemptRuntime(prepared.spec(), services.runtime(), directories, events);
       made.start(prepared.code().code().loader());
-    } catch (RuntimeException | Error e) { // usually the limit on threads
-      log.debug("thrown at the start of the tasks", e);
+    } catch (RuntimeException | Error e) {
+      // usually the operating system's limit on threads was reached
+      log.debug("stack trace of the failure to start the tasks", e);
       trouble = "the tasks cannot be started: " + OneLine.of(e);
     }
     AttemptRuntime started = made;
@@ -220,7 +221,8 @@ final class AttemptHost implements HostedJobs.Host {
     if (state == State.RUNNING) {
       watchdog.look(jobId(), attempt(), watched);
       if (watched.hasTooManyThreads()) {
-        String reason = "the job's code has started thousands of threads, which others lack";
+        String reason =
+            "the job's code has started thousands of threads, which may leave none for other jobs";
         failed(new TaskFailure(-1, reason, false));
       }
       var unused =
@@ -298,7 +300,8 @@ final class AttemptHost implements HostedJobs.Host {
     if (before == State.RUNNING || starting) {
       clear();
     } else if (before == State.PREPARING) {
-      // No task is running. The preparation's leftovers are removed when it returns.
+      // No task is running yet. The files of the preparation are removed when the preparation
+      // returns.
       stopped.complete(null);
     }
     return stopped;
@@ -318,8 +321,8 @@ final class AttemptHost implements HostedJobs.Host {
     HostedTask blamed = task != null ? task : tasks.values().iterator().next();
     services.reporter().failed(blamed, failure.reason());
     if (failure.consequence()) {
-      // The real cause is a peer's failure or loss, which the coordinators should learn first. This
-      // task's failure is reported only if they have not reacted in time.
+      // The real cause is the failure or loss of a peer, which the coordinators should learn of
+      // first. This task's failure is reported only if the coordinators have not reacted in time.
       var unused =
           services
               .agentThread()
@@ -356,7 +359,7 @@ final class AttemptHost implements HostedJobs.Host {
               try {
                 clear(ended, loaded);
               } finally {
-                stopped.complete(null); // the next attempt waits for it
+                stopped.complete(null); // the next attempt waits for this future
               }
             });
   }
@@ -376,7 +379,7 @@ final class AttemptHost implements HostedJobs.Host {
       } catch (IOException e) {
         log.atWarn()
             .addKeyValue(LogFields.JOB, jobId())
-            .log("cannot clear what job-{} attempt {} left: {}", jobId(), attempt(), OneLine.of(e));
+            .log("cannot clean up after job-{} attempt {}: {}", jobId(), attempt(), OneLine.of(e));
       }
     } else {
       leaveBehind(ended);

@@ -202,7 +202,8 @@ final class AttemptPreparation {
           .meters()
           .restored(System.nanoTime() - begun, result.fetchedBytes(), result.reusedBytes());
       if (deploy.getRestoreRoot().isEmpty() && result.isStored()) {
-        // A savepoint never becomes a base, because a user may delete its files at any time.
+        // A savepoint never becomes the base of incremental checkpoints, because a user may delete
+        // its files at any time.
         services
             .agentThread()
             .execute(

@@ -27,8 +27,8 @@ final class DiskSpace {
   private static final int LEAST_FRACTION = 20;
 
   /**
-   * How long a full disk is remembered. It is longer than a job needs to restart and fill the disk
-   * again.
+   * How long a full disk is remembered. This is longer than a job needs to restart and fill the
+   * disk again.
    */
   static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -80,13 +80,15 @@ final class DiskSpace {
       if (disk.free() < Math.min(LEAST_BYTES, disk.total() / LEAST_FRACTION)) {
         if (!isFull()) {
           log.warn(
-              "the disk is nearly full; new tasks are placed elsewhere where agents have slots");
+              "the disk is nearly full; new tasks are placed on other agents if those have"
+                  + " free slots");
         }
         fullNanos = nanoClock.getAsLong();
         known = true;
       }
     } catch (IOException e) {
-      log.debug("the disk does not say how full it is", e); // the tasks will report the problem
+      // if the disk is broken, the tasks will fail and report it
+      log.debug("cannot read the free disk space", e);
     } finally {
       looking.set(false);
     }

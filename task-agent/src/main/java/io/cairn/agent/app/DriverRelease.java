@@ -30,7 +30,7 @@ public final class DriverRelease implements Runnable {
       }
     }
     if (!kept.isEmpty()) {
-      throw new IllegalStateException("drivers that do not go: " + kept);
+      throw new IllegalStateException("JDBC drivers that cannot be deregistered: " + kept);
     }
   }
 }

@@ -12,14 +12,17 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * Finds the classes in a jar that define jobs. It loads only the classes whose file mentions the
- * interface {@code Job}, which are a few among thousands.
+ * Finds the classes in a jar that define jobs. A jar may have thousands of classes, so only the few
+ * whose class file mentions the interface {@code Job} are loaded.
  */
 final class EntryClasses {
   private static final String SUFFIX = ".class";
   private static final int MOST = 50;
 
-  /** The most bytes that are read of a class file. A larger class mostly holds data. */
+  /**
+   * The maximum number of bytes that are read from one class file. A larger class mostly holds
+   * data.
+   */
   private static final int MAX_CLASS_BYTES = 4 << 20;
 
   private static final String NAMED = Job.class.getName().replace('.', '/');
@@ -56,7 +59,8 @@ final class EntryClasses {
   private static boolean isJob(JobClassLoader loader, String name) {
     try {
       Class<?> type = Class.forName(name, false, loader);
-      var unused = type.getConstructor(); // throws if there is none
+      // throws if the class has no public constructor without arguments
+      var unused = type.getConstructor();
       return Job.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
     } catch (ReflectiveOperationException | LinkageError none) {
       return false;

@@ -23,18 +23,19 @@ final class ExitGuard {
   private static final String OF_SYSTEM = "(I)V";
   private static final String OF_RUNTIME = "(Ljava/lang/Runtime;I)V";
   private static final String WHY =
-      "a job may not end the agent's process, which has tasks of other jobs too";
+      "a job may not end the agent's process, which also runs the tasks of other jobs";
 
   /**
-   * The constant pool entries that a class with such a call must contain. Few other classes have
-   * them, so most classes need not be parsed.
+   * The constant pool entries for the method names {@code exit} and {@code halt}. A class that
+   * calls one of these methods must contain its entry. Few other classes do, so most classes need
+   * not be parsed.
    */
   private static final Map<String, byte[]> NAMES =
       Map.of("exit", name("exit"), "halt", name("halt"));
 
   private ExitGuard() {}
 
-  /** Returns the rewritten class, or null if it has no such calls. */
+  /** Returns the rewritten class, or null if the class has no call that would end the process. */
   static byte @Nullable [] guarded(byte[] code) {
     if (NAMES.values().stream().noneMatch(name -> holds(code, name))) {
       return null;
@@ -45,7 +46,8 @@ final class ExitGuard {
       Rewriter rewriter = new Rewriter(writer);
       reader.accept(rewriter, 0);
       return rewriter.ends ? writer.toByteArray() : null;
-    } catch (RuntimeException e) { // it is invalid or too new, which the JVM will report
+    } catch (RuntimeException e) {
+      // the class file is invalid or too new, which the JVM will report
       return null;
     }
   }

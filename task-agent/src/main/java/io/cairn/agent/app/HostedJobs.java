@@ -56,12 +56,15 @@ public final class HostedJobs {
     int taskCount();
 
     /**
-     * Prepares and starts the tasks once {@code after} has completed, which means that their
-     * predecessors are gone.
+     * Prepares and starts the tasks once {@code after} has completed, which means that the tasks of
+     * the previous attempt have ended.
      */
     void begin(CompletableFuture<Void> after);
 
-    /** Passes on the job's newest view, according to which these tasks may run. */
+    /**
+     * Passes the job's newest view to the tasks. It is called only with views that allow these
+     * tasks to run.
+     */
     void view(JobView now);
 
     /**
@@ -78,8 +81,8 @@ public final class HostedJobs {
     }
 
     /**
-     * Returns the errors of sinks whose stores do not accept their output, once for each running
-     * checkpoint.
+     * Returns the errors of sinks whose stores do not accept their output. Each error is listed
+     * once for each running checkpoint.
      */
     default List<UploadProgress> waiting() {
       return List.of();

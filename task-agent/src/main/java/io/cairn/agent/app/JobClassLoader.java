@@ -33,8 +33,8 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
   static {
     registerAsParallelCapable();
     JobSaslProvider.install();
-    // By default all "jar:" URLs of one file share one open JarFile, in the whole JVM. Closing one
-    // loader would close it while another loader of the same jar reads a class from it.
+    // By default, all "jar:" URLs of one file share one open JarFile in the whole JVM. Closing one
+    // loader would then close that JarFile while another loader is still reading a class from it.
     URLConnection.setDefaultUseCaches("jar", false);
   }
 
@@ -92,8 +92,8 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
   }
 
   /**
-   * Loads a shared class from the agent. Logging bridges in the job's jar also use slf4j's package
-   * name, so those fall back to the jar.
+   * Loads a shared class from the agent. A class in slf4j's package that the agent does not have is
+   * loaded from the job's jar, because the job's logging bridges use that package name too.
    */
   private Class<?> shared(String name) throws ClassNotFoundException {
     try {
@@ -119,8 +119,8 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
   }
 
   /**
-   * Defines the class without its calls that would end the process. Returns null if it has no such
-   * calls.
+   * Defines the class with {@link ExitGuard} applied, so that it cannot end the process. Returns
+   * null if the class needs no rewriting.
    */
   private @Nullable Class<?> guarded(String name) throws ClassNotFoundException {
     URL file = findResource(fileOf(name));

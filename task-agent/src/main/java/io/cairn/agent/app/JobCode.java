@@ -26,10 +26,10 @@ record JobCode(JobClassLoader loader, JobDefinition definition, JobArguments arg
     implements AutoCloseable {
 
   /**
-   * Loads the entry class and runs its definition.
+   * Loads the entry class and lets it define the job.
    *
-   * @throws DeploymentException if the code cannot be loaded, fails to define the job, or defines
-   *     another graph than the submitted one
+   * @throws DeploymentException if the code cannot be loaded, fails to define the job, or defines a
+   *     graph that differs from the submitted one
    */
   static JobCode load(long jobId, Path jar, JobSpec spec) throws IOException, DeploymentException {
     JobLevels.show(spec.getEntryClass());
@@ -41,7 +41,7 @@ record JobCode(JobClassLoader loader, JobDefinition definition, JobArguments arg
       Optional<String> difference = GraphComparison.difference(spec.getGraph(), definition.plan());
       if (difference.isPresent()) {
         throw new DeploymentException(
-            "the job defines another graph here than where it was submitted, so its definition"
+            "the job defines a different graph on this agent than at submission, so its definition"
                 + " depends on more than its arguments: "
                 + difference.get());
       }

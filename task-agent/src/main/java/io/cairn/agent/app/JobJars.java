@@ -29,7 +29,7 @@ final class JobJars {
 
   private static final Pattern SHA256 = Pattern.compile("[0-9a-f]{64}");
 
-  /** The largest jar. A larger one is certainly a mistake. */
+  /** The maximum size of a jar. A larger one is certainly a mistake. */
   private static final long MAX_BYTES = 512L << 20;
 
   /** The number of cached jars. The most recently used ones are kept. */
@@ -41,8 +41,8 @@ final class JobJars {
   private final Path directory;
 
   /**
-   * The locks, chosen by hash. A slow download delays the jobs that need the same jar, and seldom
-   * any other.
+   * Striped locks, chosen by the jar's hash. A slow download delays the jobs that need the same
+   * jar, but seldom any other job.
    */
   private final Object[] locks = Stream.generate(Object::new).limit(LOCKS).toArray();
 
@@ -54,11 +54,11 @@ final class JobJars {
   /**
    * Returns the local path of the jar, and downloads it first if necessary.
    *
-   * @throws IOException if the jar cannot be fetched, or has another hash
+   * @throws IOException if the jar cannot be fetched, or does not match the hash
    */
   Path fetch(String sha256) throws IOException {
     if (!SHA256.matcher(sha256).matches()) {
-      throw new IOException("'" + sha256 + "' is no SHA-256 of a jar");
+      throw new IOException("'" + sha256 + "' is not a valid SHA-256 of a jar");
     }
     synchronized (locks[Math.floorMod(sha256.hashCode(), LOCKS)]) {
       return keptOrFetched(sha256);
@@ -75,7 +75,8 @@ final class JobJars {
     try {
       try (BlobInput remote = store.open(JobPaths.jar(sha256))) {
         if (remote.length() > MAX_BYTES) {
-          throw new IOException("the jar " + sha256 + " has " + remote.length() + " bytes");
+          throw new IOException(
+              "the jar " + sha256 + " is too large: it has " + remote.length() + " bytes");
         }
         try (InputStream in = remote.stream(0);
             OutputStream out = Files.newOutputStream(fetching)) {

@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
 final class JobLibraries {
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(JobLibraries.class);
 
-  /** The most drivers that are loaded. A jar with more is a mistake. */
+  /** The maximum number of drivers that are loaded. A jar with more is a mistake. */
   private static final int MOST_DRIVERS = 100;
 
   private JobLibraries() {}
 
   /**
-   * Loads the JDBC drivers that the jar declares, which then register themselves. {@code
-   * DriverManager} does this only once per process, for its first caller.
+   * Loads the JDBC drivers that the jar declares, which then register themselves. This is needed
+   * because {@code DriverManager} looks for drivers only once per process, for its first caller.
    */
   static void loadDrivers(JobClassLoader loader) {
     Iterator<Driver> drivers = ServiceLoader.load(Driver.class, loader).iterator();
@@ -66,7 +66,8 @@ final class JobLibraries {
     try {
       release.run();
     } catch (Throwable e) {
-      log.warn("a job has ended, and {} may stay behind: {}", what, OneLine.of(e));
+      log.warn(
+          "a job has ended, but {} may still be registered in the JVM: {}", what, OneLine.of(e));
     }
   }
 
@@ -76,9 +77,10 @@ final class JobLibraries {
   }
 
   /**
-   * Removes the loader's security providers. The JVM keeps one provider per name, which comes from
-   * the first job that registered it. If another running job has the same provider class, its copy
-   * is registered at the same position.
+   * Removes the loader's security providers. The JVM keeps only one provider per name, from the
+   * first job that registered it, so other jobs may depend on a provider that is removed here. If
+   * another running job has loaded the same provider class, that job's copy is therefore registered
+   * in its place.
    */
   private static void releaseProviders(JobClassLoader loader) throws ReflectiveOperationException {
     Provider[] all = Security.getProviders();

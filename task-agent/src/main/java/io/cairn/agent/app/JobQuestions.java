@@ -15,13 +15,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Finds out which job a jar defines, for users who submit it from a browser. It runs the job's
- * definition, as a deployment would. Each question gets its own thread, because user code may never
- * return. If too many are open, new questions are ignored, and the leader asks another agent. This
- * class is thread-safe.
+ * Answers the leader's questions about which job a jar defines. The leader asks when a user submits
+ * a jar from a browser. To answer, this class runs the job's definition, as a deployment would.
+ * Each question gets its own thread, because user code may never return. If too many questions are
+ * in progress, new ones are ignored, and the leader asks another agent. This class is thread-safe.
  */
 final class JobQuestions {
-  /** The most questions that are answered at the same time. */
+  /** The maximum number of questions that are answered at the same time. */
   private static final int MOST = 2;
 
   private final JobJars jars;

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * Gives each job the SASL clients of its own copy of Kafka's library.
  *
  * <p>Kafka registers its SASL mechanisms as security providers, and the JVM keeps one provider of
- * each name. A second job would get the first job's client, which refuses the second job's callback
- * handler because its classes come from another loader. This provider stands before those of all
- * jobs, and makes the client with the class loader of the handler. Any thread may use it.
+ * each name. A second job would therefore get the first job's SASL client. That client would refuse
+ * the second job's callback handler, because the handler's classes come from a different loader.
+ * This provider takes precedence over the providers of all jobs, and creates the client with the
+ * handler's own class loader. Any thread may use it.
  */
 final class JobSaslProvider extends Provider {
   private static final long serialVersionUID = 1L;
@@ -81,7 +82,7 @@ final class JobSaslProvider extends Provider {
       } catch (ClassNotFoundException e) {
         return null;
       } catch (ReflectiveOperationException e) {
-        throw new SaslException("the job's SASL client for " + mechanism + " cannot be made", e);
+        throw new SaslException("the job's SASL client for " + mechanism + " cannot be created", e);
       }
     }
 

@@ -30,9 +30,10 @@ final class MemoryNeed {
     return machineBytes - heapBytes - stateBytes >= BESIDES_BYTES
         ? Optional.empty()
         : Optional.of(
-            "this agent may be killed for want of memory: a heap of %d MiB, state.memoryBytes of"
+            "this agent may be killed for lack of memory: a heap of %d MiB, state.memoryBytes of"
                     .formatted(heapBytes >> MIB_SHIFT)
-                + " %d MiB and %d MiB besides are more than the %d MiB that there are; set -Xmx in"
+                + (" %d MiB and %d MiB of overhead add up to more than the %d MiB"
+                        + " available; set -Xmx in")
                     .formatted(
                         stateBytes >> MIB_SHIFT,
                         BESIDES_BYTES >> MIB_SHIFT,

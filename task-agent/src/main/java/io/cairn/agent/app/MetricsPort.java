@@ -128,7 +128,7 @@ final class MetricsPort implements AutoCloseable {
 
   private FullHttpResponse answer(FullHttpRequest request) {
     if (request.decoderResult().isFailure()) {
-      return text(HttpResponseStatus.BAD_REQUEST, "this is no HTTP");
+      return text(HttpResponseStatus.BAD_REQUEST, "this is not a valid HTTP request");
     }
     Authentication.Verdict verdict =
         authentication.judge(request.headers().get(HttpHeaderNames.AUTHORIZATION), null);

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Restores tasks whose operator had another parallelism in the checkpoint. Any thread may call this
- * class, and its methods block.
+ * Restores tasks whose operator had a different parallelism when the checkpoint was taken. Any
+ * thread may call this class, and its methods block.
  */
 final class OperatorRestores {
   private final JobDefinition definition;
@@ -66,7 +66,7 @@ final class OperatorRestores {
 
   /**
    * Returns a task's key groups, by the same rule as the runtime. An operator with more tasks than
-   * key groups is not keyed.
+   * key groups cannot be keyed, so each of its tasks gets the whole range.
    */
   private static KeyGroupRange range(JobPlan plan, int instance, int parallelism) {
     int groups = plan.keyGroups();

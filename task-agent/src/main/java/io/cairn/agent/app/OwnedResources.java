@@ -34,7 +34,7 @@ final class OwnedResources implements AutoCloseable {
       try {
         closings.pop().close();
       } catch (Exception e) {
-        log.warn("while closing: {}", e.toString());
+        log.warn("cannot close a resource: {}", e.toString());
       }
     }
   }

@@ -7,8 +7,8 @@ package io.cairn.agent.app;
  */
 public final class PeerGrace {
   /**
-   * The shortest wait. It is two default leases, which allows for a leader change, and exceeds the
-   * time that an agent needs to stop.
+   * The minimum wait, which is twice the default lease. It leaves time for a leader change, and is
+   * longer than an agent needs to stop.
    */
   private static final long LEAST_MILLIS = 6_000;
 
@@ -16,7 +16,7 @@ public final class PeerGrace {
 
   private long leaseMillis;
 
-  /** Sets the lease that the coordinators have announced. */
+  /** Sets the duration of the agent's lease, as the coordinators have announced it. */
   public void lease(long millis) {
     leaseMillis = millis;
   }

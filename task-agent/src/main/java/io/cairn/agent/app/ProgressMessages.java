@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 /** Builds the message that reports a running task's progress to the coordinators. */
 final class ProgressMessages {
   /**
-   * The longest name of a store. With this name and an error of 300 characters, at up to 3 bytes
-   * per character, {@link ProgressToReport#MOST} sinks take 2.7 MB of a frame's 4 MiB.
+   * The maximum length of a store's name, chosen so that a heartbeat fits into a frame of 4 MiB.
+   * Each sink reports this name and an error of up to 300 characters, at up to 3 bytes per
+   * character. So {@link ProgressToReport#MOST} sinks take at most 2.7 MB.
    */
   private static final int MAX_STORE_CHARS = 150;
 
@@ -64,8 +65,8 @@ final class ProgressMessages {
   }
 
   /**
-   * Adds the task's health. Fields without content are left out, which for most tasks is nearly all
-   * of them.
+   * Adds the task's health. Empty fields are left out, and for most tasks nearly all fields are
+   * empty.
    */
   private static void add(TaskHealth health, TaskActivity.Builder message) {
     TaskHealth.Delivery delivery = health.delivery();

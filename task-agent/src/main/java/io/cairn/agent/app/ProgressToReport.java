@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * the agent's thread may use this class.
  */
 final class ProgressToReport {
-  /** The most tasks in one heartbeat. Each takes about 60 bytes. */
+  /** The maximum number of tasks in one heartbeat. Each task takes about 60 bytes. */
   static final int MOST = 2_000;
 
   static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);

@@ -5,8 +5,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The job's code for one deployment, which all its failover regions on this agent share. The code
- * is loaded for the first user and closed after the last. This class is thread-safe.
+ * The job's code for one deployment, which all failover regions of the deployment on this agent
+ * share. The code is loaded when the first region takes a reference, and closed when the last
+ * reference is closed. This class is thread-safe.
  */
 final class SharedCode {
   private final long jobId;
@@ -21,7 +22,7 @@ final class SharedCode {
     this.spec = spec;
   }
 
-  /** One user's reference to the code. It must be closed exactly once. */
+  /** A reference to the code. It must be closed exactly once. */
   record Use(JobCode code, SharedCode of) implements AutoCloseable {
     @Override
     public void close() throws IOException {
@@ -32,8 +33,8 @@ final class SharedCode {
   /**
    * Returns a reference to the code, and loads the code first if necessary.
    *
-   * @throws DeploymentException if the code cannot be loaded, fails to define the job, or defines
-   *     another graph than the submitted one
+   * @throws DeploymentException if the code cannot be loaded, fails to define the job, or defines a
+   *     graph that differs from the submitted one
    */
   synchronized Use take() throws IOException, DeploymentException {
     JobCode loaded = code;

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the owner of this agent's blob store until the store has one. The coordinators use the
- * owner to refuse an agent that has a different store than they do. The check runs on its own
- * thread, because a store may hang.
+ * Finds out which cluster owns this agent's blob store, and keeps checking until the store has an
+ * owner. With this information, the coordinators refuse an agent that is configured with a
+ * different store than theirs. The check runs on its own thread, because a store may hang.
  */
 final class StoreOwnerCheck implements AutoCloseable {
   private static final long PAUSE_MILLIS = 2_000;
@@ -56,7 +56,8 @@ final class StoreOwnerCheck implements AutoCloseable {
     if (owner.orElse("").isEmpty()) {
       try {
         owner = Optional.of(StoreOwner.read(store));
-      } catch (IOException | RuntimeException unknown) { // clients of stores throw both kinds
+      } catch (IOException | RuntimeException unknown) {
+        // store clients throw both checked and unchecked exceptions
         owner = Optional.empty();
       }
       looked.countDown();

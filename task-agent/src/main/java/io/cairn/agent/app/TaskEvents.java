@@ -83,7 +83,7 @@ final class TaskEvents implements TaskListener {
   private HostedTask hosted(int task) {
     HostedTask hosted = tasks.get(task);
     if (hosted == null) {
-      throw new IllegalArgumentException("task " + task + " is not of this agent");
+      throw new IllegalArgumentException("task " + task + " does not run on this agent");
     }
     return hosted;
   }

@@ -9,16 +9,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the stack of a task that does not respond, because its user code blocks or its receiver does
- * not read. Without this, the task's checkpoints would time out with no visible reason. Only the
- * agent's thread may use this class.
+ * Logs the stack of a task that does not respond, which happens if its user code blocks or its
+ * downstream task does not read. Without this log line, the task's checkpoints would time out with
+ * no visible reason. Only the agent's thread may use this class.
  */
 final class Watchdog {
   private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
 
   /**
-   * The time without a response after which a task is reported. A task normally responds after one
-   * record, and this is a few hundred times what a slow record takes.
+   * The time without a response after which a task is reported. A task normally responds as soon as
+   * it has finished its current record. This limit is a few hundred times as long as a slow record
+   * takes.
    */
   static final long DEAF_MILLIS = 10_000;
 
@@ -29,7 +30,10 @@ final class Watchdog {
     this.reporter = reporter;
   }
 
-  /** Checks all tasks once. A thread is reported only once, until it has responded again. */
+  /**
+   * Checks all tasks once. A thread that has been reported is not reported again unless it has
+   * responded in between.
+   */
   void look(long jobId, long attempt, AttemptRuntime runtime) {
     List<Thread> unresponsive = runtime.unresponsive(DEAF_MILLIS);
     reported.retainAll(unresponsive);

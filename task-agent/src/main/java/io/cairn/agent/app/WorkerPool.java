@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class WorkerPool extends ThreadPoolExecutor {
 
   /**
-   * The most queued tasks. This is ample for the deletions and journal writes of 1,000 tasks over
-   * several checkpoints.
+   * The maximum number of queued work items. This is ample for the deletions and journal writes of
+   * 1,000 tasks over several checkpoints.
    */
   private static final int MAX_WAITING = 16_384;
 

@@ -13,7 +13,7 @@ public record ChannelBuffer(byte[] bytes, int length) {
 
   public ChannelBuffer {
     if (length < 0 || length > bytes.length || length > ChannelLimits.MAX_BUFFER_BYTES) {
-      throw new IllegalArgumentException("buffer of " + length + " bytes");
+      throw new IllegalArgumentException("invalid buffer length of " + length + " bytes");
     }
   }
 }

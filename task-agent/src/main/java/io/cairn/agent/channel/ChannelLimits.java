@@ -20,8 +20,9 @@ public final class ChannelLimits {
   public static final int BUFFERS_PER_CHANNEL = 4;
 
   /**
-   * The target for how long a receiver needs to process the data in flight on one channel. A slow
-   * receiver gets smaller buffers to meet it. This limits how long a barrier waits behind records.
+   * The time in which a receiver should be able to process all data in flight on one channel. A
+   * slow receiver gets smaller buffers to meet this target. That limits how long a barrier waits
+   * behind records.
    */
   public static final Duration UNDER_WAY = Duration.ofMillis(200);
 
@@ -47,7 +48,10 @@ public final class ChannelLimits {
   /** An agent sends a ping when it has sent nothing on a connection for this long. */
   static final Duration PING_AFTER = Duration.ofSeconds(2);
 
-  /** A connection counts as broken when nothing has arrived for this long, which is five pings. */
+  /**
+   * A connection counts as broken when nothing has arrived for this long, which is five ping
+   * intervals.
+   */
   static final Duration DEAD_AFTER = Duration.ofSeconds(10);
 
   /** The pause between two tries to open a channel whose receiver is not deployed yet. */

@@ -13,7 +13,8 @@ public final class Credits {
   private int available;
 
   /**
-   * The highest number of credits seen so far, which is what a receiver grants an empty channel.
+   * The highest number of available credits so far. It equals the number of credits that the
+   * receiver grants for an empty channel.
    */
   private int most;
 
@@ -21,7 +22,10 @@ public final class Credits {
   private boolean wanted;
   private Runnable listener = () -> {};
 
-  /** Sets the listener for notifications. It runs on the thread that grants credit or fails. */
+  /**
+   * Sets the listener for notifications. The listener runs on the thread that calls {@link #grant}
+   * or {@link #fail}.
+   */
   public synchronized void onCredit(Runnable listener) {
     this.listener = listener;
   }
@@ -49,7 +53,7 @@ public final class Credits {
   public synchronized void take() throws ChannelException {
     check();
     if (available == 0) {
-      throw new IllegalStateException("a buffer without credit");
+      throw new IllegalStateException("a buffer was sent without credit");
     }
     available--;
   }

@@ -7,7 +7,7 @@ public record DataAddress(String host, int port) {
 
   public DataAddress {
     if (host.isEmpty() || port < 1 || port > 65_535) {
-      throw new IllegalArgumentException("data address " + HostPort.text(host, port));
+      throw new IllegalArgumentException("invalid data address " + HostPort.text(host, port));
     }
   }
 

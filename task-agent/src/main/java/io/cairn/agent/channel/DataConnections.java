@@ -95,7 +95,7 @@ public final class DataConnections implements OutgoingConnection.Owner {
       return;
     }
     if (closed) {
-      channel.fail("this agent stops");
+      channel.fail("this agent is stopping");
       return;
     }
     failed.wanted(channel.address());

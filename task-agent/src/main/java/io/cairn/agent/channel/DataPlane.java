@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 
 /**
  * This agent's end of the data plane, the network over which tasks exchange records. It consists of
- * a server for incoming connections, the outgoing connections to other agents, and one thread for
- * each of the two. This class is thread-safe.
+ * a server for incoming connections and the outgoing connections to other agents. One thread serves
+ * the incoming connections, and another the outgoing ones. This class is thread-safe.
  */
 public final class DataPlane implements AutoCloseable {
   private final ReceiverRegistry registry = new ReceiverRegistry();

@@ -9,12 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the agents that a task of this agent needed and that have been unreachable since. Only one
- * thread may update this class, and any thread may read it.
+ * Tracks the agents that this agent has failed to connect to on behalf of a task, and that are
+ * still unreachable. Only one thread may update this class, and any thread may read it.
  */
 public final class FailedLinks {
   /**
-   * A failure is forgotten when no task has needed the agent for this long. The agent may be gone.
+   * An unreachable agent is forgotten when no task has needed it for this long, because it may have
+   * left the cluster for good.
    */
   static final Duration KEPT = Duration.ofMinutes(10);
 
@@ -65,7 +66,9 @@ public final class FailedLinks {
     return false;
   }
 
-  /** Notes that a task needs a connection to this agent, so that its failure is not forgotten. */
+  /**
+   * Notes that a task needs a connection to the given agent, so that the agent stays on the list.
+   */
   void wanted(DataAddress to) {
     long now = nanoClock.getAsLong();
     failures.computeIfPresent(

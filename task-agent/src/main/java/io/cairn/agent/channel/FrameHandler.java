@@ -114,7 +114,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
     } else if (event instanceof IdleStateEvent idle) {
       if (idle.state() == IdleState.READER_IDLE) {
         timedOut = true;
-        end(ctx, "nothing has come for " + ChannelLimits.DEAD_AFTER.toSeconds() + " s");
+        end(ctx, "nothing was received for " + ChannelLimits.DEAD_AFTER.toSeconds() + " s");
       } else if (ctx.pipeline().get(Preamble.class) == null) {
         DataFrame.write(ctx, DataFrame.ping(ctx.alloc()));
       }

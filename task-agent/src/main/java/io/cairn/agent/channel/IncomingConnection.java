@@ -7,8 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The receiving end of a data connection. It looks up the {@link InputChannel} for each channel
- * that the peer opens, passes the buffers to it, and sends its credits back to the peer.
+ * The receiving end of a data connection. For each channel that the peer opens, it looks up the
+ * {@link InputChannel}. It passes the arriving buffers to that input channel, and sends the
+ * channel's credits back to the peer.
  */
 final class IncomingConnection extends FrameHandler {
   private final ReceiverRegistry registry;
@@ -28,7 +29,7 @@ final class IncomingConnection extends FrameHandler {
       case DataFrame.OPEN -> open(ctx, channel, DataFrame.readKey(rest));
       case DataFrame.DATA -> data(ctx, channel, DataFrame.readBuffer(rest));
       case DataFrame.CLOSE -> open.remove(channel);
-      default -> throw new ProtocolViolation("a frame of type " + type);
+      default -> throw new ProtocolViolation("unexpected frame of type " + type);
     }
   }
 
@@ -48,14 +49,18 @@ final class IncomingConnection extends FrameHandler {
   private void open(ChannelHandlerContext ctx, int channel, ChannelKey key)
       throws ProtocolViolation {
     if (open.containsKey(channel) || open.size() >= ChannelLimits.MAX_CHANNELS_PER_CONNECTION) {
-      throw new ProtocolViolation("channel " + channel + " opened twice, or too many");
+      throw new ProtocolViolation(
+          "channel " + channel + " was opened twice, or too many channels are open");
     }
     ReceiverRegistry.Found found = registry.find(key);
     InputChannel receiver = found.receiver();
     if (receiver == null) {
       boolean early = found.standing() == ReceiverRegistry.Standing.NOT_YET;
       byte code = early ? DataFrame.CODE_NOT_YET : DataFrame.CODE_FENCED;
-      String text = early ? "the attempt is not deployed there yet" : "the attempt is over there";
+      String text =
+          early
+              ? "the attempt is not deployed on the receiving agent yet"
+              : "the attempt has ended on the receiving agent";
       DataFrame.write(ctx, DataFrame.refused(ctx.alloc(), channel, code, text));
       return;
     }
@@ -68,7 +73,10 @@ final class IncomingConnection extends FrameHandler {
             DataFrame.write(connection, DataFrame.credit(connection.alloc(), channel, count)))) {
       open.put(channel, receiver);
     } else {
-      refuse(ctx, channel, "the channel has a sender already, or the attempt is over there");
+      refuse(
+          ctx,
+          channel,
+          "the channel has a sender already, or the attempt has ended on the receiving agent");
     }
   }
 
@@ -82,7 +90,7 @@ final class IncomingConnection extends FrameHandler {
       case NO_CREDIT -> throw new ProtocolViolation("channel " + channel + " exceeds its credits");
       case CLOSED -> {
         open.remove(channel);
-        refuse(ctx, channel, "the attempt is over there");
+        refuse(ctx, channel, "the attempt has ended on the receiving agent");
       }
     }
   }

@@ -47,7 +47,10 @@ public final class InputChannel {
   private @Nullable CreditReturn credits;
   private int outstanding;
 
-  /** The number of extra credits from {@link #hurry}. They are not returned to the sender. */
+  /**
+   * The number of extra credits that {@link #hurry} has granted. Each can be used only once, so it
+   * is not returned to the sender when its buffer is released.
+   */
   private int extra;
 
   private boolean closed;
@@ -97,8 +100,8 @@ public final class InputChannel {
 
   /**
    * Grants extra credit if the sender has none left. An unaligned checkpoint needs this to receive
-   * a barrier that waits at the sender behind other buffers. The grant is the smallest that wakes
-   * the sender, because the sender may also use it for records after the barrier.
+   * a barrier that waits at the sender behind other buffers. Only the minimum that wakes the sender
+   * is granted, because the sender may also spend the credit on records that follow the barrier.
    */
   public void hurry() {
     CreditReturn to;
@@ -114,8 +117,8 @@ public final class InputChannel {
 
   /**
    * Closes the channel when its task has ended. Later buffers are dropped and refused. The sender
-   * gets its credits back, so that it does not wait forever and learns of the closing when it sends
-   * its next buffer. Calling this method again has no effect.
+   * gets its credits back, so that it does not wait forever. It learns that the channel is closed
+   * when it sends its next buffer. Calling this method again has no effect.
    */
   public void close() {
     CreditReturn to;

@@ -38,7 +38,7 @@ final class LocalOutputChannel implements OutputChannel {
     credits.take();
     InputChannel.Offer offer = receiver.offer(buffer);
     if (offer != InputChannel.Offer.ACCEPTED) {
-      throw new ChannelException(key() + ": the receiving task is over");
+      throw new ChannelException(key() + ": the receiving task has ended");
     }
   }
 

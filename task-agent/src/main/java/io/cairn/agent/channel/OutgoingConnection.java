@@ -82,7 +82,7 @@ final class OutgoingConnection extends FrameHandler {
           to.granted(count);
         }
       }
-      default -> throw new ProtocolViolation("a frame of type " + type);
+      default -> throw new ProtocolViolation("unexpected frame of type " + type);
     }
   }
 
@@ -111,7 +111,7 @@ final class OutgoingConnection extends FrameHandler {
       throws ProtocolViolation {
     RemoteOutputChannel to = opening.remove(channel);
     if (to == null) {
-      throw new ProtocolViolation("channel " + channel + " was not asked for");
+      throw new ProtocolViolation("channel " + channel + " was confirmed, but never requested");
     }
     open.put(channel, to);
     Runnable onClose = () -> ctx.executor().execute(() -> closed(ctx, channel));
@@ -135,7 +135,7 @@ final class OutgoingConnection extends FrameHandler {
   private static int readCredits(ByteBuf rest) throws ProtocolViolation {
     int credits = rest.readInt();
     if (credits < 1 || credits > ChannelLimits.BUFFERS_PER_CHANNEL) {
-      throw new ProtocolViolation(credits + " credits");
+      throw new ProtocolViolation(credits + " credits is not a valid grant");
     }
     return credits;
   }

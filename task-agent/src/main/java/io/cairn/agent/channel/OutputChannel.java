@@ -14,7 +14,8 @@ public interface OutputChannel {
   static OutputChannel within(InputChannel receiver) throws ChannelException {
     LocalOutputChannel channel = new LocalOutputChannel(receiver);
     if (!channel.connect()) {
-      throw new ChannelException(receiver.key() + ": has a sender already or is over");
+      throw new ChannelException(
+          receiver.key() + ": the channel already has a sender or is closed");
     }
     return channel;
   }

@@ -64,7 +64,8 @@ final class Preamble extends ByteToMessageDecoder {
             .schedule(
                 () ->
                     ctx.fireExceptionCaught(
-                        new ProtocolViolation("no whole preamble in " + DEADLINE_SECONDS + " s")),
+                        new ProtocolViolation(
+                            "no complete preamble was received within " + DEADLINE_SECONDS + " s")),
                 DEADLINE_SECONDS,
                 TimeUnit.SECONDS);
     super.channelActive(ctx);
@@ -78,7 +79,8 @@ final class Preamble extends ByteToMessageDecoder {
       if (in.getByte(in.readerIndex() + i) != MAGIC[i]) {
         throw new ProtocolViolation(
             wantsProof(in)
-                ? "it wants a proof of security.agentSecret, which this agent does not have"
+                ? "the peer requires a proof of security.agentSecret, which this agent"
+                    + " does not have"
                 : "this is not a Cairn data connection");
       }
     }
@@ -89,9 +91,9 @@ final class Preamble extends ByteToMessageDecoder {
     int version = in.skipBytes(MAGIC.length).readUnsignedShort();
     if (version != VERSION) {
       throw new ProtocolViolation(
-          "it speaks version "
+          "the peer speaks version "
               + version
-              + " of the data protocol, this agent version "
+              + " of the data protocol, but this agent speaks version "
               + VERSION
               + ": run the same release on both");
     }
@@ -104,7 +106,12 @@ final class Preamble extends ByteToMessageDecoder {
     String own = clusterId.get();
     if (!cluster.equals(own)) {
       throw new ProtocolViolation(
-          "agent " + peer + " belongs to cluster " + cluster + ", this agent to " + own);
+          "agent "
+              + peer
+              + " belongs to cluster "
+              + cluster
+              + ", but this agent belongs to "
+              + own);
     }
     requireOwnCertificate(ctx, peer);
     if (accepting) {
@@ -120,7 +127,7 @@ final class Preamble extends ByteToMessageDecoder {
     Optional<X509Certificate> shown = TlsGate.peerCertificate(ctx.channel());
     if (shown.isPresent() && !PeerName.of(shown.get()).id().equals(peer)) {
       throw new ProtocolViolation(
-          "it claims to be agent " + peer + ", but its certificate does not say so");
+          "the peer claims to be agent " + peer + ", but its certificate does not say so");
     }
   }
 
@@ -153,7 +160,7 @@ final class Preamble extends ByteToMessageDecoder {
     }
     int length = in.readUnsignedByte();
     if (length == 0 || length > LONGEST_ID) {
-      throw new ProtocolViolation("an id of " + length + " bytes");
+      throw new ProtocolViolation("the preamble has an invalid id of " + length + " bytes");
     }
     if (in.readableBytes() < length) {
       return "";

@@ -129,8 +129,8 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
    *     find their classes
    */
   public void start(ClassLoader code) {
-    // The limit is long because a peer may still be restoring. A dead peer is noticed much earlier,
-    // by its connection.
+    // The timeout is long because a peer may still be restoring. A dead peer is noticed much
+    // earlier, because its connection breaks.
     connectUntilNanos = System.nanoTime() + ChannelLimits.LONGEST_PREPARATION.toNanos();
     connect();
     for (ChainThread chain : chains) {
@@ -197,7 +197,8 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     chains.forEach(chain -> chain.tasks().inbox().stop());
     long begun = System.nanoTime();
     for (int i = 0; i < threads.size(); i++) {
-      // A chain that has failed may be closing its user code, so it is not interrupted at first.
+      // A chain that has failed may be busy closing its user code. Such a chain is interrupted only
+      // below, after half of the timeout.
       if (!chains.get(i).isClosing()) {
         threads.get(i).interrupt();
       }

@@ -45,7 +45,10 @@ final class ChainInbox implements InputChannel.Listener {
   private long completed;
   private boolean draining;
 
-  /** The alignment timeout in nanoseconds, by checkpoint. After it, a checkpoint is unaligned. */
+  /**
+   * The alignment timeout in nanoseconds, by checkpoint. When its timeout expires, a checkpoint
+   * becomes unaligned.
+   */
   private final TreeMap<Long, Long> alignmentTimeouts = new TreeMap<>();
 
   private int connected;
@@ -178,7 +181,9 @@ final class ChainInbox implements InputChannel.Listener {
     change(() -> stopped = true);
   }
 
-  /** Returns whether the chain was asked to end. If it ends without that, it has failed. */
+  /**
+   * Returns whether the chain was asked to end. A chain that ends without being asked has failed.
+   */
   boolean isStopped() {
     return stopped;
   }
@@ -263,8 +268,8 @@ final class ChainInbox implements InputChannel.Listener {
   }
 
   /**
-   * Waits until an output channel has credit, and sends what waits for it. A chain calls this
-   * method in the middle of a record if it has emitted too much.
+   * Waits until an output channel has credit, and sends the buffers that are queued for that
+   * channel. A chain calls this method in the middle of a record if it has emitted too much.
    */
   void awaitCredit(ChainOutputs outputs) throws InterruptedException, ChannelException {
     int[] ready;
@@ -299,7 +304,10 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  /** Returns whether the inbox holds something that ends the given wait. Hold the lock. */
+  /**
+   * Returns whether the inbox holds something that ends the given wait. The caller must hold the
+   * lock.
+   */
   boolean isWorthIt(Wait what) {
     return stopped
         || !credited.isEmpty()
@@ -360,7 +368,10 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  /** Notes an arrival, and wakes the chain if it waits for that. The caller holds the lock. */
+  /**
+   * Notes that something has arrived, and wakes the chain's thread if the arrival ends its wait.
+   * The caller must hold the lock.
+   */
   private void signalArrival() {
     pending = true;
     if (wait != null && isWorthIt(wait)) {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * @param metrics the metrics of user code
  * @param localStages the threads that finish local snapshots
  * @param atOnce the number of the job's tasks that can run at the same time, on all agents together
- * @param failures receives the failures of a task that are detected on other threads than its own
+ * @param failures receives task failures that are detected outside the task's own thread
  */
 record ChainServices(
     StateResources stateResources,

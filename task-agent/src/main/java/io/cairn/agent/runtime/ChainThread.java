@@ -36,8 +36,8 @@ import org.slf4j.MDC;
 
 /**
  * Runs one operator chain on its own thread. It opens the state stores and the user code, waits for
- * the channels, and then steps the chain's machine until the chain is stopped or fails. In every
- * case it closes all of these at the end.
+ * the channels, and then steps the {@link ChainMachine} until the chain is stopped or fails.
+ * However the chain ends, the user code, the stores and the channels are closed.
  */
 final class ChainThread implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(ChainThread.class);
@@ -62,8 +62,9 @@ final class ChainThread implements Runnable {
   private volatile List<TaskMeters> counting = List.of();
 
   /**
-   * The greatest busy time reported so far. A running poll counts as busy and may later turn out to
-   * have been idle, but the reported time must never decrease.
+   * The greatest busy time reported so far, which keeps the reported time from decreasing. The
+   * measured time can decrease, because a source's poll counts as busy while it runs, but as idle
+   * if it then returns nothing.
    */
   private final AtomicLong busyNanos = new AtomicLong();
 
@@ -133,7 +134,8 @@ final class ChainThread implements Runnable {
   private int queuePercent() {
     int waiting = tasks.inputs().stream().mapToInt(InputChannel::waiting).sum();
     int most = Math.max(1, tasks.inputs().size() * ChannelLimits.BUFFERS_PER_CHANNEL);
-    return Math.min(100, 100 * waiting / most); // a sender may exceed its credit for a checkpoint
+    // capped, because an unaligned checkpoint grants extra credit
+    return Math.min(100, 100 * waiting / most);
   }
 
   /**
@@ -273,8 +275,8 @@ final class ChainThread implements Runnable {
       tasks.tasks().forEach(task -> owner.running(task.task()));
       machine.running();
       process(machine);
-      // User code may throw anything. Report it first, because closing may be slow and the
-      // neighbouring tasks would report their broken channels as the cause.
+      // User code may throw anything. Report the failure before closing the code. Closing may be
+      // slow, and meanwhile the neighbouring tasks would report their broken channels as the cause.
     } catch (Throwable e) {
       ended(e);
     } finally {
@@ -315,7 +317,8 @@ final class ChainThread implements Runnable {
       owner.failed(new TaskFailure(task.task(), String.valueOf(why.getMessage()), true));
       return;
     }
-    // User code that only wraps an exception of its output channel is not to blame either.
+    // If user code has only wrapped the exception of a broken output channel, the failure is also
+    // just a consequence of a peer's failure.
     boolean consequence = Thrown.isCausedBy(why, ChannelException.class);
     TaskFailure failure = TaskFailure.of(task.task(), why, consequence);
     owner.failed(failure);

@@ -14,17 +14,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Measures how much of a sink's output waits for its store, and for how long. It uses the sink's
- * own report and the age of the sink's pending calls. The calls are needed because a store may hang
- * without any error, and because not every sink gives a report.
+ * own progress report and the age of the sink's pending calls to the store. The age is needed
+ * because a store may hang without any error, and because not every sink reports its progress.
  *
  * <p>The thread that calls {@link #look} also renews the agent's lease, so it must not run the
- * job's code. The sink is therefore asked on a separate thread, and each look uses the answer to
- * the previous request. This class is thread-safe.
+ * job's code. The sink is therefore asked on a separate thread, and each call of {@link #look} uses
+ * the answer to the previous request. This class is thread-safe.
  */
 final class DeliveryWatch {
   private static final Logger log = LoggerFactory.getLogger(DeliveryWatch.class);
 
-  /** The value of the measures that a sink does not report. */
+  /** Stands for a number that the sink does not report. */
   private static final long UNKNOWN = -1;
 
   private final Supplier<Optional<DeliveryProgress>> sink;
@@ -63,7 +63,8 @@ final class DeliveryWatch {
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             Daemons.named(name + " delivery progress"),
-            new ThreadPoolExecutor.DiscardPolicy()); // the previous request is still running
+            // drops a request while the previous one is still running
+            new ThreadPoolExecutor.DiscardPolicy());
   }
 
   /** Notes that a call to the store has succeeded. */
@@ -94,10 +95,11 @@ final class DeliveryWatch {
   private void ask() {
     try {
       update(sink.get().map(Progress::of).orElse(Progress.NONE));
-    } catch (Throwable e) { // the job's code may throw anything; its calls are still timed
+    } catch (Throwable e) {
+      // the job's code may throw anything; the age of the sink's calls is still measured
       update(Progress.NONE);
       if (firstFailure()) {
-        log.warn("a sink cannot say what waits for its store: {}", OneLine.of(e));
+        log.warn("a sink failed to report its delivery progress: {}", OneLine.of(e));
       }
     }
   }

@@ -77,9 +77,9 @@ final class HealthWatch {
   }
 
   /**
-   * Returns for how long the watermark has stood still although records arrived or waited. The time
-   * does not grow while no records arrive. It is reset when all input is idle, because the job has
-   * then chosen to let the watermark wait.
+   * Returns for how long the watermark has not advanced although records were being processed or
+   * were queued. The duration does not grow while no records arrive. It is reset when all inputs
+   * are idle, because the job has then chosen to let the watermark wait.
    */
   private long watermarkHeldNanos(TaskLoad load, long nowNanos) {
     TaskLoad.TaskWatermark time = load.time();

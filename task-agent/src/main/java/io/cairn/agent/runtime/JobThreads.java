@@ -8,7 +8,8 @@ import java.util.Arrays;
  */
 final class JobThreads {
   /**
-   * The limit for one attempt, which exceeds any sensible pool. The agent checks it each second.
+   * The maximum number of threads of one attempt, which is more than any sensible thread pool
+   * needs. The agent checks the limit once a second.
    */
   static final int MOST = 5_000;
 

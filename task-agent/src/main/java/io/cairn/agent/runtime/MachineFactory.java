@@ -206,7 +206,8 @@ final class MachineFactory {
     }
     String why =
         ("the checkpoint holds in-flight records of type '%s' from operator '%s' to '%s', "
-                + "which the job no longer sends; restore a savepoint, which holds none")
+                + "which the job no longer sends; restore a savepoint instead, because"
+                + " savepoints hold no in-flight records")
             .formatted(origin.schema(), origin.operator(), task.node().id());
     throw new TaskException(task.task(), new IncompatibleStateException(why));
   }
@@ -241,13 +242,14 @@ final class MachineFactory {
   }
 
   /**
-   * Returns which restored in-flight records belong to this task. They may have been stored by
-   * another instance, if the parallelism has changed.
+   * Returns a filter for the restored in-flight records that belong to this task. If the
+   * parallelism has changed, a different instance of the operator may have stored the records.
    */
   private <T> Predicate<T> ownedBy(
       JobPlan.Edge<T> edge, InFlightRecords.Origin origin, TaskIdentity task) {
     int parallelism = task.node().parallelism();
-    // A sink has no keyed state, and an older version of the job may have sent it any key.
+    // Records for a sink are assigned by instance even on a keyed edge. A sink has no keyed state,
+    // and an older version of the job may have sent it records with any key.
     if (edge.keyBy().isEmpty() || task.node().kind() == OperatorKind.SINK) {
       boolean all = origin.instance() % parallelism == task.instance();
       return record -> all;
@@ -300,7 +302,10 @@ final class MachineFactory {
     return new OutputFactory(task, receivers, owner, new SideOutputs(context), caller(task));
   }
 
-  /** Returns the caller of a task's code, which is the thread that builds the machine. */
+  /**
+   * Returns the check that a task's code emits only on the chain's thread, which is the thread that
+   * builds the machine.
+   */
   private OperatorOutput.Caller caller(TaskIdentity task) {
     Thread own = Thread.currentThread();
     return new OperatorOutput.Caller() {
@@ -400,8 +405,8 @@ final class MachineFactory {
     public <T> Made sink(OperatorCode.OfSink<T> sink) {
       if (task.spec().leavesTransactions()) {
         context.store().operatorState().remove(OperatorStateNames.PREPARED);
-        // Also drop the output that was staged for these transactions, and the list of the same
-        // name that describes it.
+        // Also drop the output that was staged for these transactions. Each staged state is
+        // described by a list state of the same name, which is dropped with it.
         for (String staged : List.copyOf(context.store().storedStates())) {
           context.store().drop(staged);
           context.store().operatorState().remove(OperatorStateNames.LIST + staged);

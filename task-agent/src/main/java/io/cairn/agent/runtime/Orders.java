@@ -32,8 +32,9 @@ public record Orders(
   public static final Orders NONE = new Orders(Optional.empty(), List.of(), Map.of(), 0, false);
 
   /**
-   * Says which checkpoints have ended. All up to {@code upTo} have. Of the later ones that the
-   * coordinator has started, only those in {@code running} have not.
+   * Says which checkpoints have ended. All checkpoints up to {@code upTo} have ended. A later
+   * checkpoint that the coordinator has started has ended too, unless it is listed in {@code
+   * running}.
    */
   public record Settled(long upTo, List<Long> running) {}
 

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the outputs of one task from the edges that begin at its operator.
  *
- * <p>The operator's main output and each side output is a {@link TaskOutput}. So is the output of
- * each stateless step, which makes a tree with the edges as its leaves. The casts are safe because
- * {@link io.cairn.api.JobBuilder} connects only steps and edges of matching types.
+ * <p>The operator's main output, each side output, and the output of each stateless step is a
+ * {@link TaskOutput}. Together they form a tree whose leaves are the edges. The casts are safe
+ * because {@link io.cairn.api.JobBuilder} connects only steps and edges of matching types.
  */
 final class OutputFactory {
   private final TaskIdentity task;
@@ -69,7 +69,7 @@ final class OutputFactory {
     return output("", null);
   }
 
-  /** Returns the output of the step behind which a source's watermark is made, if there is one. */
+  /** Returns the output of the step that assigns a source's watermarks, if there is such a step. */
   Optional<TaskOutput<?>> stepWithWatermarks() {
     return Optional.ofNullable(withWatermarks);
   }

@@ -29,8 +29,9 @@ final class ProgressTracker {
       moved += load.read() + load.emitted();
       busy += load.busyNanos();
     }
-    // Backpressure blocks all tasks of the chain at once. The rest of the time, less the busy time
-    // of all its tasks, is the chain's idle time.
+    // Backpressure blocks all tasks of the chain at once, so the first task's value holds for the
+    // chain. The chain's idle time is the time without backpressure minus the busy time of all its
+    // tasks.
     long blocked = loads.get(0).backPressuredNanos();
     long idle = loads.get(0).busyNanos() + loads.get(0).idleNanos() - busy;
     Doing did = did(busy - busyThen, blocked - blockedThen, idle - idleThen);

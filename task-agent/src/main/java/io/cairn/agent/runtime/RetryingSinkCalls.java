@@ -37,13 +37,13 @@ final class RetryingSinkCalls implements SinkCalls {
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
   /**
-   * The task fails after this many refusals in a row. A missing permission or an exhausted quota
-   * does not go away without a person's help.
+   * The task fails after the store has refused a call this many times in a row. More retries would
+   * not help, because only a person can fix a missing permission or an exhausted quota.
    */
   private static final int MOST_REFUSALS = 5;
 
   /**
-   * How long {@link #close} waits for an interrupted call. A call that outlasts it does no harm,
+   * How long {@link #close} waits for an interrupted call. A call that runs longer does no harm,
    * because it only writes under names that are never used again.
    */
   private static final long CLOSE_WITHIN_MILLIS = 3_000;
@@ -98,7 +98,7 @@ final class RetryingSinkCalls implements SinkCalls {
     try {
       thread.execute(() -> untilDone(call));
     } catch (RejectedExecutionException e) {
-      log.debug("{} is over, and does nothing more at its store", name);
+      log.debug("{} has ended, so a further call to its store is dropped", name);
     }
   }
 
@@ -180,7 +180,8 @@ final class RetryingSinkCalls implements SinkCalls {
     try {
       TimeUnit.MILLISECONDS.sleep(pause.toMillis());
     } catch (InterruptedException e) {
-      // Either this queue was closed, which the caller checks, or a client left the flag set.
+      // Either this queue was closed, which the caller checks, or the store's client left the
+      // interrupt flag set.
     }
     Duration next = pause.multipliedBy(2);
     return next.compareTo(LONGEST_PAUSE) < 0 ? next : LONGEST_PAUSE;

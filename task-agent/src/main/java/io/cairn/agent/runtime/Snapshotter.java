@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 
 /**
  * Takes the local snapshots of one task. The task's thread captures the state at the barrier. A
- * thread of the local stage then waits until the files are written, and reports the snapshot to the
- * listener.
+ * thread of the {@code localStages} pool then waits until the files are written, and reports the
+ * snapshot to the listener.
  */
 final class Snapshotter implements TaskSnapshots {
   private static final ThreadMXBean CLOCK = ManagementFactory.getThreadMXBean();
@@ -67,7 +67,7 @@ final class Snapshotter implements TaskSnapshots {
     }
   }
 
-  /** Captures the state, and hands the rest of the work to a thread of the local stage. */
+  /** Captures the state, and hands the rest of the work to the {@code localStages} pool. */
   @Override
   public void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside)
       throws Exception {
@@ -94,11 +94,12 @@ final class Snapshotter implements TaskSnapshots {
   }
 
   /**
-   * Captures the state, or declines the checkpoint and returns nothing.
+   * Captures the state, or declines the checkpoint and returns an empty result.
    *
-   * <p>An I/O error only costs the checkpoint, because the state is still intact in memory and in
-   * RocksDB. Corrupt state fails the task. A task that is being stopped does not decline: the
-   * interrupt has closed its files, which is no reason to abort the checkpoint.
+   * <p>An I/O error fails only the checkpoint, because the state is still intact in memory and in
+   * RocksDB. Corrupt state fails the task. A task that is being stopped does not decline the
+   * checkpoint. Its I/O error only means that the interrupt has closed its files, which is no
+   * reason to abort the checkpoint.
    */
   private Optional<PendingSnapshot> begin(long checkpointId)
       throws CorruptStateException, InterruptedException {
@@ -117,7 +118,10 @@ final class Snapshotter implements TaskSnapshots {
     }
   }
 
-  /** Finishes the snapshot on a thread of the local stage. Errors are handled as at its start. */
+  /**
+   * Finishes the snapshot on a thread of the {@code localStages} pool. As at the start of the
+   * snapshot, an I/O error declines the checkpoint, and corrupt state fails the task.
+   */
   private void finish(
       PendingSnapshot pending, AtBarrier atBarrier, CompletableFuture<Void> outside) {
     try {
@@ -179,6 +183,6 @@ final class Snapshotter implements TaskSnapshots {
   }
 
   private void decline(long checkpointId, IOException failure) {
-    listener.declined(task, checkpointId, "no local snapshot: " + OneLine.of(failure));
+    listener.declined(task, checkpointId, "the local snapshot failed: " + OneLine.of(failure));
   }
 }

@@ -2,8 +2,8 @@ package io.cairn.agent.runtime;
 
 /**
  * Adapts the number of records that a chain processes in one step. Between two steps, the thread
- * reads the clock and its inbox. Steps of 0.5 to 2 ms make that cheap, and still let the chain
- * react quickly.
+ * reads the clock and its inbox. With steps of 0.5 to 2 ms, that overhead is small, and the chain
+ * still reacts quickly.
  */
 final class StepPace {
   private static final int MOST = 4_096;

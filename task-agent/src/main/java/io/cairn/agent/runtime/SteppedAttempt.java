@@ -39,7 +39,9 @@ public final class SteppedAttempt implements AttemptControl {
   private final ChainServices services;
   private final List<Stepped> chains = new ArrayList<>();
 
-  /** The first failure. It is volatile because the thread of a sink's calls may set it too. */
+  /**
+   * The first failure. It is volatile because the thread that makes a sink's calls may set it too.
+   */
   private volatile @Nullable TaskFailure failure;
 
   /** The monotonic clock. Like a real one, it does not start at zero. */
@@ -66,7 +68,10 @@ public final class SteppedAttempt implements AttemptControl {
     }
   }
 
-  /** An unlimited budget for output buffers. With one thread, a chain that waited would hang. */
+  /**
+   * An unlimited budget for output buffers. All chains share one thread, so a chain that waited for
+   * memory would wait forever.
+   */
   private static final class Room implements ChainOutputs.Room {
     @Override
     public void take(int bytes) {}
@@ -75,7 +80,9 @@ public final class SteppedAttempt implements AttemptControl {
     public void give(int bytes) {}
   }
 
-  /** Prepares the tasks without opening them. {@code spec} must place all on the same agent. */
+  /**
+   * Prepares the tasks without opening them. {@code spec} must place all tasks on the same agent.
+   */
   public SteppedAttempt(
       AttemptSpec spec,
       StateResources resources,

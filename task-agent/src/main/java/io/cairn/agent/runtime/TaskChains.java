@@ -27,7 +27,7 @@ final class TaskChains {
     this.agentId = agentId;
   }
 
-  /** Returns all chains on this agent. Each lists its tasks in the order that records take. */
+  /** Returns all chains on this agent. Each chain lists its tasks from upstream to downstream. */
   Collection<List<TaskIdentity>> all() {
     Map<Integer, List<TaskIdentity>> chainOf = new LinkedHashMap<>();
     List<List<TaskIdentity>> chains = new ArrayList<>();
@@ -47,7 +47,10 @@ final class TaskChains {
     return chains;
   }
 
-  /** Returns the task that calls this task directly, or -1 if this task reads from channels. */
+  /**
+   * Returns the upstream task that this task is chained to, and that therefore calls it directly.
+   * Returns -1 if this task is the first of its chain.
+   */
   int caller(TaskIdentity task) {
     List<JobPlan.Edge<?>> inputs =
         plan.edges().stream().filter(edge -> edge.to() == task.operator()).toList();

@@ -28,13 +28,18 @@ public record TaskFailure(
         Thrown.isCausedBy(thrown, IncompatibleStateException.class));
   }
 
-  /** Returns the reason without the content of a bad record, because every viewer can see it. */
+  /**
+   * Returns the failure's reason. The content of a bad record is left out, because every user who
+   * may view the job can see the reason.
+   */
   private static String reasonOf(Throwable thrown) {
     if (thrown instanceof BrokenLineException broken) {
       return "BrokenLineException: " + OneLine.of(broken.withoutValues());
     }
     boolean bare = thrown.getClass() == InterruptedException.class && thrown.getMessage() == null;
-    return bare ? "InterruptedException: the job's own code interrupted it" : OneLine.of(thrown);
+    return bare
+        ? "InterruptedException: the job's own code interrupted the task"
+        : OneLine.of(thrown);
   }
 
   /** Returns the reason with the content of a bad record, for people who run a job locally. */

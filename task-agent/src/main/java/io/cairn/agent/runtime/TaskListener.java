@@ -6,8 +6,8 @@ import java.io.IOException;
  * Receives the events of an attempt's tasks. Several tasks may call it at the same time, and an
  * exception from any method fails the task.
  *
- * <p>{@link #snapshot} and {@link #declined} are called on the threads of the local stage, and
- * never after the task has stopped. {@link #failed} and {@link #committed} may be called on any
+ * <p>{@link #snapshot} and {@link #declined} are called on the threads that finish local snapshots,
+ * and never after the task has stopped. {@link #failed} and {@link #committed} may be called on any
  * thread. The other methods are called on the task's thread, which waits for them.
  */
 public interface TaskListener {

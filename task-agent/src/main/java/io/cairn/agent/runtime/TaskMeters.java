@@ -76,13 +76,15 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
       throw new IllegalArgumentException("metric name '" + name + "' must match " + NAME);
     }
     if (closed) {
-      throw new IllegalStateException("metric '" + name + "' is wanted after the task's end");
+      throw new IllegalStateException(
+          "metric '" + name + "' cannot be registered after the task has ended");
     }
     if (kept.size() >= MOST) {
       throw new IllegalArgumentException(
-          "metric '%s' is one too many: a task has at most %d, and what differs by record belongs"
+          ("metric '%s' is one too many: a task has at most %d metrics; values that differ"
+                      + " per record belong")
                   .formatted(name, MOST)
-              + " into state or output");
+              + " in state or in the output");
     }
     F made = make.apply(name);
     kept.put(name, made);
@@ -164,7 +166,10 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
   }
 
   private static final class Timed implements Timer, Metric {
-    /** The maximum covers the last minute, in three buckets of this length. */
+    /**
+     * The timer's maximum covers the last minute, which is divided into three buckets of this
+     * length.
+     */
     private static final long ROTATE_MILLIS = 20_000;
 
     private static final int BUCKETS = 3;

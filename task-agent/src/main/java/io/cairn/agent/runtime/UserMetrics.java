@@ -13,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Renders the metrics of all jobs' user code in the Prometheus text format 0.0.4. This class is
  * thread-safe.
  *
- * <p>These metrics are kept apart from the agent's own because jobs choose their names. One job may
- * use a name for a counter and another for a gauge. Both are then shown, as untyped.
+ * <p>These metrics are kept apart from the agent's own metrics because their names may collide. One
+ * job may use a name for a counter, and another job may use the same name for a gauge. Both metrics
+ * are then shown with the type {@code untyped}.
  */
 public final class UserMetrics {
   private final Set<TaskMeters> tasks = ConcurrentHashMap.newKeySet();

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the acks of one report message. Consecutive acks of the same checkpoint are encoded
- * together, in columns, because most of them name the same few segments. A single ack is written as
- * it is. An instance is used by one thread, for one message.
+ * together, in columns, because most of them name the same few segments. An ack that stands alone
+ * is written as an ordinary message. An instance is used by one thread, for one report message.
  */
 final class AckRuns {
   private final AgentReport.Builder report;

@@ -40,11 +40,11 @@ final class ConnectionAttempts {
     CoordinatorLink before = links.remove(address);
     if (before != null) {
       before.drop();
-      warn(address, "no answer; it may be waiting for a leader");
+      warn(address, "no answer; the coordinator may be waiting for a leader");
     }
     Optional<InetSocketAddress> target = CoordinatorMessages.target(address);
     if (target.isEmpty()) {
-      log.warn("'{}' is not an address host:port of a coordinator", address);
+      log.warn("'{}' is not a valid coordinator address; expected host:port", address);
       search.refused(address, millis.getAsLong());
       return;
     }

@@ -27,9 +27,9 @@ final class CoordinatorMessages {
   static String refusal(String address, Refused refused) {
     String why =
         switch (refused.getCode()) {
-          case CODE_FENCED -> "a newer process runs under its id (fenced). ";
-          case CODE_OTHER_CLUSTER -> "it belongs to another cluster. ";
-          default -> "its protocol version is not supported there. ";
+          case CODE_FENCED -> "a newer process is running with the same agent id (fenced). ";
+          case CODE_OTHER_CLUSTER -> "the agent belongs to another cluster. ";
+          default -> "the coordinator does not support the agent's protocol version. ";
         };
     return address + " refused this agent: " + why + refused.getDetail();
   }
@@ -49,13 +49,13 @@ final class CoordinatorMessages {
     }
   }
 
-  /** Explains to a person that this agent belongs to another cluster than the coordinator. */
+  /** Returns the error text for an agent and a coordinator that belong to different clusters. */
   static String otherCluster(String address, String theirs, String ours) {
     return address
         + " leads the cluster "
         + theirs
-        + ", this agent belongs to "
+        + ", but this agent belongs to "
         + ours
-        + "; give it another data directory, or the right coordinators";
+        + "; give the agent another data directory, or configure the right coordinators";
   }
 }

@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 final class Heartbeats {
   private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
 
-  /** How long heartbeats are repeated. A stalled disk that recovers does so within this time. */
+  /**
+   * How long heartbeats are repeated. If a stalled disk recovers at all, it does so within this
+   * time.
+   */
   static final long STUCK_MILLIS = 30_000;
 
   private final LongSupplier millis;
@@ -45,7 +48,8 @@ final class Heartbeats {
   /** Sends a heartbeat, and keeps it for {@link #repeat}. Call it on the session's thread. */
   synchronized void send(
       Consumer<AgentMessage> leader, AgentHeartbeat heartbeat, long everyMillis) {
-    // Log lines and plans must be sent only once, and the tasks' activity would be stale.
+    // A repeated heartbeat omits log lines and plans, which must be sent only once, and the tasks'
+    // activity, which would be stale.
     AgentHeartbeat again = heartbeat.toBuilder().clearLines().clearActivity().clearPlans().build();
     last = new Last(leader, again, everyMillis, Thread.currentThread());
     repeated = 0;
@@ -63,7 +67,8 @@ final class Heartbeats {
     if (known == null || millis.getAsLong() - sentMillis < known.everyMillis * 3 / 2) {
       return;
     }
-    // Count repeats instead of time, so that a pause of the whole process does not count.
+    // Limit the number of repeats instead of the elapsed time, so that a pause of the whole process
+    // does not look like a stuck thread.
     long most = Math.max(1, STUCK_MILLIS / known.everyMillis);
     if (repeated < most) {
       repeated++;
@@ -72,7 +77,7 @@ final class Heartbeats {
       repeated++;
       log.error(
           "the agent's thread has done nothing for {} s; no more heartbeats are sent, so that its"
-              + " jobs can go on elsewhere: {}",
+              + " jobs can move to other agents: {}",
           STUCK_MILLIS / 1_000,
           Stacks.inFull(known.session));
     }

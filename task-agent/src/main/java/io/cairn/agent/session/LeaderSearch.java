@@ -9,8 +9,8 @@ import java.util.Map;
 /**
  * Decides which coordinator addresses an agent tries, and when, until it has found the leader. Each
  * address has its own schedule, so a coordinator that hangs does not delay the others. A
- * coordinator that knows no leader withholds its answer until there is one. A leader that another
- * coordinator names is tried at once.
+ * coordinator that knows no leader withholds its answer until a leader is elected. If a coordinator
+ * answers with the leader's address, that address is tried at once.
  *
  * <p>This class does no I/O and is not thread-safe. All times are milliseconds of a monotonic
  * clock.
@@ -18,8 +18,8 @@ import java.util.Map;
 public final class LeaderSearch {
 
   /**
-   * The pause after the leader is lost. An election is rarely faster, and many agents that connect
-   * during it would take processor time away from it.
+   * The pause after the leader is lost. An election rarely takes less time than this. If many
+   * agents connected during the election, they would slow it down.
    */
   static final long ELECTION_MILLIS = 100;
 
@@ -29,7 +29,10 @@ public final class LeaderSearch {
   /** Pauses double up to this limit, so 3 coordinators get at most 40 attempts a second. */
   static final long MAX_PAUSE_MILLIS = 75;
 
-  /** After this long without a leader, an agent slows down so that many agents do no harm. */
+  /**
+   * After this long without a leader, an agent retries less often, so that many agents together do
+   * not overload the coordinators.
+   */
   static final long PATIENCE_MILLIS = 30_000;
 
   static final long SLOW_PAUSE_MILLIS = 250;
@@ -44,9 +47,9 @@ public final class LeaderSearch {
   static final long ANSWER_MILLIS = 2_000;
 
   /**
-   * After this many unanswered attempts, the timeout doubles each time, because the coordinator may
-   * be alive but too busy. It does not double earlier, so that an agent whose network was briefly
-   * down is back before its lease ends.
+   * After this many unanswered attempts, the timeout doubles with each further attempt, because the
+   * coordinator may be alive but too busy. The first attempts keep the short timeout, so that an
+   * agent whose network was briefly down reconnects before its lease expires.
    */
   static final int UNANSWERED_ATTEMPTS = 3;
 
@@ -85,7 +88,10 @@ public final class LeaderSearch {
     remembered.forEach(this::candidate);
   }
 
-  /** Sets the cluster's current members. From now on, these and the configured ones are tried. */
+  /**
+   * Sets the cluster's current members. From now on, only these addresses and the configured
+   * addresses are tried.
+   */
   public void members(Collection<String> addresses) {
     candidates.keySet().removeIf(a -> !addresses.contains(a) && !configured.contains(a));
     addresses.forEach(this::candidate);
@@ -164,8 +170,8 @@ public final class LeaderSearch {
 
   /**
    * Notes that another coordinator has named this address as the leader. A new address is tried at
-   * once. A known one is tried after the first pause at the latest, but not at once, so that two
-   * coordinators that name each other cause no busy loop.
+   * once. A known address is tried within {@link #FIRST_PAUSE_MILLIS}. That short pause prevents a
+   * busy loop if two coordinators name each other as the leader.
    */
   public void hinted(String address, long nowMillis) {
     if (address.isEmpty()) {
@@ -194,7 +200,10 @@ public final class LeaderSearch {
     return "no leader found for " + seconds + " s among " + addresses();
   }
 
-  /** Returns when {@link #dial} next has an address, or {@link Long#MAX_VALUE} if it never will. */
+  /**
+   * Returns the time at which {@link #dial} will next return an address, or {@link Long#MAX_VALUE}
+   * if it never will.
+   */
   public long nextDialMillis() {
     return candidates.values().stream().mapToLong(c -> c.notBefore).min().orElse(Long.MAX_VALUE);
   }

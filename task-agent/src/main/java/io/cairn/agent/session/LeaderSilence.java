@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures for how long the leader has sent nothing, and decides when to give it up.
+ * Measures for how long the leader has sent nothing, and decides when the session has timed out.
  *
  * <p>Time during which this agent itself was paused, by garbage collection or a slow disk, does not
  * count, because the leader's messages may be waiting to be read. The timeout grows if the leader's
@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class LeaderSilence {
 
-  /** The timeout is at least this many heartbeats, and long enough for a garbage collection. */
+  /**
+   * The timeout is at least this many heartbeat intervals. It is also at least {@link #MIN_MILLIS},
+   * which allows for a garbage collection pause.
+   */
   private static final int MISSED_HEARTBEATS = 3;
 
   private static final long MIN_MILLIS = 600;
@@ -41,7 +44,7 @@ final class LeaderSilence {
     receivedMillis = nowMillis;
   }
 
-  /** Lengthens the timeout, because a leader that was given up has turned out to be alive. */
+  /** Lengthens the timeout, because a leader whose session timed out has turned out to be alive. */
   void wasTooShort(long nowMillis) {
     patience.wasTooShort(nanos(nowMillis));
   }
@@ -63,7 +66,7 @@ final class LeaderSilence {
     return silenceMillis > Math.max(MIN_MILLIS, MISSED_HEARTBEATS * heartbeatMillis);
   }
 
-  /** Returns whether the leader should be given up, even allowing for its recent delays. */
+  /** Returns whether the session has timed out, even allowing for the leader's recent delays. */
   boolean isTooLong(long silenceMillis, long heartbeatMillis) {
     return isUnusual(silenceMillis, heartbeatMillis)
         && nanos(silenceMillis) > patience.nanos(nanos(tickedMillis));

@@ -117,7 +117,8 @@ public sealed interface Report {
 
   /**
    * Returns whether this report is only informative, and can wait for the next report or heartbeat.
-   * Waiting saves log entries, whose cost hardly depends on their size.
+   * Sending reports together saves Raft log entries, and the cost of an entry hardly depends on its
+   * size.
    */
   default boolean canWait() {
     return false;
@@ -142,7 +143,10 @@ public sealed interface Report {
     return view.getJobId() == jobId && JobAttempts.isOver(view, attempt);
   }
 
-  /** Returns whether all acks of a checkpoint are in the log, so none need be sent any more. */
+  /**
+   * Returns whether all acks of a checkpoint are in the coordinators' log, so that no more acks
+   * need to be sent.
+   */
   private static boolean isComplete(JobView view, long checkpoint) {
     for (RunningCheckpoint running : view.getRunningList()) {
       if (running.getCheckpointId() == checkpoint) {

@@ -18,19 +18,28 @@ import java.util.Optional;
 public final class ReportOutbox {
 
   /**
-   * The limit on waiting reports. No checkpoint starts without a leader, and a task makes at most 4
-   * reports for each running one (started, local, ack or decline, commit). The limit is about twice
-   * what 1,000 tasks and 8 checkpoints need.
+   * The maximum number of unconfirmed reports. Reports do not keep piling up while there is no
+   * leader, because no checkpoint starts then. A task makes at most 4 reports for each running
+   * checkpoint (started, local, ack or decline, commit). The limit is about twice what 1,000 tasks
+   * need for 8 running checkpoints.
    */
   public static final int MAX_REPORTS = 65_536;
 
-  /** The limit on reports in a batch. An ack has up to 1 KiB of state and about 1 KiB of names. */
+  /**
+   * The maximum number of reports in a batch. The largest reports are acks, each with up to 1 KiB
+   * of inline state and about 1 KiB of segment names.
+   */
   static final int MAX_BATCH_REPORTS = 2_048;
 
-  /** The limit on a batch's size. It is a quarter of a frame, so one large report still fits. */
+  /**
+   * The maximum size of a batch, unless it consists of a single larger report. The limit is a
+   * quarter of a frame, so that such a report still fits into a frame.
+   */
   static final int MAX_BATCH_BYTES = 1 << 20;
 
-  /** The limit on unconfirmed batches. Further reports wait, and are then sent together. */
+  /**
+   * The maximum number of unconfirmed batches. Further reports wait, and are then sent together.
+   */
   static final int MAX_BATCHES_IN_FLIGHT = 4;
 
   private static final long UNSENT = 0;
@@ -96,7 +105,8 @@ public final class ReportOutbox {
       if (reports.size() >= MAX_BATCH_REPORTS || (bytes > MAX_BATCH_BYTES && !reports.isEmpty())) {
         break;
       }
-      // Statuses in a batch are applied before acks, but a failure must stay behind an earlier ack.
+      // The coordinator applies the statuses of a batch before its acks. A failure must not be
+      // applied before an earlier ack, so it goes into the next batch.
       if (acksInside && entry.report instanceof Report.Status status && status.isFailure()) {
         break;
       }

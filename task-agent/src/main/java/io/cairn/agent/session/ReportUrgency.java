@@ -8,15 +8,16 @@ import java.util.Map;
  * Decides whether new reports must be sent at once, or can wait for later ones. Only the session's
  * thread may use this class.
  *
- * <p>A checkpoint survives the loss of this agent's process once all its tasks have reported LOCAL,
- * and can complete once all have sent their acks. The report of one task changes nothing until the
- * last task has reported too. So this class counts the reports, and sends them with the last.
+ * <p>A checkpoint survives the loss of this agent's process once all of the agent's tasks have
+ * reported LOCAL. It can complete once all tasks have sent their acks. In both cases, one task's
+ * report changes nothing until the last task has reported too. So this class counts the reports,
+ * and treats only the last one as urgent.
  */
 final class ReportUrgency {
 
   /**
-   * The limit on counts, beyond which the oldest is forgotten. The last report of a forgotten
-   * checkpoint is only delayed until the next heartbeat.
+   * The maximum number of counters. Beyond it, the oldest counter is dropped. That only delays the
+   * last report of its checkpoint until the next heartbeat.
    */
   private static final int MAX_COUNTED = 1_024;
 

@@ -44,10 +44,12 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private final ReportUrgency urgency;
   private final LeaderSilence silence = new LeaderSilence(TICK_MILLIS);
 
-  /** The term of the last leader that was given up because it did not respond. */
+  /** The term of the last leader whose session timed out. */
   private long silentTerm;
 
-  /** Whether a successor is being sought while the session's leader does not respond. */
+  /**
+   * Whether the client is searching for a new leader because the session's leader does not respond.
+   */
   private boolean seeksSuccessor;
 
   private final ConnectionAttempts attempts;
@@ -199,8 +201,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   /**
    * Searches for another leader while the current one does not respond, and keeps the session
-   * meanwhile. The leader may only be slow, but it may also have been replaced. On a slow machine,
-   * a successor could declare this agent lost before the session times out.
+   * meanwhile. The leader may only be slow, but it may also have been replaced. The search cannot
+   * wait for the session's timeout: on a slow machine, a new leader could declare this agent lost
+   * before then.
    */
   private void seekSuccessor(CoordinatorLink session, boolean isSilent, long now) {
     if (isSilent != seeksSuccessor) {
@@ -226,12 +229,12 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
       case NOT_LEADER -> notLeader(link, message.getNotLeader());
       case REFUSED -> refused(link, message.getRefused());
       case WELCOME -> welcomed(link, message.getWelcome());
-      case MESSAGE_NOT_SET -> endLink(link, "a message of a kind this agent does not know");
+      case MESSAGE_NOT_SET -> endLink(link, "received a message of an unknown kind");
       default -> {
         if (link == leader) {
           inSession(message);
         } else {
-          endLink(link, "a message before Welcome");
+          endLink(link, "received a message before Welcome");
         }
       }
     }
@@ -240,7 +243,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private void inSession(CoordinatorMessage message) {
     long term = CoordinatorMessages.termOf(message);
     if (term < highestTerm) {
-      log.debug("dropped a message of term {}; the term is {}", term, highestTerm);
+      log.debug("dropped a message of term {}; the current term is {}", term, highestTerm);
       return;
     }
     highestTerm = term;
@@ -270,7 +273,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   private void welcomed(CoordinatorLink link, Welcome message) {
     if (message.getTerm() < highestTerm || !attempts.has(link)) {
-      endLink(link, "a Welcome of term " + message.getTerm() + ", which is over");
+      endLink(link, "received an outdated Welcome of term " + message.getTerm());
       return;
     }
     if (!clusterId.isEmpty() && !clusterId.equals(message.getClusterId())) {
@@ -305,7 +308,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   private void notLeader(CoordinatorLink link, NotLeader message) {
     members(message.getMembersList());
-    endLink(link, "it does not lead any more");
+    endLink(link, "the coordinator is not the leader any more");
     search.hinted(message.getLeaderSessionAddress(), now());
     tick();
   }

@@ -24,7 +24,10 @@ import java.util.List;
  */
 public interface SessionListener {
 
-  /** Called when a leader has registered this agent. Store what it says about the cluster. */
+  /**
+   * Called when a leader has registered this agent. The listener should store the cluster's id and
+   * members from the message.
+   */
   void welcomed(Welcome welcome, String coordinator);
 
   /** Called when a coordinator has sent the list of the cluster's members. */
@@ -34,11 +37,15 @@ public interface SessionListener {
   void lost(long term, String coordinator, String reason);
 
   /**
-   * Called with tasks to run. The leader repeats it in each new session while the attempt lasts.
+   * Called with tasks to run. The leader repeats the deployment in each new session while the
+   * attempt lasts.
    */
   void deploy(Deploy deploy);
 
-  /** Called with the desired state of a job on this agent. It is repeated in each new session. */
+  /**
+   * Called with the desired state of a job on this agent. The leader repeats the view in each new
+   * session.
+   */
   void view(JobView view);
 
   /** Called each time an ack is sent, including when it is sent again. */

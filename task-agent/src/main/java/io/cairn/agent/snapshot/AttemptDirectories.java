@@ -46,7 +46,11 @@ public final class AttemptDirectories implements TaskDirectories {
       return local.newDirectory(new SnapshotId(jobId, attempt, checkpointId, task));
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "no place for the snapshot of task " + task + ", checkpoint " + checkpointId, e);
+          "cannot create the directory for the snapshot of task "
+              + task
+              + ", checkpoint "
+              + checkpointId,
+          e);
     }
   }
 }

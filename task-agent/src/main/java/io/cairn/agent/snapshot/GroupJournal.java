@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a failed write, the content of the file is unknown, so all further writes are refused.
  *
- * <p>Writes hold the lock. A sync runs without the lock, in one thread at a time. The file is not
- * accessed through a {@code FileChannel}, because an interrupt of one thread would close that for
- * all.
+ * <p>Writes hold this object's lock. A sync runs without the lock, in one thread at a time. The
+ * file is not accessed through a {@code FileChannel}, because an interrupt of one thread would
+ * close the channel for all threads.
  */
 final class GroupJournal {
 
@@ -33,7 +33,8 @@ final class GroupJournal {
   private boolean deleted;
 
   /**
-   * Appends to a file after its first {@code end} bytes, and drops the rest. 0 starts a new file.
+   * Creates a journal that keeps the first {@code end} bytes of the file, truncates the rest, and
+   * appends from there. An {@code end} of 0 starts a new file.
    */
   GroupJournal(Path path, long end) {
     this.path = path;
@@ -155,7 +156,7 @@ final class GroupJournal {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted in waiting for " + path);
+      throw new InterruptedIOException("interrupted while waiting for " + path);
     }
   }
 

@@ -13,18 +13,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The journal's entry for one local snapshot. It is stored in a small file beside the snapshot's
- * directory. The directory has its own list of files, with their writer, lengths and checksums,
- * which is made durable first.
+ * directory. The directory has its own list of files, with the writer, length and checksum of each.
+ * That list is made durable before the entry.
  *
- * <p>The entry is written and synced before the task reports LOCAL. Before the ack, it is replaced
- * by one with the handle of the uploaded snapshot. That write needs no sync: it survives a kill,
- * and after a power loss the blob store has the snapshot.
+ * <p>The entry is written and synced before the task reports LOCAL. Before the ack is sent, the
+ * entry is rewritten to include the handle of the uploaded snapshot. The rewrite needs no sync. It
+ * survives a kill of the process, and if a power loss destroys it, the snapshot is still in the
+ * blob store.
  *
  * <p>A small snapshot has no directory. It is stored with its entry in a file of {@link
  * SmallSnapshots}.
  *
  * @param directory the directory of the snapshot's files, if it has any
- * @param handle the handle of the uploaded snapshot, or empty until it is durable in the blob store
+ * @param handle the handle of the uploaded snapshot, or empty until the snapshot is durable in the
+ *     blob store
  * @param small the location of a small snapshot, or null if the snapshot is in its directory
  */
 public record JournalEntry(
@@ -35,7 +37,10 @@ public record JournalEntry(
 
   private static final String MAGIC = "CRNJRNL1";
 
-  /** The limit on a handle, which holds 1 KiB of inline state or some thousand segment names. */
+  /**
+   * The maximum size of a handle. A handle holds either up to 1 KiB of inline state or up to a few
+   * thousand segment names.
+   */
   private static final int MAX_HANDLE_BYTES = 1 << 20;
 
   /** Creates the entry for a snapshot that is in a directory. */
@@ -86,11 +91,12 @@ public record JournalEntry(
     SnapshotId id = new SnapshotId(in.readLong(), in.readLong(), in.readLong(), in.readInt());
     int length = in.readInt();
     if (length < 0 || length > MAX_HANDLE_BYTES) {
-      throw new IOException("a handle of " + length + " bytes");
+      throw new IOException("a snapshot handle has the invalid length " + length);
     }
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
-      throw new IOException("a handle of " + bytes.length + " bytes that says " + length);
+      throw new IOException(
+          "a snapshot handle has only " + bytes.length + " bytes instead of " + length);
     }
     return new JournalEntry(
         id,

@@ -8,10 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Remembers the uploaded snapshots on which incremental snapshots may build. These are the ones
- * that this agent's tasks have acknowledged or restored. A snapshot is forgotten once it is older
- * than the newest completed checkpoint and than the base of every running one. This class is not
- * thread-safe.
+ * Remembers the uploaded snapshots that can serve as the base of an incremental snapshot. These are
+ * the snapshots that this agent's tasks have acknowledged or restored. A snapshot is forgotten once
+ * it is older than both the newest completed checkpoint and the bases of all running checkpoints.
+ * This class is not thread-safe.
  */
 final class KnownBases {
 
@@ -23,7 +23,10 @@ final class KnownBases {
     stored.computeIfAbsent(new Task(jobId, task), t -> new TreeMap<>()).put(checkpointId, snapshot);
   }
 
-  /** Returns a task's base. If there is none or it is unknown here, the upload must be full. */
+  /**
+   * Returns a task's snapshot of the base checkpoint. The result is empty if there is no base or
+   * this agent does not know it, and the task must then upload a full snapshot.
+   */
   Optional<StoredSnapshot> find(long jobId, int task, long baseCheckpoint) {
     SortedMap<Long, StoredSnapshot> ofTask = stored.get(new Task(jobId, task));
     // An inline snapshot has no blocks that could be reused.

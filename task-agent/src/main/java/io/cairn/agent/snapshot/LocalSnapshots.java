@@ -87,9 +87,14 @@ public final class LocalSnapshots {
         entries.put(entry.id(), entry);
         return;
       }
-      log.warn("{} does not belong to {}: dropped", journal, directory);
+      log.warn(
+          "the journal file {} does not match the snapshot {}; both are deleted",
+          journal,
+          directory);
     } catch (IOException e) {
-      log.warn("a local snapshot is dropped, the blob store has it: {}", e.getMessage());
+      log.warn(
+          "a local snapshot is dropped; a restore will use the blob store instead: {}",
+          e.getMessage());
     }
     Files.deleteIfExists(journal);
     Directories.delete(directory);
@@ -108,7 +113,10 @@ public final class LocalSnapshots {
     return directory;
   }
 
-  /** Records durably that a snapshot is complete. A small one is first written to the disk. */
+  /**
+   * Records durably that a snapshot is complete. A small snapshot that is still in memory is first
+   * written to the disk.
+   */
   public void record(SnapshotId id, LocalSnapshot snapshot) throws IOException {
     if (!snapshot.isInMemory()) {
       record(id);
@@ -128,9 +136,10 @@ public final class LocalSnapshots {
   }
 
   /**
-   * Records that a snapshot has been uploaded, so that this is known after a kill of the process. A
-   * power loss may damage the entry. The local copy is then dropped, which is safe because the blob
-   * store has the snapshot. This method does nothing if the snapshot has been deleted.
+   * Records that a snapshot has been uploaded, so that the next process knows this if the current
+   * one is killed. The write is not synced, so a power loss may damage the entry. The local copy is
+   * then dropped, which is safe because the blob store has the snapshot. This method does nothing
+   * if the snapshot has been deleted.
    */
   public void recordHandle(SnapshotId id, SnapshotHandle handle) throws IOException {
     JournalEntry entry = entries.get(id);
@@ -172,7 +181,8 @@ public final class LocalSnapshots {
   }
 
   /**
-   * Deletes a snapshot. The journal file goes first, so that an interrupted deletion is detected.
+   * Deletes a snapshot. Its journal file is deleted first, so that a partly deleted directory is
+   * recognized as a leftover after a crash.
    */
   public void delete(SnapshotId id) {
     JournalEntry entry = entries.remove(id);

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Describes a task to restore whose operator had another parallelism in the checkpoint.
+ * Describes the restore of a task whose operator had a different parallelism when the checkpoint
+ * was taken.
  *
  * @param cut the checkpoint to restore
  * @param name the task's name, as {@code operator/instance}

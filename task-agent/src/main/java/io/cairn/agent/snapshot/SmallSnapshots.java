@@ -50,7 +50,10 @@ final class SmallSnapshots {
     }
   }
 
-  /** A file with its reference count. Each snapshot in it and each writing thread counts once. */
+  /**
+   * A file with its reference count. Each snapshot in the file holds one reference, and so does
+   * each thread that is writing to it.
+   */
   private static final class File {
     private final Group group;
     private final int number;
@@ -99,7 +102,10 @@ final class SmallSnapshots {
     }
   }
 
-  /** Appends the handle of an uploaded snapshot. It survives a kill, but maybe not a power loss. */
+  /**
+   * Appends the handle of an uploaded snapshot without a sync. The handle survives a kill of the
+   * process, but may be lost in a power failure.
+   */
   void addHandle(SnapshotId id, Place place, SnapshotHandle handle) throws IOException {
     Bytes bytes = Bytes.copyOf(handle.toByteArray());
     var unused =
@@ -173,7 +179,9 @@ final class SmallSnapshots {
           handles.put(one.id(), SnapshotHandle.parseFrom(one.content().toByteArray()));
         }
       } catch (IOException e) {
-        log.warn("a local snapshot is dropped, the blob store has it: {}", e.getMessage());
+        log.warn(
+            "a local snapshot is dropped; a restore will use the blob store instead: {}",
+            e.getMessage());
       }
       end += sealed.length;
       left.position(end);

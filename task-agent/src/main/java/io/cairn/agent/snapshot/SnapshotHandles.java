@@ -25,7 +25,7 @@ public final class SnapshotHandles {
 
   /**
    * Returns the snapshot that a handle describes. Handles do not hold the number of uploaded bytes,
-   * so it is 0.
+   * so that number is 0 in the result.
    *
    * @throws IllegalArgumentException if no agent could have written this handle
    */

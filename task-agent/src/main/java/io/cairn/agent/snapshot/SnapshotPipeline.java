@@ -44,13 +44,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link SnapshotHandle} is that location in the ack, the log and the checkpoint's metadata.
  * </ol>
  *
- * <p>An upload waits until a job view has named the checkpoint's base, because the ack may refer
- * only to segments of that base and to its own. The barrier can arrive before that view. When a
- * view shows that a checkpoint has ended, its uploads are cancelled and its snapshots are deleted.
+ * <p>An incremental snapshot builds on an earlier checkpoint, called its base. The ack may refer
+ * only to the segments of that base and to newly uploaded segments. An upload therefore waits until
+ * a job view has named the base, which may happen after the barrier has arrived. When a view shows
+ * that a checkpoint has ended, its uploads are cancelled and its snapshots are deleted.
  *
- * <p>The threads of the local stage call {@link #taken}. Unless noted otherwise, the other methods
- * must be called by the agent's thread, which owns the state. Deletions, and journal writes after
- * an upload, run on the worker pool.
+ * <p>The threads that finish local snapshots call {@link #taken}. Unless noted otherwise, the other
+ * methods must be called by the agent's thread, which owns the state. Deletions, and journal writes
+ * after an upload, run on the worker pool.
  */
 public final class SnapshotPipeline {
 
@@ -159,7 +160,9 @@ public final class SnapshotPipeline {
     workers.execute(() -> local.delete(id));
   }
 
-  /** Returns one snapshot of each job that has any on this disk. Any thread may call it. */
+  /**
+   * Returns one snapshot of each job that has any on this disk. Any thread may call this method.
+   */
   public Collection<SnapshotId> kept() {
     return local.oneOfEachJob();
   }
@@ -193,7 +196,10 @@ public final class SnapshotPipeline {
     bases.put(jobId, task, checkpointId, snapshot);
   }
 
-  /** Applies a job's new view. It starts uploads whose base is now known, and drops ended ones. */
+  /**
+   * Applies a job's new view. It starts the uploads whose base is now known, and cancels the
+   * uploads of checkpoints that have ended.
+   */
   public void view(JobView view) {
     long jobId = view.getJobId();
     if (view.getEnded()) {
@@ -226,7 +232,10 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** Continues with a snapshot whose ack an earlier process of this agent did not get logged. */
+  /**
+   * Takes over a snapshot from an earlier process of this agent, whose ack has not reached the
+   * coordinators' log.
+   */
   private void resume(JournalEntry entry, JobView view) {
     SnapshotId id = entry.id();
     reports.resumed(id);
@@ -296,9 +305,10 @@ public final class SnapshotPipeline {
   }
 
   /**
-   * Returns whether a snapshot's checkpoint or attempt has ended. Checkpoints may end in any order,
-   * so each one up to the highest announced id has ended unless the view lists it as running. A
-   * higher id has not ended: its barrier has arrived before the view that announces it.
+   * Returns whether a snapshot's checkpoint or attempt has ended. Checkpoints may end in any order.
+   * A checkpoint up to the highest announced id has ended unless the view lists it as running. A
+   * checkpoint with a higher id has not ended; its barrier has merely arrived before the view that
+   * announces it.
    */
   private boolean isOver(SnapshotId id, JobView view) {
     long checkpoint = id.checkpointId();
@@ -316,7 +326,10 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** Deletes the snapshots of ended checkpoints. It keeps the newest completed one for restarts. */
+  /**
+   * Deletes the local snapshots of ended checkpoints. Those of the newest completed checkpoint are
+   * kept for restarts.
+   */
   private void prune(JobView view) {
     List<SnapshotId> over =
         local.ofJob(view.getJobId()).stream()

@@ -76,9 +76,9 @@ public final class TaskRestorer {
   }
 
   /**
-   * Restores a task whose operator had another parallelism in the checkpoint. It downloads the
-   * whole snapshots of the old tasks whose key groups overlap with its own. From the other old
-   * tasks, it downloads only the operator state.
+   * Restores a task whose operator had a different parallelism when the checkpoint was taken. If an
+   * old task's key groups overlap with those of the new task, its whole snapshot is downloaded.
+   * From the other old tasks, only the operator state is downloaded.
    *
    * @return the number of bytes read from the blob store or a local copy
    * @throws io.cairn.storage.state.IncompatibleStateException if the old tasks' state cannot be
@@ -117,8 +117,8 @@ public final class TaskRestorer {
   private long restorePart(RescaledTask request, RescaledTask.OldTask old, Path part)
       throws IOException {
     Cut cut = request.cut();
-    // This also applies to operators without keys, because a sink stores its staged output in key
-    // groups.
+    // Key groups decide even for an operator without keys, because a sink stores its staged output
+    // in key groups.
     if (!KeyGroups.overlap(old.keyGroups(), request.settings().range())) {
       operatorStates.restore(
           new RestoreRequest(cut.root(), old.name(), old.snapshot(), part, null));

@@ -9,19 +9,21 @@ import java.util.Map;
 /**
  * Describes one attempt of a job: everything that an agent needs to know to run its tasks.
  *
- * @param clusterId the id of the cluster that runs the job; a run without a cluster has an id of
- *     its own
+ * @param clusterId the id of the cluster that runs the job; a local run without a cluster has an id
+ *     of its own
  * @param restoredCheckpoint the checkpoint from which the state was restored, or 0 if there is none
  *     or if it belongs to another job
- * @param leavesTransactions whether sinks must not commit the prepared transactions in the restored
- *     state, because another job is still running and commits them
+ * @param leavesTransactions whether sinks must leave the prepared transactions in the restored
+ *     state uncommitted. They must do so if the job that prepared them is still running and will
+ *     commit them itself.
  * @param places the location of every task of the job, in task order
  * @param region the failover region that this attempt runs; the tasks of other regions start and
  *     stop independently
- * @param inherited the rules for restored states that the job's code does not declare
+ * @param inherited what to do if the checkpoint contains a state that the job's code does not
+ *     declare
  * @param formatLevel the cluster's format level; tasks write nothing that needs a higher level
- * @param badRecords the bad-record policies that a user has set to override the job's own, by
- *     operator id
+ * @param badRecords the bad-record policies that a user has set, by operator id; they override the
+ *     policies in the job's code
  */
 public record AttemptSpec(
     String clusterId,
@@ -42,7 +44,8 @@ public record AttemptSpec(
     badRecords = Map.copyOf(badRecords);
     int tasks = definition.plan().tasks();
     if (places.size() != tasks) {
-      throw new IllegalArgumentException(places.size() + " places for " + tasks + " tasks");
+      throw new IllegalArgumentException(
+          places.size() + " task locations were given for " + tasks + " tasks");
     }
     if (jobId <= 0 || attempt <= 0 || restoredCheckpoint < 0) {
       throw new IllegalArgumentException(

@@ -42,8 +42,8 @@ public final class ChainMachine {
   private final Backlog backlog;
 
   /**
-   * Whether the chain has stopped reading. The unread records are in its last snapshot, and the
-   * attempt that restores this snapshot processes them.
+   * Whether the chain has stopped reading. The unread records are in the chain's last snapshot, and
+   * the attempt that restores that snapshot processes them.
    */
   private boolean halted;
 
@@ -113,7 +113,8 @@ public final class ChainMachine {
    *     The watermark of such a stream is ignored. Its barriers are always aligned, so that all
    *     instances have processed the same records at each checkpoint.
    * @param aheadMillis the limit for watermark alignment: the channel is not read while its
-   *     watermark is further ahead of the slowest channel's. {@link Long#MAX_VALUE} means no limit.
+   *     watermark is more than this far ahead of the slowest channel's watermark. {@link
+   *     Long#MAX_VALUE} means no limit.
    */
   public record Role(boolean isSecond, boolean isBroadcast, long aheadMillis) {
     static final Role ONLY = new Role(false, false, Long.MAX_VALUE);
@@ -159,8 +160,9 @@ public final class ChainMachine {
     }
     head.running();
     if (input == null) {
-      // A source's chain has a backlog only if one of its operators used to run in another chain. A
-      // source takes a snapshot as soon as it is triggered, so the backlog is processed now.
+      // A source's chain has a backlog only if one of its operators used to run in another chain.
+      // The whole backlog is processed now, because a source takes its snapshot as soon as it is
+      // triggered and does not wait for the backlog.
       readBacklog(Integer.MAX_VALUE, () -> false);
     }
   }
@@ -181,8 +183,8 @@ public final class ChainMachine {
   }
 
   /**
-   * Sends waiting buffers after the output channel with this port has received credit. The caller
-   * also calls this method when the channel has failed, and it then throws.
+   * Sends waiting buffers after the output channel with this port has received credit. This method
+   * is also called when the channel has failed, and throws in that case.
    *
    * @param now the current time, as for {@link #step}
    */
@@ -274,9 +276,9 @@ public final class ChainMachine {
   }
 
   /**
-   * Returns how many barriers must arrive before the caller should wake the chain. A buffer with
-   * records should always wake it, unless the result is 0. A result of 0 means that the chain is
-   * blocked and that no buffer should wake it.
+   * Returns how many barriers must arrive before the caller should wake the chain. If the result is
+   * positive, a buffer with records should wake the chain too. A result of 0 means that the chain
+   * is blocked, and that no buffer should wake it.
    */
   public int barriersWanted() {
     if (head.isUnaligned()) {

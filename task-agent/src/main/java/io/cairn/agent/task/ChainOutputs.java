@@ -27,8 +27,8 @@ public final class ChainOutputs {
   private static final long WATERMARK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   /**
-   * The interval per channel. A chain with more than 1,000 channels sends watermarks less often, so
-   * that they cost at most 5,000 buffers a second.
+   * The minimum interval between watermarks, per channel of the chain. A chain with more than 1,000
+   * channels thus sends watermarks less often, so that they cost at most 5,000 buffers a second.
    */
   private static final long WATERMARK_NANOS_PER_CHANNEL = WATERMARK_EVERY_NANOS / 1_000;
 
@@ -58,9 +58,9 @@ public final class ChainOutputs {
   public interface Room {
 
     /**
-     * Reserves memory for a buffer that waits. If too much is reserved, this call blocks until
-     * {@link ChainOutputs#credited} has sent some buffers. It has to block, because it is made in
-     * the middle of a record, where the chain cannot end its step.
+     * Reserves memory for a buffer that waits for credit. If too much is reserved, this call blocks
+     * until {@link ChainOutputs#credited} has sent some buffers. Blocking is the only option,
+     * because the call is made in the middle of a record, where the chain cannot end its step.
      */
     void take(int bytes) throws ChannelException, InterruptedException;
 
@@ -100,8 +100,8 @@ public final class ChainOutputs {
   }
 
   /**
-   * Sends waiting buffers after the channel with this port has received credit. The caller also
-   * calls this method when the channel has failed, and it then throws.
+   * Sends waiting buffers after the channel with this port has received credit. This method is also
+   * called when the channel has failed, and throws in that case.
    *
    * @param atNanos the current time of the chain's monotonic clock
    */
@@ -182,8 +182,8 @@ public final class ChainOutputs {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a record has %,d bytes, more than %,d: run this release on each process, and it may"
-                  + " have %,d",
+              "a record has %,d bytes, more than %,d: upgrade all coordinators and agents"
+                  + " to this release, which raises the limit to %,d",
               bytes,
               Elements.MAX_RECORD_BYTES,
               Elements.MAX_BYTES_IN_PIECES));

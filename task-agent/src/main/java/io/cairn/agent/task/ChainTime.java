@@ -158,9 +158,9 @@ final class ChainTime {
   }
 
   /**
-   * Forwards the watermark to the outputs, unless event-time timers have yet to fire for it. The
-   * chain reports itself as idle only if its first operator has no pending results, because the
-   * receivers must wait for such results.
+   * Forwards the watermark to the outputs, unless event-time timers have yet to fire for that
+   * watermark. The chain reports itself as idle only if its first operator has no pending results,
+   * because the receivers must wait for such results.
    *
    * @param now the time of the chain's monotonic clock, in nanoseconds
    */

@@ -69,7 +69,7 @@ final class ElementReader {
     }
     recordEnd = position + header - 1;
     if (recordEnd > limit) {
-      throw new IOException("a record ends beyond its buffer");
+      throw new IOException("a record extends past the end of its buffer");
     }
     input.reset(bytes, position, recordEnd);
     return Kind.RECORD;
@@ -100,7 +100,7 @@ final class ElementReader {
   void endRecord() throws IOException {
     if (input.remaining() != 0) {
       throw new IOException(
-          "the serializer left %d of %d bytes of a record: it must read what it wrote"
+          "the serializer left %d of %d bytes of a record unread: it must read what it wrote"
               .formatted(input.remaining(), recordEnd - position));
     }
     position = recordEnd;
@@ -109,7 +109,7 @@ final class ElementReader {
   Barrier barrier() throws IOException {
     int end = position + Elements.BARRIER_BYTES - 1;
     if (end > limit) {
-      throw new IOException("a barrier ends beyond its buffer");
+      throw new IOException("a barrier extends past the end of its buffer");
     }
     long checkpointId = ByteBuffer.wrap(bytes).getLong(position);
     boolean last = bytes[end - 1] != 0;
@@ -163,7 +163,7 @@ final class ElementReader {
     int value = 0;
     for (int i = 0; i < Elements.MAX_LENGTH_BYTES; i++) {
       if (position == limit) {
-        throw new IOException("a length ends beyond its buffer");
+        throw new IOException("a length field extends past the end of its buffer");
       }
       byte next = bytes[position++];
       value |= (next & 0x7f) << (7 * i);
@@ -171,6 +171,6 @@ final class ElementReader {
         return value;
       }
     }
-    throw new IOException("a length of more than " + Elements.MAX_LENGTH_BYTES + " bytes");
+    throw new IOException("a length field has more than " + Elements.MAX_LENGTH_BYTES + " bytes");
   }
 }

@@ -39,7 +39,10 @@ final class Elements {
   /** The type byte of an idle marker. The element is as long as a barrier. */
   static final byte IDLE = 4;
 
-  /** The size of a piece. The four buffers that a channel has credit for then hold 1 MiB. */
+  /**
+   * The size of a piece. A channel has credit for four buffers, so at most 1 MiB of pieces is in
+   * flight.
+   */
   static final int PIECE_BYTES = 256 << 10;
 
   /** The maximum size of a record. The receiver holds it in memory twice while deserializing it. */

@@ -9,11 +9,12 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>One wrong date must not advance the watermark, because all later records would then be late.
  * But a job that generates or replays future dates has no other timestamps, and its watermark must
- * advance. This class tells the two cases apart by looking at runs. A timestamp is <em>sane</em> if
- * it is within the limit. A <em>run</em> is a series of timestamps beyond the limit with no sane
- * one in between.
+ * advance. To tell the two cases apart, this class uses two terms. A timestamp is <em>sane</em> if
+ * it is at most the job's limit ahead of the wall clock. A <em>run</em> is a series of timestamps
+ * beyond that limit with no sane timestamp in between.
  *
- * <p>Unless the job has set a firm limit, a run is trusted when all of these conditions hold:
+ * <p>Unless the job has set a firm limit, a run is trusted, and then advances the watermark, when
+ * all of these conditions hold:
  *
  * <ul>
  *   <li>Its timestamps increase.
@@ -22,8 +23,8 @@ import java.util.concurrent.TimeUnit;
  *       without a large gap.
  * </ul>
  *
- * <p>A device with a wrong clock causes a large gap, so it is never trusted, however many records
- * it sends. Waiting for these conditions delays results but loses no record.
+ * <p>A device with a wrong clock causes a large gap, so its timestamps are never trusted, however
+ * many records it sends. Waiting for these conditions delays results but loses no record.
  */
 final class FutureTimestamps {
   /**
@@ -43,16 +44,16 @@ final class FutureTimestamps {
   private static final int PROBATION_ADVANCES = 10_000;
 
   /**
-   * How often a run must advance if the source has never seen a sane timestamp. Otherwise {@link
-   * #ADVANCES_AFTER_SANE} applies.
+   * How many times a run's timestamps must increase before the run is trusted, if the source has
+   * never seen a sane timestamp. Otherwise {@link #ADVANCES_AFTER_SANE} applies.
    */
   private static final int ADVANCES_ALONE = 2;
 
   private static final int ADVANCES_AFTER_SANE = 16;
 
   /**
-   * A run continues the sane timestamps if the gap between them is at most this many times the
-   * run's mean step.
+   * A run counts as continuing the sane timestamps if it begins at most this many steps after the
+   * newest sane timestamp. A step is the mean increase between the run's timestamps.
    */
   private static final int STEPS_OF_A_GAP = 4;
 

@@ -72,8 +72,8 @@ final class GroupTimes {
    * Rewinds the restored watermarks that are beyond a limit. This must happen before any new
    * watermark arrives.
    *
-   * <p>A rewound watermark stays one window length ahead of the wall clock. Any window that began
-   * before now may already have been emitted, and must stay closed.
+   * <p>A watermark is rewound only to one window length ahead of the wall clock. The reason is that
+   * any window that began before now may already have been emitted, and must stay closed.
    */
   void rewind(long limit, long wallMillis, Duration windowLength) {
     for (int group = 0; group < before.length; group++) {

@@ -49,7 +49,8 @@ final class HeldList<V> implements OperatorState<V> {
     HeldList<V> list = new HeldList<>(name, serializer, redistribution, state);
     List<byte[]> restored = state.getList(name);
     if (restored != null && redistribution == Redistribution.BROADCAST && !restored.isEmpty()) {
-      // After a rescale there is one copy from each earlier task, and the first one is used.
+      // After a rescale, there is one copy of a broadcast list from each old task. The first copy
+      // is used.
       restored = separate(restored.get(0));
     }
     if (restored != null) {

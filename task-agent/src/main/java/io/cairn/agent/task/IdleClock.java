@@ -4,22 +4,26 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Estimates the current event time of a split that receives no records. The estimate starts at the
- * newest record's timestamp and advances with processing time. It allows for the longest recent
- * delay of a record that arrived while the source was waiting for input. Only the task's thread may
- * use this class.
+ * newest record's timestamp and advances with processing time. It is held back by the longest delay
+ * with which a record has recently arrived. Only records that arrived while the source was waiting
+ * for input count towards that delay. Only the task's thread may use this class.
  *
  * <p>The estimate uses only differences between readings of a monotonic clock. So a wrong wall
  * clock has no effect, and if a user feeds in old records, the watermark stays near their dates.
  * Apache Beam's {@code CustomTimestampPolicyWithLimitedDelay} works in a similar way.
  */
 final class IdleClock {
-  /** The longest delay is taken over the current and the previous period of this length. */
+  /**
+   * Delays are measured in periods of this length. Only the current and the previous period count
+   * towards the longest delay.
+   */
   private static final long FORGOTTEN_AFTER_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private static final long NONE = Long.MIN_VALUE;
 
-  // A delay is a reading of the monotonic clock minus a record's timestamp. The two have different
-  // origins, so a delay is only meaningful when it is subtracted from another reading.
+  // A delay is a reading of the monotonic clock minus a record's timestamp. The clock and the
+  // timestamps have different origins, so a delay means nothing by itself. Subtracting it from a
+  // later clock reading gives an event time again.
   private long lastDelay = NONE;
   private long slowest = NONE;
   private long slowestBefore = NONE;
@@ -56,8 +60,8 @@ final class IdleClock {
   }
 
   /**
-   * Returns the oldest timestamp that is expected of a record that is written at the given reading
-   * of the monotonic clock.
+   * Returns the oldest timestamp that a record is expected to have if it is written when the
+   * monotonic clock shows the given time.
    */
   long eventTimeAt(long millis) {
     // Without a measured delay, the last record's delay is used. It is an upper bound, because that

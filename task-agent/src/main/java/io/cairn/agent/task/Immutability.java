@@ -61,7 +61,8 @@ final class Immutability {
       return true;
     }
     if (type.getPackageName().equals("java.time")) {
-      return Modifier.isFinal(type.getModifiers()); // The classes that are not final include Clock.
+      // The non-final classes, such as Clock, may have mutable subclasses.
+      return Modifier.isFinal(type.getModifiers());
     }
     if (!type.isRecord() || depth == MAX_DEPTH) { // A record type may be recursive.
       return false;

@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * Decides what happens to restored states that a new version of a job no longer declares. If the
- * new version has renamed a state, it would start with an empty one, and the user would not notice
- * the loss. So the restore is refused unless the user has asked to drop the old state.
+ * Decides what happens if a checkpoint contains a state that the new version of a job no longer
+ * declares. The new version may have renamed that state. It would then start with an empty state,
+ * and the user would not notice the loss. So the restore is refused unless the user has asked to
+ * drop the old state.
  *
  * @param checked whether the code must declare all restored states; false for code that has run
  *     before, which is never refused
@@ -70,7 +71,8 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
       refuse(operator, lists);
     }
     String kept =
-        "list '%s' of operator %s is not declared any more, and stays; --drop-state %s/%s drops it";
+        "list '%s' of operator %s is not declared any more, but is kept; --drop-state"
+            + " %s/%s drops it";
     return lists.stream().map(list -> kept.formatted(list, operator, operator, list)).toList();
   }
 
@@ -80,7 +82,7 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
           lost.stream().map(name -> "--drop-state " + operator + "/" + name).toList();
       throw new IncompatibleStateException(
           ("the old version kept state %s of operator %s, which the new one does not declare;"
-                  + " keep the name, or begin without it: %s")
+                  + " keep the state's name, or start without the state: %s")
               .formatted(String.join(", ", lost), operator, String.join(" ", flags)));
     }
   }

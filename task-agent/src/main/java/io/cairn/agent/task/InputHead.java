@@ -90,9 +90,10 @@ final class InputHead implements Head {
    * Returns whether a port must pause because its watermark is too far ahead of the others
    * (watermark alignment).
    *
-   * <p>A pause cannot cause a deadlock. The port's sender has also sent its watermark towards the
-   * slower inputs, so they can catch up. No port pauses while the task expects a barrier, because
-   * the barrier may be queued behind the unread records.
+   * <p>A pause cannot cause a deadlock. The paused port's sender has sent the same watermark on its
+   * other channels, including those that lead to the slower inputs, so those inputs can catch up.
+   * No port pauses while the task expects a barrier, because the barrier may be queued behind the
+   * unread records.
    */
   private boolean isAhead(InputPort<?> port) {
     boolean ahead =
@@ -209,7 +210,8 @@ final class InputHead implements Head {
     ByteReader input = pieced.input();
     T record = port.serializer().read(input);
     if (input.remaining() != 0) {
-      throw new IOException("the serializer left " + input.remaining() + " bytes of a record");
+      throw new IOException(
+          "the serializer left " + input.remaining() + " bytes of a record unread");
     }
     chain.times().begin(0);
     port.receiver().record(record);
@@ -265,9 +267,9 @@ final class InputHead implements Head {
    * Searches the unread buffers for the next checkpoint's barriers, once its alignment has timed
    * out. The snapshot is taken when every channel's barrier has been read or found.
    *
-   * <p>A barrier that has not arrived may be waiting at the sender, behind records that have no
-   * credit. Such a sender gets extra credit. Broadcast channels are not searched, because their
-   * barriers are always aligned.
+   * <p>A barrier that has not arrived may be waiting at the sender, behind records that cannot be
+   * sent for lack of credit. Such a sender gets extra credit. Broadcast channels are not searched,
+   * because their barriers are always aligned.
    */
   @Override
   public void tryUnalignedSnapshot(long atNanos) throws Exception {

@@ -132,12 +132,12 @@ final class InputPort<T> {
 
   /**
    * Searches the unread buffers for the barrier of an unaligned checkpoint. Buffers that an earlier
-   * call has searched in vain are skipped.
+   * call has already searched are skipped.
    *
    * @param lookahead the reader to search with
    * @return whether the barrier was found and the records before it can be stored as in-flight
-   *     records. The result is false for the job's final barrier, and while a record in pieces
-   *     precedes the barrier.
+   *     records. The result is false for the job's final barrier. It is also false while a large
+   *     record that is sent in pieces precedes the barrier.
    */
   boolean holdsBarrier(long checkpointId, ElementReader lookahead) throws IOException {
     if (searchedFor != checkpointId) {
@@ -196,7 +196,9 @@ final class InputPort<T> {
           lookahead.skipRecord();
           collector.add(buffer.bytes(), begin, lookahead.position() - begin);
         } else if (kind == ElementReader.Kind.TIME || kind == ElementReader.Kind.IDLE) {
-          long unused = lookahead.time(); // The sender sends its watermark again after a restore.
+          // Watermarks need not be stored, because the sender sends its watermark again after a
+          // restore.
+          long unused = lookahead.time();
         } else if (lookahead.barrier().checkpointId() == checkpointId) {
           collector.end();
           return;

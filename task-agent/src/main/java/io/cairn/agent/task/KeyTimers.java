@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * name. Only the task's thread may use this class.
  *
  * <p>Up to format level 5, processing-time timers were stored in a map state. An agent of an older
- * release reads only that map, and may take over the task. So the map is written in addition to the
- * rows until the cluster has a higher format level.
+ * release may take over the task, and such an agent reads only that map. So the map is written in
+ * addition to the rows until the cluster has a higher format level.
  */
 final class KeyTimers implements Timers {
   /**
@@ -29,7 +29,10 @@ final class KeyTimers implements Timers {
   private static final String PROCESSING_TIME_ROWS = "cairn.timers.clock";
   private static final String EVENT_TIME_ROWS = "cairn.timers.stream";
 
-  /** The suffix of the name of the state in which {@link NamedTimers} keeps its settings. */
+  /**
+   * Appended to the name of the timers' state to form the name of the state in which {@link
+   * NamedTimers} keeps its settings.
+   */
   private static final String NAMED = ".named";
 
   private static final String NO_NAME = "";
@@ -117,7 +120,8 @@ final class KeyTimers implements Timers {
   Timer named(String name) {
     if (older != null) {
       throw new IllegalStateException(
-          "timer '%s': timers with names need format level %d; run this release on each process"
+          ("timer '%s': timers with names need format level %d; upgrade all coordinators"
+                  + " and agents to this release")
               .formatted(name, FormatLevel.TIMED_ROWS));
     }
     NamedTimers all = named();

@@ -21,8 +21,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   private static final int TIMERS_AT_ONCE = 256;
 
   /**
-   * One hour. In a live stream, an event-time timer that is further ahead of the wall clock cannot
-   * fire soon, so it does not count as a pending result.
+   * One hour. In a live stream, an event-time timer that is more than this far ahead of the wall
+   * clock cannot fire soon, so it does not count as a pending result.
    */
   private static final long DISTANT_TIMER_MILLIS = 3_600_000;
 
@@ -38,7 +38,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   private @Nullable KeyTimers timers;
 
   /**
-   * The event-time timers, or null if the operator has none. With them, {@link #times} is set too.
+   * The event-time timers, or null if the operator has none. If this field is set, {@link #times}
+   * is set too.
    */
   private @Nullable KeyTimers eventTimers;
 
@@ -167,7 +168,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
       return false;
     }
     long next = eventTimers.nextAtMillis();
-    // Long.MAX_VALUE means that there is no timer. It is also the value of the final watermark.
+    // Long.MAX_VALUE means that there is no timer. It must be excluded explicitly, because the
+    // final watermark has the same value.
     return next <= times.time() && next != Long.MAX_VALUE;
   }
 
@@ -221,8 +223,9 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
 
   @Override
   public void endOfInput() throws Exception {
-    // A window operator relies on all due timers having fired. Other operators are left alone,
-    // because a timer that keeps setting itself to a past time would keep the job from ending.
+    // A window operator relies on all due timers having fired before the end of its input. For
+    // other operators the due timers are not fired here, because a timer that keeps setting itself
+    // to a past time would keep the job from ending.
     boolean hasWindows = !context.windowLength().isZero();
     while (hasWindows && timers != null && timers.nextAtMillis() <= wallMillis) {
       fireTimers(wallMillis);

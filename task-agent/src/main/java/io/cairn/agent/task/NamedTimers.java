@@ -15,9 +15,10 @@ import java.util.OptionalLong;
  * use this class.
  *
  * <p>A named timer has a row in {@link TimedRows}, which are sorted by time. It also has a setting
- * in keyed state, which holds the time at which it is really due. Postponing the timer changes only
- * the setting. When the row becomes due, a new row is added for the later time. So a timeout of ten
- * minutes that every record postpones costs one row in ten minutes, rather than one row per record.
+ * in keyed state, which holds the time at which the timer is really due. Postponing the timer
+ * changes only the setting. When the row becomes due, a new row is added for the later time. For
+ * example, if every record postpones a ten-minute timeout, one row is written every ten minutes
+ * instead of one for each record.
  */
 final class NamedTimers {
   private static final long NEVER = Long.MAX_VALUE;

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * callbacks often swallow exceptions.
  *
  * <p>The check needs no lock on the chain's thread. That thread only updates a counter in a plain
- * field when it enters and leaves the operator's code. Another thread sees the counter's value,
- * because the operator's code has handed work over to that thread. After emitting, the other thread
- * checks that the counter has not changed.
+ * field when it enters and leaves the operator's code. The counter's value is visible to another
+ * thread that emits, because handing work over to that thread creates a happens-before relation.
+ * After emitting, the other thread checks that the counter has not changed.
  */
 public abstract class OperatorOutput<R> implements Output<R> {
   private final Caller caller;
@@ -134,7 +134,7 @@ public abstract class OperatorOutput<R> implements Output<R> {
   private IllegalStateException refused() {
     IllegalStateException why =
         new IllegalStateException(
-            "emit is called by a thread for which the operator does not wait: to call a service"
+            "emit was called from a thread that the operator is not waiting for: to call a service"
                 + " without waiting, use Stream.processAsync");
     misuse = why;
     caller.misused(why);

@@ -128,8 +128,9 @@ public final class OutputPort {
   }
 
   /**
-   * Writes the chain's watermark and idle status after the collected records, if they have changed.
-   * This is done only before a barrier and at the end of a buffer, so it costs few bytes.
+   * Writes the chain's watermark and idle status after the collected records, if either has
+   * changed. This is done only before a barrier and at the end of a buffer, so watermarks add few
+   * bytes to the channel.
    */
   private void writeWatermark() {
     if (!hasNewWatermark()

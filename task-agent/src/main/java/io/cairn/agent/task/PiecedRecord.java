@@ -15,7 +15,8 @@ final class PiecedRecord {
   /** Returns an empty record that will have the given size in bytes. */
   static PiecedRecord of(long size) throws IOException {
     if (size < 1 || size > Elements.MAX_BYTES_IN_PIECES) {
-      throw new IOException("a record of " + size + " bytes in pieces");
+      throw new IOException(
+          "a record that is sent in pieces has an invalid size of " + size + " bytes");
     }
     return new PiecedRecord((int) size);
   }
@@ -28,7 +29,8 @@ final class PiecedRecord {
   void add(long left, byte[] from, int at, int size) throws IOException {
     if (left != bytes.length - length || size > left) {
       throw new IOException(
-          "a piece of %d bytes, %d left, after %d of %d"
+          ("a piece of %d bytes does not fit its record: the sender says that %d bytes"
+                  + " remain, but %d of %d have arrived")
               .formatted(size, left, length, bytes.length));
     }
     System.arraycopy(from, at, bytes, length, size);

@@ -39,20 +39,26 @@ final class PreparedTransactions {
     byte version = in.readByte();
     NewerFormat.refuse("the list of a sink's transactions", VERSION, version);
     if (version != VERSION) {
-      throw new IOException("a list of transactions of version " + version + ", not " + VERSION);
+      throw new IOException(
+          "the list of a sink's transactions has version " + version + ", not " + VERSION);
     }
     int count = in.readInt();
     for (int i = 0; i < count; i++) {
       long checkpointId = in.readLong();
       int length = in.readInt();
       if (length < 0 || length > in.available()) {
-        throw new IOException("a transaction of " + length + " bytes in a list that is shorter");
+        throw new IOException(
+            "a transaction of " + length + " bytes does not fit into the rest of its list");
       }
       prepared.add(checkpointId, in.readNBytes(length));
     }
     if (count < 0 || in.available() > 0) {
       throw new IOException(
-          "a list of " + count + " transactions, and " + in.available() + " bytes are left over");
+          "a list of "
+              + count
+              + " transactions is malformed: "
+              + in.available()
+              + " bytes are left over");
     }
     return prepared;
   }
@@ -71,7 +77,7 @@ final class PreparedTransactions {
     for (byte[] bytes : lists) {
       ByteBuffer in = ByteBuffer.wrap(bytes);
       if (bytes.length < Integer.BYTES) {
-        throw new IOException("a list of transactions of " + bytes.length + " bytes");
+        throw new IOException("a list of transactions of " + bytes.length + " bytes is too short");
       }
       if (isSuccessorOf.test(in.getInt())) {
         byte[] list = new byte[in.remaining()];

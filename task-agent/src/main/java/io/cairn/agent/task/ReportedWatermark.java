@@ -7,8 +7,8 @@ final class ReportedWatermark implements WatermarkCombiner.Input {
   private boolean ended;
 
   /**
-   * Registers a watermark from the sender. Any watermark but {@link
-   * WatermarkValues#IDLE_WITHOUT_PROOF} also marks the sender as active.
+   * Registers a watermark from the sender. This also marks the sender as active, unless the value
+   * is {@link WatermarkValues#IDLE_WITHOUT_PROOF}.
    */
   void watermark(long millis) {
     idleAsOf =

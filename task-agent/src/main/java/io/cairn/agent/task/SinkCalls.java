@@ -29,6 +29,6 @@ public interface SinkCalls {
    */
   default void watch(Supplier<Optional<DeliveryProgress>> progress) {}
 
-  /** Stops running calls. Those that have not started are never run. */
+  /** Shuts the queue down. Calls that have not started are never run. */
   void close();
 }

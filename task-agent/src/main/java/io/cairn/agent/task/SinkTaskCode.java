@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * barrier, and commits it when the checkpoint has completed.
  *
  * <p>A {@link SpoolingSink} calls its external system in the background, through {@link SinkCalls}.
- * A snapshot need not list a transaction whose commit is still queued there, for one of two
- * reasons. Either the snapshot is acknowledged only after the queued calls have succeeded, or the
- * sink's own state holds everything that is needed to repeat them.
+ * Once a transaction's commit is queued there, later snapshots no longer list that transaction.
+ * This is safe for one of two reasons, depending on the sink. Either the snapshot is acknowledged
+ * only after the queued calls have succeeded, or the sink's own state holds everything that is
+ * needed to repeat those calls.
  */
 public final class SinkTaskCode<T> implements RecordCode<T> {
   private final Sink<T> sink;

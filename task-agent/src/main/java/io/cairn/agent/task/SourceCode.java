@@ -136,7 +136,10 @@ public final class SourceCode<T> implements TaskCode {
     return time == null ? "" : time.slowest();
   }
 
-  /** Returns whether the input has ended. A source that was only {@link #halt halted} has not. */
+  /**
+   * Returns whether the input has ended. The result is false for a source that was only {@link
+   * #halt halted}.
+   */
   boolean hasEnded() {
     return ended;
   }
@@ -182,7 +185,8 @@ public final class SourceCode<T> implements TaskCode {
     output.begin();
     if (source instanceof SplitSource<?> splitSource) {
       List<byte[]> splits = splitSource.splits();
-      // The entry may be left from a version of the job in which this was not a split source.
+      // This entry may be left over from a version of the job in which the source was not a
+      // SplitSource.
       state.remove(OperatorStateNames.USER);
       state.putList(OperatorStateNames.SPLITS, OperatorStateStore.Redistribution.SPLIT, splits);
     } else {

@@ -41,7 +41,10 @@ public final class SourceTime<T> {
   private final Map<String, SplitWatermark> splitsById = new TreeMap<>();
   private final List<SplitWatermark> splits = new ArrayList<>();
 
-  /** The combiner's inputs. The first one represents all ended splits, and the others follow. */
+  /**
+   * The combiner's inputs. The first one represents all ended splits together. It is followed by
+   * one input for each remaining split.
+   */
   private final List<WatermarkCombiner.Input> inputs = new ArrayList<>();
 
   private final ReportedWatermark ended = new ReportedWatermark();
@@ -67,7 +70,8 @@ public final class SourceTime<T> {
     }
     if (context.formatLevel() < FormatLevel.TIMED_ROWS) {
       throw new IllegalStateException(
-          "withWatermarks needs format level %d: run this release on each process"
+          ("withWatermarks needs format level %d: upgrade all coordinators and agents to"
+                  + " this release")
               .formatted(FormatLevel.TIMED_ROWS));
     }
     SourceTime<T> time =
@@ -159,10 +163,10 @@ public final class SourceTime<T> {
   /**
    * Decides what to do with restored watermarks that are far ahead of the wall clock.
    *
-   * <p>If all of them are far ahead, the stream really has future timestamps, and they are kept. If
-   * only some are far ahead, or a user has asked for a rewind, those that are far ahead are
-   * dropped. New records then determine these watermarks again. Dropping them is always safe,
-   * because keyed tasks store their own watermarks.
+   * <p>If all restored watermarks are far ahead, the stream really has future timestamps, so the
+   * watermarks are kept. If only some are far ahead, or a user has asked for a rewind, those that
+   * are far ahead are dropped. New records then determine these watermarks again. Dropping them is
+   * always safe, because keyed tasks store their own watermarks.
    */
   private void judgeRestored(long limit) {
     LongSummaryStatistics known =
@@ -265,8 +269,9 @@ public final class SourceTime<T> {
     if (sendsProofs) {
       return wallMillis - (nowMillis - asOf);
     }
-    // Agents of release 0.3.0 do not know idle markers. They either wait for a sender's watermark
-    // or ignore the sender.
+    // Agents of release 0.3.0 do not know idle markers. They can only wait for a sender's watermark
+    // or ignore the sender. So they are made to wait if this watermark still advances while the
+    // splits are idle, and to ignore this sender otherwise.
     return splits.stream().anyMatch(SplitWatermark::followsClock)
         ? WatermarkValues.ACTIVE
         : WatermarkValues.UNTIL_FURTHER_NOTICE;

@@ -7,10 +7,10 @@ import io.cairn.api.Watermarks;
  * thread may use this class. All times other than timestamps and watermarks are milliseconds of a
  * monotonic clock.
  *
- * <p>A <em>proof</em> is the source's confirmation that it has read the split to its end. The split
- * becomes idle after two proofs that are at least the idle timeout apart, with no record in
- * between. It is idle only <em>as of</em> its last proof. Without a new proof, neither that time
- * nor the watermark advances.
+ * <p>A <em>proof</em> is the source's confirmation that it has read the split to its current end.
+ * The split becomes idle after two proofs that are at least the idle timeout apart, with no record
+ * in between. The split is known to be idle only <em>as of</em> the time of its last proof. Without
+ * a new proof, neither that time nor the watermark advances.
  *
  * <p>Each proof for an idle split advances the watermark, unless the job has chosen to wait for
  * idle splits. The new watermark is the estimate of the {@link IdleClock}, minus the idle timeout
@@ -18,9 +18,9 @@ import io.cairn.api.Watermarks;
  */
 final class SplitWatermark implements WatermarkCombiner.Input {
   /**
-   * If the source cannot check the split for this long, the idle timeout starts again. The
-   * producers were probably cut off as well, and need time to deliver the records that they have
-   * buffered.
+   * If the source cannot check the split for this long, the idle timeout starts again. Such an
+   * outage has probably cut off the split's producers as well, and they need time to deliver the
+   * records that they have buffered.
    */
   private static final long OUTAGE_MILLIS = 3_000;
 
@@ -54,8 +54,8 @@ final class SplitWatermark implements WatermarkCombiner.Input {
   private long unprovenSince = NONE;
 
   /**
-   * The last timestamp that was far ahead of the wall clock. {@link #futureRun} is its {@link
-   * FutureTimestamps#run}.
+   * The last timestamp that was far ahead of the wall clock. {@link #futureRun} is the number of
+   * the {@link FutureTimestamps#run run} that this timestamp belongs to.
    */
   private long future;
 
@@ -126,8 +126,9 @@ final class SplitWatermark implements WatermarkCombiner.Input {
 
   /**
    * Gives the newest timestamp to the {@link IdleClock}, at the start of a step of the chain. The
-   * poll that read the record cannot do this. It knows only the time at which its step began, and a
-   * slow operator can make a step last long.
+   * {@link IdleClock} needs a clock reading that was taken after the record was read. The poll that
+   * read the record has no such reading: it knows only when its step began, which may be long ago
+   * if an operator is slow.
    */
   void step(long nowMillis) {
     if (newest > clocked) {

@@ -32,7 +32,10 @@ public interface TaskCode {
     return millis;
   }
 
-  /** Passes the watermark of only the second of two inputs. It is called before {@link #time}. */
+  /**
+   * Passes the watermark of the second input alone, for an operator with two inputs. This method is
+   * called before {@link #time}.
+   */
   default void timeOfOther(long millis) {}
 
   /**

@@ -118,10 +118,10 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
       }
       write(record);
       passToSteps(record);
-      // A key selector may throw this. It is too late to reject the record, because other consumers
-      // may have received it.
+      // A key selector may throw this exception. It is too late to reject the record, because other
+      // consumers may already have received it.
     } catch (BadRecordException e) {
-      throw new IllegalStateException("a record cannot be sent on: " + e.getMessage(), e);
+      throw new IllegalStateException("a record cannot be sent downstream: " + e.getMessage(), e);
     }
   }
 

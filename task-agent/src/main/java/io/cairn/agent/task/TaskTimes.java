@@ -15,8 +15,9 @@ public final class TaskTimes {
   private static final int ONE_OF = 64;
 
   /**
-   * The number of polls that are timed after a poll that found the source idle. A source that works
-   * at full speed is never idle, so it does not pay for reading the clock.
+   * The number of polls that are timed after a poll that found the source idle. Other polls are not
+   * timed, so a source that works at full speed and is never idle avoids the cost of reading the
+   * clock.
    */
   private static final int TIMED_POLLS = 1_024;
 

@@ -11,24 +11,31 @@ import java.util.List;
  * inputs. Idle inputs are left out, however old their watermarks are. If no input is active, the
  * candidate is the highest watermark of all inputs.
  *
- * <p>The candidate cannot be used at once. An input that was idle a moment ago may have new
- * records, which a stalled task, a slow network or an unreachable server is delaying. So an idle
- * input repeatedly reports "idle as of time T". Such a report is called a <em>proof</em>. The
- * combiner samples the candidate together with the current time. The watermark advances to a sample
- * only when every idle input has a proof for the sample's time or later.
+ * <p>The candidate cannot be used at once. An input that was idle a moment ago may have new records
+ * that are still on their way, delayed by a stalled task, a slow network or an unreachable server.
+ * So an idle input repeatedly reports "idle as of time T". Such a report is called a
+ * <em>proof</em>. The combiner regularly takes a <em>sample</em>, which is the candidate together
+ * with the current time. The watermark advances to a sample's candidate only when every idle input
+ * has a proof for the sample's time or later.
  *
- * <p>Any record that an idle input sends after that was written after the records that produced the
- * sample. So the record is late only if it really is out of order. While proofs arrive, this rule
- * delays the watermark by one round of proofs. If they stop for any reason, the watermark stops
- * too. Event time is never compared with T, so the rule also works when a job replays old data.
+ * <p>Suppose that an idle input sends a record after such a proof. That record was written after
+ * the sample was taken, and so after the records that produced the sample's candidate. It is
+ * therefore late only if it really is out of order.
+ *
+ * <p>While proofs arrive, this rule delays the watermark by the interval between two proofs. If the
+ * proofs stop for any reason, the watermark stops too. Event time is never compared with T, so the
+ * rule also works when a job replays old data.
  */
 final class WatermarkCombiner {
-  /** The minimum time between samples. Proofs are sent every 200 ms, so more would gain little. */
+  /**
+   * The minimum time between samples. Proofs are sent only every 200 ms, so sampling more often
+   * would gain little.
+   */
   private static final long SAMPLE_EVERY_MILLIS = 100;
 
   /**
-   * The maximum number of samples, which is enough for proofs that are 6 s old. With older proofs,
-   * the watermark advances in bursts.
+   * The maximum number of samples, which is enough if proofs arrive up to 6 s late. If they arrive
+   * later, the watermark advances in bursts.
    */
   private static final int MOST_SAMPLES = 64;
 
@@ -91,7 +98,8 @@ final class WatermarkCombiner {
    */
   void step(long atMillis, long limit) {
     if (atMillis < nowMillis) {
-      // The clock was set back, so new proofs would not reach the samples' times for a while.
+      // The clock was set back. Drop the samples, because their times are now in the future, and no
+      // new proof would cover them for a while.
       samples.clear();
     }
     nowMillis = atMillis;
@@ -147,7 +155,8 @@ final class WatermarkCombiner {
       // into the future just because the plausible inputs are idle.
       candidate = greatestSaneIdle;
     }
-    if (proof == WatermarkValues.UNTIL_FURTHER_NOTICE) { // No input sends proofs to wait for.
+    // No idle input sends proofs, so there is nothing to wait for.
+    if (proof == WatermarkValues.UNTIL_FURTHER_NOTICE) {
       samples.clear();
       advanceTo(candidate);
     } else {

@@ -18,12 +18,12 @@ final class WatermarkValues {
   /** The final watermark, which says that the input has ended. */
   static final long END = Long.MAX_VALUE;
 
-  /** The idle time of an input that is not idle. */
+  /** The "idle as of" value of an input that is not idle. */
   static final long ACTIVE = Long.MIN_VALUE;
 
   /**
-   * The idle time of an input that has sent {@link #IDLE_WITHOUT_PROOF}, and so is idle without
-   * proofs.
+   * The "idle as of" value of an input that has sent {@link #IDLE_WITHOUT_PROOF}. Such an input
+   * counts as idle until it sends a watermark again.
    */
   static final long UNTIL_FURTHER_NOTICE = Long.MAX_VALUE;
 

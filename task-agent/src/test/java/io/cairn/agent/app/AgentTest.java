@@ -249,7 +249,7 @@ class AgentTest {
     send(right.toBuilder().setSpec(other).build());
     awaitPhase(1, TaskPhase.TASK_PHASE_FAILED, 1);
     String reason = coordinator.statuses(1, TaskPhase.TASK_PHASE_FAILED).get(0).getReason();
-    assertTrue(reason.contains("another graph") && reason.contains("64"), reason);
+    assertTrue(reason.contains("different graph") && reason.contains("64"), reason);
   }
 
   @Test

@@ -62,7 +62,7 @@ class MetricsPortTlsTest {
         Authentication.off());
   }
 
-  /** Connects anew each time. */
+  /** Opens a new connection each time. */
   private HttpResponse<String> get(String scheme, MetricsPort server) throws Exception {
     HttpClient client =
         HttpClient.newBuilder()

@@ -83,7 +83,9 @@ class DataPlaneTest {
   void anOlderAttemptIsRefusedForGood() throws Exception {
     deploy(receiver, new ChannelKey(1, 3, 0, 0, 1));
     String refusal = refusal(open(new ChannelKey(1, 2, 0, 0, 1)));
-    assertTrue(refusal.contains("refused by agent a2: the attempt is over there"), refusal);
+    assertTrue(
+        refusal.contains("refused by agent a2: the attempt has ended on the receiving agent"),
+        refusal);
   }
 
   /** It may have more state to fetch than this one, over a slower line. */
@@ -129,7 +131,7 @@ class DataPlaneTest {
     input.close();
     ChannelEvents.send(output, (byte) 0);
     String failure = String.valueOf(events.failures.poll(10, TimeUnit.SECONDS));
-    assertTrue(failure.contains("the attempt is over there"), failure);
+    assertTrue(failure.contains("the attempt has ended on the receiving agent"), failure);
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** Notes what the tasks of one attempt report, and lets a test wait for it. Any thread. */
+/** Records what the tasks of one attempt report, and lets a test wait for it. Thread-safe. */
 final class Recorder implements TaskListener {
   static final Duration PATIENCE = Duration.ofMinutes(1);
 

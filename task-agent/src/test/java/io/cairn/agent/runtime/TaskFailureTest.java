@@ -68,7 +68,7 @@ class TaskFailureTest {
           throw new InterruptedException("no more");
         });
     endings.put(
-        "InterruptedException: the job's own code interrupted it",
+        "InterruptedException: the job's own code interrupted the task",
         (record, out) -> Thread.currentThread().interrupt());
     endings.put(
         "TaskFailureTest.Unspeakable (its message cannot be read:"

@@ -70,7 +70,7 @@ class ElementsTest {
     Exception e =
         assertThrows(IllegalArgumentException.class, () -> older.record(new byte[size], size));
     assertTrue(e.getMessage().contains("1,048,576 bytes"), e.getMessage());
-    assertTrue(e.getMessage().contains("run this release on each process"), e.getMessage());
+    assertTrue(e.getMessage().contains("upgrade all coordinators and agents"), e.getMessage());
   }
 
   @Test
