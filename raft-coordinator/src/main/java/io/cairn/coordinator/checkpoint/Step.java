@@ -20,8 +20,8 @@ public record Step(ClusterState next, List<Outcome> outcomes, List<Change> chang
   }
 
   /**
-   * Returns whether the batch has events and all of them are mere {@linkplain Change#isProgress
-   * progress}.
+   * Returns whether the batch has events, and all of them only report {@linkplain Change#isProgress
+   * the progress of tasks}.
    */
   public boolean isProgress() {
     return !changes.isEmpty() && changes.stream().allMatch(Change::isProgress);

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
 /**
  * Encodes many acks of one checkpoint as the columns of an {@link AckRun} message. A checkpoint of
  * 10,000 tasks has 10,000 acks that are nearly equal: they have the same job, attempt and id, and
- * one or two segments per agent. In columns an ack takes about 25 bytes, and as a separate message
- * about 250.
+ * one or two segments per agent. An ack takes about 25 bytes in columns, but about 250 bytes as a
+ * separate message.
  *
  * <p>Decoded acks share their paths and lists of paths. A state with 100,000 handles therefore
  * holds each path once per run, and not once per task.
@@ -134,7 +134,7 @@ public final class AckRunCodec {
   private static int checkedCount(AckRun run) throws IOException {
     int count = run.getTasksCount();
     if (count > JobGraph.MAX_TASKS) {
-      throw new IOException("no job has " + count + " tasks");
+      throw new IOException("it has " + count + " acks, more than a job can have tasks");
     }
     int inlines = run.getInlinesCount() == 0 ? count : run.getInlinesCount();
     if (IntStream.of(

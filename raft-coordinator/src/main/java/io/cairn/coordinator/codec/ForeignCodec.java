@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * Converts a checkpoint of another cluster to and from the form in which events and snapshots store
- * it. Its handles are stored as a run of acks, which names each segment only once.
+ * it. The checkpoint's snapshot handles are stored as an {@code AckRun}, because that encoding
+ * names each segment only once.
  */
 final class ForeignCodec {
   private ForeignCodec() {}

@@ -29,7 +29,8 @@ final class JobAssembly {
   private SegmentSet missing = SegmentSet.EMPTY;
 
   /**
-   * Starts with the job's own record, which lacks everything that is stored in separate records.
+   * Starts with the job's main record. That record lacks the attempt, the checkpoints and the
+   * segments, which follow in separate records.
    */
   JobAssembly(JobState job) {
     this.job = job;
@@ -53,7 +54,7 @@ final class JobAssembly {
         missing = missing.plus(path);
       }
     } else {
-      throw new IllegalArgumentException("a record in the wrong place");
+      throw new IllegalArgumentException("a record is in the wrong position");
     }
   }
 

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes and decodes the metadata files of checkpoints. A file has the magic {@code CRNMETA1}, a
- * {@link StoredMetadata} message, and a CRC32C of both (4 bytes, big-endian). The bytes depend only
- * on the checkpoint, so every leader writes the same file.
+ * Encodes and decodes the metadata files of checkpoints. A file consists of the magic number {@code
+ * CRNMETA1}, a {@link StoredMetadata} message, and a CRC32C of these two parts (4 bytes,
+ * big-endian). The bytes depend only on the checkpoint, so every leader writes the same file.
  */
 public final class MetadataCodec {
   private static final String MAGIC_TEXT = "CRNMETA1";

@@ -39,7 +39,7 @@ final class OneOfFormat implements ValueFormat {
     }
     Field field = type.getAnnotation(Field.class);
     if (field == null || formats.put(field.value()[0], TypeFormats.of(type, null)) != null) {
-      throw new IllegalStateException(type.getName() + " needs a number of its own");
+      throw new IllegalStateException(type.getName() + " needs a unique field number");
     }
     fields.put(type, field.value()[0]);
   }
@@ -49,7 +49,7 @@ final class OneOfFormat implements ValueFormat {
     return formats.keySet();
   }
 
-  /** Returns the record types by their field numbers. */
+  /** Returns a map from field number to record type. */
   SortedMap<Integer, Class<?>> kinds() {
     SortedMap<Integer, Class<?>> kinds = new TreeMap<>();
     fields.forEach((kind, field) -> kinds.put(field, kind));
@@ -61,12 +61,13 @@ final class OneOfFormat implements ValueFormat {
     return Objects.requireNonNull(formats.get(fields.get(kind)));
   }
 
-  /** Writes the value in the field of its type. */
+  /** Writes the value under the field number that belongs to its record type. */
   void write(WireBuffer out, Object value) {
     Integer field = fields.get(value.getClass());
     ValueFormat format = field == null ? null : formats.get(field);
     if (field == null || format == null) {
-      throw new IllegalArgumentException("no kind of record that is written: " + value.getClass());
+      throw new IllegalArgumentException(
+          "this record type has no field number: " + value.getClass());
     }
     format.write(out, field, value, true);
   }
@@ -93,7 +94,8 @@ final class OneOfFormat implements ValueFormat {
   public Object read(CodedInputStream in, int tag, @Nullable Object before) throws IOException {
     ValueFormat format = formats.get(WireFormat.getTagFieldNumber(tag));
     if (format == null) {
-      throw new IOException("field " + WireFormat.getTagFieldNumber(tag) + " is of no kind");
+      throw new IOException(
+          "field " + WireFormat.getTagFieldNumber(tag) + " belongs to no known record type");
     }
     return format.read(in, tag, null);
   }

@@ -28,7 +28,8 @@ public final class RecordCodec {
     try {
       return as.parseFrom(encode(record));
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException(record.getClass() + " is written as another message", e);
+      throw new IllegalStateException(
+          record.getClass() + " does not match the requested message type", e);
     }
   }
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads a record as a protobuf message, with the field numbers from the {@link Field}
- * annotations of its components. The bytes are the same that protobuf itself would write. The
- * format of each type is derived once, by reflection. This class is immutable.
+ * annotations of its components. The bytes are the same as those that the protobuf library would
+ * write. The format of each type is derived once, by reflection. This class is immutable.
  */
 final class RecordFormat {
   private static final ClassValue<RecordFormat> ALL =
@@ -37,7 +37,10 @@ final class RecordFormat {
    */
   record Leaf(
       int field, int slot, Getter getter, ValueFormat format, List<RecordComponent> components) {
-    /** Returns whether the field may be written below its format level. */
+    /**
+     * Returns whether the field may be written even before the cluster has reached the field's
+     * format level.
+     */
     boolean isIgnorable() {
       return components.stream()
           .map(component -> component.getAnnotation(Field.class))
@@ -45,7 +48,10 @@ final class RecordFormat {
     }
   }
 
-  /** The path from a message's record to a component, as the components on it and their getters. */
+  /**
+   * The path from a message's record to a nested component. It lists the components along the way
+   * and their getters.
+   */
   private record Path(List<RecordComponent> components, List<Function<Object, Object>> steps) {
     static final Path START = new Path(List.of(), List.of());
 
@@ -138,7 +144,7 @@ final class RecordFormat {
     return built(read);
   }
 
-  /** Returns the record that an empty message stands for. */
+  /** Returns the record that results from decoding an empty message. */
   Object empty() {
     return built(new @Nullable Object[leaves.length]);
   }
@@ -146,7 +152,7 @@ final class RecordFormat {
   private Object built(@Nullable Object[] read) {
     Object value = whole.of(read);
     if (value == null) {
-      throw new IllegalStateException("a message is always a record");
+      throw new IllegalStateException("decoding a message produced no record");
     }
     return value;
   }
@@ -154,7 +160,8 @@ final class RecordFormat {
   /** Collects the fields of a record, including the fields of its flattened records. */
   private record Layout(List<Leaf> found, TreeMap<Integer, Leaf> fields) {
     /**
-     * Collects the fields of a record whose components belong directly to the message.
+     * Collects the fields of a record whose components are stored directly in the message, and not
+     * in a nested message.
      *
      * @param numbers the field numbers of its components; empty if the components declare their own
      */
@@ -185,7 +192,8 @@ final class RecordFormat {
     }
 
     /**
-     * Returns a component's field number. Components beyond the list count on from the last number.
+     * Returns a component's field number. If the list has fewer numbers than there are components,
+     * the remaining components are numbered consecutively after the list's last number.
      */
     private static int numberOf(int[] numbers, int component) {
       int last = numbers.length - 1;
@@ -232,7 +240,7 @@ final class RecordFormat {
       found.add(leaf);
       for (int field : all) {
         if (fields.put(field, leaf) != null) {
-          throw new IllegalStateException("two components are field " + field);
+          throw new IllegalStateException("two components have the field number " + field);
         }
       }
       return read -> nullable && read[slot] == null ? null : format.finish(read[slot]);

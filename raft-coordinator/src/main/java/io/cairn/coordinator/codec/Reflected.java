@@ -66,7 +66,7 @@ public final class Reflected {
     try {
       return search.in(MethodHandles.privateLookupIn(type, MethodHandles.lookup()));
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(type + " cannot be looked into", e);
+      throw new IllegalStateException(type + " cannot be accessed by reflection", e);
     }
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The format of lists, sets and maps. Each element is written as its own field, except that numbers
- * are written together in one field.
+ * use protobuf's packed encoding and share one field.
  *
  * @param elements returns the elements of a collection
  * @param of builds the collection from its elements
@@ -32,7 +32,7 @@ record RepeatedFormat(
     for (Object each : entries) {
       Map.Entry<?, ?> entry = (Map.Entry<?, ?>) each;
       if (map.put(entry.getKey(), entry.getValue()) != null) {
-        throw new IllegalArgumentException(entry.getKey() + " is named twice");
+        throw new IllegalArgumentException(entry.getKey() + " occurs twice as a map key");
       }
     }
     return map;
@@ -82,7 +82,8 @@ record RepeatedFormat(
     @Override
     public void write(WireBuffer out, int field, Object of, boolean always) {
       Map.Entry<?, ?> entry = (Map.Entry<?, ?>) of;
-      boolean all = key instanceof Texts && value instanceof Texts; // as protobuf's own maps do
+      // protobuf's own string maps write empty keys and values too
+      boolean all = key instanceof Texts && value instanceof Texts;
       int begun = out.begin(field);
       key.write(out, 1, entry.getKey(), all);
       value.write(out, 2, entry.getValue(), all);
@@ -111,7 +112,7 @@ record RepeatedFormat(
 
     @Override
     public Object finish(@Nullable Object read) {
-      throw new IllegalStateException("entries are elements of a list");
+      throw new IllegalStateException("a map entry can only be read as part of a map");
     }
   }
 }

@@ -15,13 +15,13 @@ import java.util.Map;
 
 /**
  * The format level that a cluster must have before an event may be written. It is the highest
- * {@link Field#level} of the event's type, and of the fields, enum constants and settings that
+ * {@link Field#level} among the event's type and all the fields, enum constants and settings that
  * would be written. A field that is absent or {@link Field#ignorable} requires no level.
  *
  * <p>The level is computed by reflection for each event, which is fast enough for commands but not
  * for acks. This class has no side effects.
  *
- * @param feature the feature that requires the level, in words for a user; empty at the first level
+ * @param feature the feature that requires the level, described for users; empty if the level is 1
  */
 public record RequiredLevel(int level, String feature) {
   private static final RequiredLevel FIRST = new RequiredLevel(FormatLevel.FIRST, "");
@@ -49,7 +49,7 @@ public record RequiredLevel(int level, String feature) {
     }
   }
 
-  /** Returns the higher of the two, or this one if their levels are equal. */
+  /** Returns the requirement with the higher level, or this one if the levels are equal. */
   public RequiredLevel max(RequiredLevel other) {
     return other.level > level ? other : this;
   }
@@ -71,7 +71,7 @@ public record RequiredLevel(int level, String feature) {
         highest = highest.max(ofValue(repeated.element(), element));
       }
     } else if (value instanceof Event.AckRun run) {
-      for (Ack ack : run.acks()) { // its columns hold the fields of these two records
+      for (Ack ack : run.acks()) { // a run's columns hold the fields of the two records below
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotHandle.class), ack.handle()));
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotStats.class), ack.stats()));
       }
@@ -100,8 +100,8 @@ public record RequiredLevel(int level, String feature) {
   }
 
   /**
-   * Returns whether the field would be written. It asks the writer itself, so that the two cannot
-   * disagree.
+   * Returns whether the field would be written. This method writes the field to a scratch buffer,
+   * so its answer always agrees with the real encoding.
    */
   private static boolean isWritten(RecordFormat.Leaf leaf, Object value) {
     WireBuffer bytes = new WireBuffer(EXPECTED_BYTES);

@@ -14,9 +14,10 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Writes and reads the whole replicated state as a Raft snapshot. A snapshot has the magic {@code
- * CRNSNAP1}, the {@link SnapshotRecords}, and a CRC32C of both. The last record holds the state's
- * hash, which is verified after reading. The caller must buffer the streams.
+ * Writes and reads the whole replicated state as a Raft snapshot. A snapshot consists of the magic
+ * number {@code CRNSNAP1}, the {@link SnapshotRecords}, and a CRC32C of these two parts. The last
+ * record holds the state's hash, which is verified after reading. The caller must buffer the
+ * streams.
  */
 public final class SnapshotCodec {
   private static final String MAGIC_TEXT = "CRNSNAP1";

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotReader {
   /**
-   * The version of snapshots from format level 2 on. It makes a release that knows no levels refuse
-   * them.
+   * The version that snapshots have from format level 2 on. Releases from before format levels
+   * existed do not know this version, and therefore refuse such snapshots.
    */
   static final int VERSION = 2;
 
@@ -46,7 +46,7 @@ final class SnapshotReader {
     if (record instanceof SnapshotRecords.Header first) {
       begin(first);
     } else if (header == null) {
-      throw new IllegalArgumentException("a snapshot begins with a header");
+      throw new IllegalArgumentException("the first record is not a header");
     } else if (record instanceof AgentState agent) {
       agents = agents.plus(agent.id(), agent);
     } else if (record instanceof RequestLog.Answer answer) {
@@ -78,7 +78,8 @@ final class SnapshotReader {
   private void acceptOfJob(Object record) {
     JobAssembly job = open;
     if (job == null) {
-      throw new IllegalArgumentException("a part of a job before any job");
+      throw new IllegalArgumentException(
+          "a record that belongs to a job comes before the first job");
     }
     job.accept(record);
   }

@@ -31,8 +31,8 @@ import java.util.List;
 @Reserved("12 to 16, 20 to 29")
 final class SnapshotRecords {
   /**
-   * The longest record. It is many times the size of an attempt with 10,000 placements of up to 60
-   * bytes.
+   * The maximum size of a record. The limit is many times the size of the largest attempt, which
+   * has 10,000 placements of up to 60 bytes each.
    */
   static final int MAX_BYTES = 16 << 20;
 
@@ -59,7 +59,7 @@ final class SnapshotRecords {
 
   private SnapshotRecords() {}
 
-  /** The fields that exist once per cluster. The first format level is stored as 0. */
+  /** The fields that exist once per cluster. Format level 1 is stored as 0. */
   @Field(1)
   record Header(
       @Field(1) int version,
@@ -72,7 +72,10 @@ final class SnapshotRecords {
       @Field(8) long lastSettingsChange,
       @Field(value = 9, level = 2) int formatLevel) {}
 
-  /** Segments of a job that are condemned, and those that the blob store has lost. */
+  /**
+   * A job's condemned segments, which are waiting to be deleted, and its segments that are missing
+   * from the blob store.
+   */
   @Field(9)
   record Segments(
       @Field(1) List<SegmentPath> condemned,

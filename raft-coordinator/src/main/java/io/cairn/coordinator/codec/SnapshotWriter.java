@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Writes a state as the records of a snapshot. An instance is used once, by one thread. */
 final class SnapshotWriter {
-  /** The most paths in one record. A path has about 100 bytes. */
+  /** The maximum number of paths in one record. A path has about 100 bytes. */
   private static final int PATHS_PER_RECORD = 1_000;
 
   private final OutputStream out;
@@ -26,7 +26,8 @@ final class SnapshotWriter {
 
   /** Writes all records except the end marker, and returns their number. */
   long write(ClusterState state) throws IOException {
-    // The first level is left out, so that a release that knows no levels can read the snapshot.
+    // Format level 1 is not written, so that releases from before format levels existed can still
+    // read the snapshot.
     int format = state.members().format();
     int level = format == FormatLevel.FIRST ? 0 : format;
     put(

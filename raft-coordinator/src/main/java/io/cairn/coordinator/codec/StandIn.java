@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Maps a type to a substitute record that is stored in its place. It is needed if the type's
- * components differ from its stored fields.
+ * Maps a type to a substitute record that is stored in its place. A substitute is needed if the
+ * type's components differ from its stored fields.
  *
  * @param type the substitute's type
  * @param to converts a value to its substitute

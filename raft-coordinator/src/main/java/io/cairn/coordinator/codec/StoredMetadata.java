@@ -21,9 +21,11 @@ import java.util.List;
  * @param kind why it was requested
  * @param requestedWallMillis the time of the request, for display
  * @param handles one handle per task, in task order
- * @param floors the id counters that another cluster must exceed when it restores the checkpoint
- * @param savepoint the savepoint's name; empty for other checkpoints. The paths in the handles are
- *     relative to this file's directory for a savepoint, and to the job's root otherwise
+ * @param floors the values of the id counters. Another cluster that restores the checkpoint must
+ *     allocate its ids above these values
+ * @param savepoint the savepoint's name; empty for other checkpoints. In a savepoint, the paths in
+ *     the handles are relative to this file's directory. In other checkpoints, they are relative to
+ *     the job's root
  */
 public record StoredMetadata(
     @Field(1) int version,

@@ -91,8 +91,9 @@ final class TypeFormats {
   }
 
   /**
-   * Returns the format of a record, which is normally a message. A wrapper with a single component
-   * and no annotation, such as an id, is stored like that component.
+   * Returns the format of a record, which is normally stored as a message. The exception is a
+   * record with a single component that has no annotation, such as an id. Such a record is stored
+   * as the value of that component.
    */
   private static ValueFormat ofRecord(Class<?> type, @Nullable Field field) {
     StandIn other = StandIn.of(type);
@@ -107,7 +108,7 @@ final class TypeFormats {
           RecordFormat.of(type), Function.identity(), Function.identity(), sparse);
     }
     if (components.length != 1) {
-      throw new IllegalStateException("the components of " + type + " have no numbers");
+      throw new IllegalStateException("the components of " + type + " have no field numbers");
     }
     Function<Object, Object> value = Reflected.getter(components[0]);
     MethodHandle constructor = Reflected.constructor(type);

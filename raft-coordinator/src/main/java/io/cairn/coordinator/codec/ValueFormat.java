@@ -32,10 +32,11 @@ interface ValueFormat {
    */
   Object finish(@Nullable Object read);
 
-  /** Throws if the tag has another wire type than expected. */
+  /** Throws if the tag's wire type is not the expected one. */
   static void expect(int wireType, int tag) throws IOException {
     if (WireFormat.getTagWireType(tag) != wireType) {
-      throw new IOException("field " + WireFormat.getTagFieldNumber(tag) + " is of another type");
+      throw new IOException(
+          "field " + WireFormat.getTagFieldNumber(tag) + " has the wrong wire type");
     }
   }
 

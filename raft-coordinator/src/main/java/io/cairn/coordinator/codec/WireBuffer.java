@@ -49,7 +49,7 @@ final class WireBuffer {
     return next;
   }
 
-  /** Writes the lowest bytes of the value in little-endian order. */
+  /** Writes the {@code width} least significant bytes of the value, in little-endian order. */
   void fixed(long value, int width) {
     room(width);
     for (int i = 0; i < width; i++) {
@@ -76,7 +76,7 @@ final class WireBuffer {
 
   /**
    * Begins a length-delimited field. Everything written until {@link #end} becomes its content.
-   * Returns the position to pass to that method.
+   * Returns the position that must be passed to {@link #end}.
    */
   int begin(int field) {
     tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);

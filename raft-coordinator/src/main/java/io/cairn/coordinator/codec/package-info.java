@@ -1,7 +1,7 @@
 /**
  * Converts the coordinator's records to and from the bytes of the log, of snapshots, of metadata
  * files and of messages. The field numbers are annotations on the record components ({@link
- * io.cairn.coordinator.checkpoint.value.Field}). Every decoded value has passed its record's
+ * io.cairn.coordinator.checkpoint.value.Field}). Every decoded value is validated by its record's
  * constructor. Only runs of acks have a hand-written encoding. A test generates the whole schema as
  * {@code docs/coordinator.proto}.
  *

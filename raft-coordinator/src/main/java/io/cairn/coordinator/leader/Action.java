@@ -23,11 +23,12 @@ public sealed interface Action {
   /** Writes the pending metadata of a COMMITTING checkpoint, and then records that in the log. */
   record WritePending(ActionKey key, JobId job, CheckpointId checkpoint) implements Action {}
 
-  /** Renames the pending metadata of a COMPLETED checkpoint. */
+  /** Publishes a COMPLETED checkpoint by renaming its pending metadata file. */
   record Publish(ActionKey key, JobId job, CheckpointId checkpoint) implements Action {}
 
   /**
-   * Deletes condemned files, the metadata before the segments, and then records that in the log.
+   * Deletes condemned files, which are files that no checkpoint needs any more. It deletes the
+   * metadata before the segments, and then records the deletion in the log.
    */
   record Delete(
       ActionKey key, JobId job, List<CheckpointId> checkpoints, List<SegmentPath> segments)
@@ -40,8 +41,8 @@ public sealed interface Action {
   }
 
   /**
-   * Transfers the leadership to another coordinator, which may be able to reach the agents that
-   * this one cannot.
+   * Transfers the leadership to another coordinator, because that coordinator may be able to reach
+   * agents that this one cannot reach.
    */
   record HandOver(ActionKey key) implements Action {}
 

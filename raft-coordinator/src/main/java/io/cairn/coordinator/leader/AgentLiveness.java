@@ -61,8 +61,9 @@ public final class AgentLiveness {
   }
 
   /**
-   * Assumes that agents which have not been measured yet are as slow as this process was at its
-   * start.
+   * Reports that this process started {@code times} slower than it would on an idle machine. Until
+   * the gaps between the agents' messages have been measured, the agents are assumed to be equally
+   * slow.
    */
   public void startedSlower(double times) {
     pauses.startedSlower(times, nanoClock.getAsLong());
@@ -82,8 +83,8 @@ public final class AgentLiveness {
   }
 
   /**
-   * Returns how long a healthy agent may go without a message, judging by the recent gaps. The
-   * result is at least one second.
+   * Returns how long a healthy agent may go without a message, judging by the recent gaps between
+   * messages. The result is at least one second.
    */
   public long silenceMillis() {
     return TimeUnit.NANOSECONDS.toMillis(pauses.nanos(nanoClock.getAsLong()));
@@ -99,7 +100,10 @@ public final class AgentLiveness {
     return last != null && last.getKey().equals(incarnation) ? last.getValue() : Reported.NOTHING;
   }
 
-  /** Records the newest format level that the incarnation announced when its session began. */
+  /**
+   * Records the newest format level that this incarnation supports, as it announced at the start of
+   * its session.
+   */
   public void knows(AgentId agent, Incarnation incarnation, int format) {
     formats.put(agent, new Known(incarnation, format));
   }

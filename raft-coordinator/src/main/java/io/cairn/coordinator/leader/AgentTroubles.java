@@ -17,8 +17,8 @@ public interface AgentTroubles {
   AgentTroubles NONE = (job, checkpoint, task) -> "";
 
   /**
-   * Returns the error of the task's last upload, which the task will retry, or an empty string if
-   * there is none.
+   * Returns the error of the task's last upload, or an empty string if there was no error. The task
+   * retries a failed upload.
    */
   String trouble(JobId job, CheckpointId checkpoint, int task);
 

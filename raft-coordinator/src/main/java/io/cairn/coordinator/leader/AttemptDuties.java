@@ -23,11 +23,12 @@ import org.jspecify.annotations.Nullable;
  * Plans the start of attempts. A job without a live attempt gets one when its restart delay is
  * over, none of its checkpoints is COMMITTING, no agent is in doubt, and there are enough slots.
  *
- * <p>An agent is in doubt if it is REGISTERED but this leader gets no messages from it. Within one
- * lease it either comes back with its tasks' local state, or is declared lost.
+ * <p>An agent is in doubt if it is REGISTERED but this leader gets no messages from it. Waiting for
+ * it is worthwhile: within one lease, it either reconnects with its tasks' local state or is
+ * declared lost.
  *
- * <p>A job that is HELD because files of its checkpoint are lost is restarted when an agent with a
- * local copy comes back.
+ * <p>A job may be HELD because files of its checkpoint are lost. Such a job is restarted when an
+ * agent that has a local copy of the state comes back.
  */
 final class AttemptDuties {
   /**
@@ -73,8 +74,8 @@ final class AttemptDuties {
 
   /**
    * Places the job's tasks. It avoids agents with a full disk and agents that cannot reach each
-   * other, because the job would keep failing there. It uses them anyway if there is no other room,
-   * or if agents have local copies of the job's state.
+   * other, because the job would keep failing there. It uses such agents anyway if the others have
+   * too few slots, or if agents have local copies of the job's state.
    */
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, List<AgentState> present, boolean kept) {
@@ -92,8 +93,8 @@ final class AttemptDuties {
   }
 
   /**
-   * Returns agents that can all reach each other. It repeatedly removes the agent with the most
-   * failed connections.
+   * Returns a subset of the agents in which all can reach each other. The subset is found by
+   * repeatedly removing the agent with the most failed connections.
    */
   private static List<AgentState> linked(LeaderView view, List<AgentState> agents) {
     Map<AgentId, Set<AgentId>> cuts = new HashMap<>();

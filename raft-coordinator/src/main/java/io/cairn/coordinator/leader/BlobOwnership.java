@@ -24,8 +24,9 @@ public final class BlobOwnership {
   public static final String PATH = StoreOwner.PATH;
 
   /**
-   * How long the owner is cached. This adds little risk: a file system may itself take longer
-   * between a check and the following write, and only a person can change the owner of a root.
+   * How long the owner is cached. Caching adds little risk. Even without it, a slow file system can
+   * delay a write for longer than this after the check. Also, the owner changes only if a person
+   * changes it.
    */
   static final Duration REMEMBERED = Duration.ofSeconds(5);
 
@@ -38,8 +39,8 @@ public final class BlobOwnership {
   private record Found(String owner, long nanos) {}
 
   /**
-   * Creates an instance that reads the file at every check. It suits callers that check seldom, or
-   * that delete files which the log does not name.
+   * Creates an instance that reads the file at every check. It suits callers that rarely check, and
+   * callers that delete files which are not listed in the Raft log.
    */
   public BlobOwnership(BlobStore store) {
     this(store, System::nanoTime, Duration.ZERO);
@@ -78,7 +79,7 @@ public final class BlobOwnership {
       claim(clusterId);
       owner = StoreOwner.read(store);
       if (owner.isEmpty()) {
-        throw new IOException("the blob store's " + PATH + " was written, and is gone again");
+        throw new IOException("the blob store's " + PATH + " disappeared after it was written");
       }
     }
     if (!owner.equals(clusterId)) {
@@ -88,8 +89,8 @@ public final class BlobOwnership {
   }
 
   /**
-   * Writes the owner to a temporary file and publishes it without replacing, so that a partial file
-   * is never seen.
+   * Writes the owner to a temporary file, and then renames that file unless an owner file already
+   * exists. So no reader ever sees a partly written owner file.
    */
   private void claim(String clusterId) throws IOException {
     String aside = PATH + "-" + UUID.randomUUID();
@@ -97,7 +98,8 @@ public final class BlobOwnership {
     try {
       store.publish(aside, PATH);
     } catch (FileAlreadyExistsException e) {
-      store.delete(aside); // another coordinator was faster, and the caller reads the owner
+      // another coordinator claimed the root first; the caller reads who owns it
+      store.delete(aside);
     }
   }
 }

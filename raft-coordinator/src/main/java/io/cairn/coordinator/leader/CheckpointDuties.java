@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * and aborts them when they time out.
  */
 final class CheckpointDuties {
-  /** The least time before an aborted checkpoint is requested again, whatever the policy says. */
+  /**
+   * The minimum delay before a checkpoint is requested again after an abort. It applies even if the
+   * policy allows a shorter one.
+   */
   static final long MIN_RETRY_MILLIS = 1_000;
 
   private CheckpointDuties() {}
@@ -91,7 +94,7 @@ final class CheckpointDuties {
     return acks;
   }
 
-  /** Returns the lowest task whose ack is missing. */
+  /** Returns the lowest-numbered task that has not acknowledged the checkpoint. */
   private static int firstMissing(CheckpointState open) {
     for (int task = 0; task < open.taskCount(); task++) {
       if (!open.isAcked(task)) {
@@ -102,8 +105,9 @@ final class CheckpointDuties {
   }
 
   /**
-   * Requests the checkpoint that is due, if any. A checkpoint that ends the attempt waits until no
-   * other is in progress, because the end would abort the others.
+   * Requests the checkpoint that is due, if any. A checkpoint that ends the attempt is requested
+   * only when no other checkpoint is in progress, because ending the attempt would abort those
+   * checkpoints.
    */
   private static void request(Plan.Builder plan, JobState job) {
     if (job.status() == JobStatus.RUNNING && job.scale().wish() != null) {
@@ -136,7 +140,10 @@ final class CheckpointDuties {
     }
   }
 
-  /** Returns whether it is time to try a stop again after its savepoint was aborted. */
+  /**
+   * Returns whether it is time to retry stopping the job, after the savepoint for the stop was
+   * aborted.
+   */
   private static boolean stopsAgain(Plan.Builder plan, JobState job) {
     JobSavepoints.Stop stop = job.savepoints().stop();
     return stop != null && plan.isDue(stop.notBeforeElapsedMillis());
@@ -175,8 +182,8 @@ final class CheckpointDuties {
   }
 
   /**
-   * Returns the newest checkpoint that is not a SAVEPOINT, because a savepoint does not postpone
-   * periodic checkpoints.
+   * Returns the newest checkpoint that is not a SAVEPOINT. Savepoints are skipped because they do
+   * not postpone periodic checkpoints.
    */
   private static @Nullable CheckpointState lastProgress(JobState job) {
     CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Records which agents cannot connect to which others, according to their heartbeats. This class is
- * thread-safe, and holds one row per agent.
+ * Records which agents cannot connect to which other agents, according to their heartbeats. This
+ * class is thread-safe, and holds one row per agent.
  */
 public final class FailedLinks {
   /**

@@ -14,8 +14,8 @@ import java.util.List;
  */
 final class FileDuties {
   /**
-   * The most segments in one deletion. Together with the next limit, it keeps the event
-   * FilesDeleted below 64 KiB, as a path has at most 160 bytes.
+   * The maximum number of segments in one deletion. A path has at most 160 bytes, so this limit and
+   * {@link #MAX_CHECKPOINTS_AT_ONCE} keep the event FilesDeleted below 64 KiB.
    */
   static final int MAX_SEGMENTS_AT_ONCE = 256;
 

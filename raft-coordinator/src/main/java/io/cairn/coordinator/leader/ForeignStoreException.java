@@ -16,8 +16,9 @@ public final class ForeignStoreException extends IOException {
             + owner
             + "' (file "
             + BlobOwnership.PATH
-            + "), this is cluster '"
+            + "), but this is cluster '"
             + clusterId
-            + "': nothing is finalised or deleted there; give this cluster a root of its own");
+            + "': no checkpoint is completed and no file is deleted there;"
+            + " give this cluster a root of its own");
   }
 }

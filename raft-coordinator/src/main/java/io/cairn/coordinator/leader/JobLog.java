@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Holds the newest lines that agents have logged about each job, for users to read. The lines exist
- * only in the leader's memory. A new leader receives the lines that each agent has kept. This class
- * is thread-safe.
+ * only in the leader's memory. After a change of leader, each agent sends the new leader the lines
+ * that it still has. This class is thread-safe.
  */
 public final class JobLog {
   private static final int LINES_OF_JOB = 500;

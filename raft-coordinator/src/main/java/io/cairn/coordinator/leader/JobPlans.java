@@ -14,18 +14,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the open questions of users who want to know which job a jar defines. An agent answers each
- * question by loading the jar, because user code never runs in a coordinator. A question is sent to
- * one agent at a time, and to the next one if no answer comes. The questions exist only in the
- * leader's memory. This class is thread-safe.
+ * Holds the unanswered requests of users who want to know which job a jar defines. Such a request
+ * is called a question. An agent answers each question by loading the jar, because user code never
+ * runs in a coordinator. A question is sent to one agent at a time, and to another agent if no
+ * answer comes. The questions exist only in the leader's memory. This class is thread-safe.
  */
 public final class JobPlans {
-  /** The most open questions. Each belongs to a user who is waiting for the answer. */
+  /**
+   * The maximum number of open questions. Each open question has a user who is waiting for its
+   * answer.
+   */
   static final int MOST = 16;
 
   /**
-   * How long one agent has to answer. Fetching and loading a jar takes far less, but an agent of an
-   * older release never answers.
+   * How long one agent has to answer. Fetching and loading a jar takes far less time. The timeout
+   * is needed because an agent of an older release never answers.
    */
   static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(6);
 
@@ -44,7 +47,7 @@ public final class JobPlans {
   /**
    * An agent's answer.
    *
-   * @param entryClasses the jar's entry classes, if the question named none
+   * @param entryClasses the jar's entry classes, if the question named no entry class
    * @param graph the job's graph as JSON, not yet validated; empty if the question named no class
    *     or was refused
    * @param refusal why the job cannot be defined; empty if it can
@@ -73,8 +76,8 @@ public final class JobPlans {
   }
 
   /**
-   * Adds a question, or returns an empty result if too many are open. A caller that stops waiting
-   * must cancel the future.
+   * Adds a question and returns the future of its answer. The result is empty if too many questions
+   * are open. A caller that stops waiting must cancel the future.
    */
   public synchronized Optional<CompletableFuture<Answer>> ask(
       String jarSha256, String entryClass, Map<String, String> arguments) {

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The tasks whose newest completed snapshot is on an agent's disk, according to its heartbeat. It
- * covers only jobs that are not running. This class is immutable.
+ * Lists the tasks for which an agent has a local copy of the newest completed snapshot, according
+ * to the agent's heartbeat. The list covers only jobs that are not running. This class is
+ * immutable.
  */
 public record KeptSnapshots(Map<JobId, Of> jobs) {
   /** The value for an agent that has reported no snapshots. */

@@ -12,13 +12,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's main loop. It takes a {@link #turn} whenever an entry was applied, an action has
- * ended or a timer is due. In each turn it asks the {@link Reconciler} what to do. The loop runs on
- * every coordinator, but is idle unless that coordinator is the leader.
+ * The leader's main loop. It runs one iteration, called a {@link #turn}, whenever an entry was
+ * applied, an action has ended or a timer is due. In each turn it asks the {@link Reconciler} what
+ * to do. The loop runs on every coordinator, but is idle unless that coordinator is the leader.
  *
- * <p>One thread takes all turns. That is the loop's own thread after {@link #start}, or the
- * caller's thread in a simulation. Other threads only post to its mailbox. The loop never blocks on
- * the log or the blob store, so timeouts still fire while the store hangs.
+ * <p>One thread runs all turns. That is the loop's own thread after {@link #start}, or the caller's
+ * thread in a simulation. Other threads only post to its mailbox. The loop never blocks on the log
+ * or the blob store, so timeouts still fire while the store hangs.
  */
 public final class LeaderLoop implements AutoCloseable {
   private static final long STOP_MILLIS = 2_000;
@@ -63,7 +63,8 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   /**
-   * Sets the source of upload errors and connection failures. It must be called before the start.
+   * Sets the source of upload errors and connection failures. It must be called before {@link
+   * #start}.
    */
   public void ask(AgentTroubles known) {
     troubles = known;
@@ -72,7 +73,8 @@ public final class LeaderLoop implements AutoCloseable {
   /**
    * Subscribes to the replica and starts the loop's thread. It may be called only once.
    *
-   * @param faults is told if a turn throws, because a leader without its loop would do nothing
+   * @param faults the handler that halts the coordinator if a turn throws, because a leader whose
+   *     loop has stopped would do no work
    */
   public void start(FaultHandler faults) {
     listenToState();
@@ -121,7 +123,8 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   /**
-   * Waits up to {@code waitMillis} for something to happen, and then acts on it.
+   * Waits up to {@code waitMillis} for a signal or a task in the mailbox, and then starts the
+   * actions that are due.
    *
    * @return the milliseconds after which the next turn is due even if nothing happens
    */

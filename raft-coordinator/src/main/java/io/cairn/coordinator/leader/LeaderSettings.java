@@ -3,10 +3,10 @@ package io.cairn.coordinator.leader;
 /**
  * The part of the configuration that the leader uses.
  *
- * @param leaseMillis the least time without a message before an agent is declared lost; it must
- *     exceed an election plus a reconnection
- * @param longestLeaseMillis the most that the lease is extended to when messages arrive late; see
- *     {@link io.cairn.process.Patience}
+ * @param leaseMillis the minimum time without a message before an agent is declared lost. It must
+ *     be longer than an election and a reconnection take together
+ * @param longestLeaseMillis the upper limit of the lease, which is extended when messages arrive
+ *     late; see {@link io.cairn.process.Patience}
  */
 public record LeaderSettings(long leaseMillis, long longestLeaseMillis) {
   /** Checks that the lease is at least 100 ms. */

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One term of leadership, with its memory and its running actions. Only the leader's thread may use
- * this class. Results from other threads are posted to that thread, and are ignored once the term
- * is over.
+ * One term of leadership, with its {@link LeaderMemory} and its running actions. Only the leader's
+ * thread may use this class. Results from other threads are posted to that thread, and are ignored
+ * once the term is over.
  */
 final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>> {
   private static final Logger log = LoggerFactory.getLogger(LeaderTerm.class);
@@ -60,8 +60,8 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   }
 
   /**
-   * Begins all actions that are due. Returns the longest wait before the next step, in
-   * milliseconds.
+   * Begins all actions that are due. Returns the maximum number of milliseconds that the caller may
+   * wait before the next step.
    */
   long step(LeaderLoop.Latest latest) {
     keepHouse(latest.state());
@@ -91,7 +91,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
     String trouble = thrown == null ? refusal(outcomes) : Futures.unwrap(thrown).toString();
     if (!trouble.isEmpty()) {
       key.about(log.atWarn().addKeyValue(LogFields.TERM, term.value()))
-          .log("{} of {} failed, to be tried again: {}", key.kind(), key.subject(), trouble);
+          .log("{} of {} failed and will be retried: {}", key.kind(), key.subject(), trouble);
       memory = memory.failed(key, views.nowMillis(), trouble);
       return;
     }
@@ -164,7 +164,9 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   public CompletableFuture<List<Outcome>> handOver(Action.HandOver action) {
     log.atWarn()
         .addKeyValue(LogFields.TERM, term.value())
-        .log("term {}: fewer than half of the agents are heard; leadership is handed over", term);
+        .log(
+            "term {}: fewer than half of the agents are in contact; transferring the leadership",
+            term);
     if (transfers.handOver()) {
       views.handsOver();
       return CompletableFuture.completedFuture(List.of());

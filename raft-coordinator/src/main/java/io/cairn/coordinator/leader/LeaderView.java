@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param sinceBatchMillis the monotonic time since the last batch was applied here, or since this
  *     leader became ready
  * @param nowMillis this leader's monotonic clock, which times its retries
- * @param agents the contact with every REGISTERED agent
+ * @param agents the status of this leader's contact with each REGISTERED agent
  * @param leaseMillis how long an agent may go without a message
- * @param graceMillis how much longer this new leader refrains from declaring agents lost
+ * @param graceMillis the remaining grace period, during which a new leader declares no agent lost
  * @param mayHandOver whether the leadership may be transferred; false if that was tried recently
  * @param troubles the upload errors and connection failures that agents report
  */
@@ -65,8 +65,8 @@ record LeaderView(
   }
 
   /**
-   * Returns the taken slots per agent, without those of one job. Slots held by stuck user code
-   * count as taken, even if that code belongs to this job.
+   * Returns the number of occupied slots per agent, excluding the slots of the given job. Slots
+   * held by stuck user code count as occupied, even if that code belongs to the given job.
    */
   Map<AgentId, Integer> takenExcept(JobId job) {
     SortedMap<AgentId, Integer> taken = new TreeMap<>(Slots.usedExcept(state, job));
@@ -94,7 +94,10 @@ record LeaderView(
     return seen.reported().kept().has(job.id(), job.newestCompleted(), task);
   }
 
-  /** Returns the first of the agents that has such a copy, or null if there is none. */
+  /**
+   * Returns the first of the given agents that has a local copy of the task's state, or null if
+   * none has.
+   */
   @Nullable AgentId keeper(JobState job, List<AgentState> among, int task) {
     for (AgentState agent : among) {
       if (keeps(job, agent.id(), task)) {

@@ -24,9 +24,9 @@ import java.util.function.Supplier;
  */
 final class LeaderViewBuilder {
   /**
-   * A longer gap between two turns means that this process was paused, because turns come at least
-   * every {@link Plan#MAX_WAKE_MILLIS}. The agents' messages from that time are then still unread
-   * in the sockets.
+   * If the gap between two turns of the leader's loop is longer than this, the process was paused,
+   * because turns normally come at least every {@link Plan#MAX_WAKE_MILLIS}. The messages that
+   * agents sent during the pause are then still unread in the sockets.
    */
   private static final long STOOD_STILL_MILLIS = 2 * Plan.MAX_WAKE_MILLIS;
 
@@ -78,9 +78,9 @@ final class LeaderViewBuilder {
   }
 
   /**
-   * Records that another coordinator was asked to take over. The agents' leases restart, so none is
-   * lost during the transfer. This happens only once per term, because otherwise an unreachable
-   * agent might never be declared lost.
+   * Records that another coordinator was asked to take over. The agents' leases restart, so that no
+   * agent is declared lost during the transfer. The leases restart only once per term, because
+   * otherwise an unreachable agent might never be declared lost.
    */
   void handsOver() {
     if (!hasHandedOver) {
@@ -116,10 +116,11 @@ final class LeaderViewBuilder {
   }
 
   /**
-   * Returns how much longer no agent may be declared lost. Until a new leader has heard from one
-   * agent, missing messages prove nothing: a new process on a busy machine may need more than a
-   * lease to open its first session. Waiting costs nothing, because without any agent no task could
-   * be started elsewhere. After the first contact, the other agents get one more lease.
+   * Returns the remaining grace period, during which no agent may be declared lost. Until a new
+   * leader has heard from at least one agent, missing messages prove nothing: a new process on a
+   * busy machine may need more than a lease to open its first session. Waiting costs nothing,
+   * because without any agent no task could be started elsewhere. After the first contact, the
+   * other agents get one more lease.
    */
   private long graceMillis(long leaseMillis) {
     long left = settings.longestLeaseMillis() - nowMillis();
@@ -131,7 +132,8 @@ final class LeaderViewBuilder {
 
   /**
    * Returns the lease, which is extended if machines are so busy that messages arrive late. A new
-   * leader has not measured the agents yet, so it also uses the delays between the coordinators.
+   * leader has not yet measured the delays of the agents' messages, so the delays between the
+   * coordinators are taken into account too.
    */
   private long leaseMillis() {
     long extraMillis = WAITS_PER_SESSION * lateness.get().extra().toMillis();
@@ -153,8 +155,8 @@ final class LeaderViewBuilder {
   }
 
   /**
-   * Returns when this leader first saw the agent's registration. The registration is in the log
-   * before the agent's session has begun.
+   * Returns when this leader first saw the agent's registration. The lease starts no earlier than
+   * this, because the registration appears in the log before the agent's session begins.
    */
   private long registeredNanos(AgentState agent) {
     Registered known = registered.get(agent.id());

@@ -5,12 +5,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Transfers the leadership to another coordinator, and limits how often that happens. An instance
- * outlives the leader's terms, so that coordinators which all fail to reach the agents do not pass
- * the leadership around forever. Only the leader's thread may use this class.
+ * Transfers the leadership to another coordinator, and limits how often that happens. The same
+ * instance is used across terms. Otherwise, if no coordinator could reach the agents, the
+ * coordinators would pass the leadership around without a pause. Only the leader's thread may use
+ * this class.
  */
 final class LeadershipTransfers {
-  /** The pause between two transfers, in leases. */
+  /** The pause between two transfers, as a multiple of the agents' lease. */
   private static final long PAUSE_LEASES = 20;
 
   private final ReplicatedState replicated;

@@ -12,10 +12,14 @@ import java.util.List;
  *
  * <p>If fewer than half of the agents are in contact, the leader suspects its own network. It then
  * transfers the leadership before it declares any agent lost. A new leader that has not heard from
- * any agent also waits, for at most the longest lease.
+ * any agent also waits before it declares agents lost, for at most {@link
+ * LeaderSettings#longestLeaseMillis}.
  */
 final class LeaseDuties {
-  /** With this many agents or fewer, a missing agent is no evidence against the leader. */
+  /**
+   * With this many agents or fewer, missing agents do not suggest that the leader's own network has
+   * failed.
+   */
   private static final int FEW_AGENTS = 2;
 
   private LeaseDuties() {}

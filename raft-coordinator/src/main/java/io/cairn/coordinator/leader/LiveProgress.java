@@ -16,14 +16,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 
 /**
- * Holds what the agents' heartbeats report and the log does not record, such as barrier alignment
- * and upload progress. It exists only in the leader's memory, for display. A new leader learns it
- * again from the next heartbeats.
+ * Holds the information from the agents' heartbeats that is not recorded in the Raft log, such as
+ * barrier alignment and upload progress. The information exists only in the leader's memory, for
+ * display. A new leader receives it again from the next heartbeats.
  *
  * <p>This class is thread-safe. {@link #MAX_ROWS} bounds its size.
  */
 public final class LiveProgress implements AgentTroubles {
-  /** The most tasks whose progress is stored. 65,536 rows of about 100 bytes take 6.5 MB. */
+  /**
+   * The maximum number of tasks whose progress is stored. 65,536 rows of about 100 bytes take 6.5
+   * MB.
+   */
   public static final int MAX_ROWS = 1 << 16;
 
   private static final int MAX_TROUBLE_BYTES = 300;
@@ -100,7 +103,7 @@ public final class LiveProgress implements AgentTroubles {
     return tasks;
   }
 
-  /** Returns the open questions about jars. */
+  /** Returns the users' unanswered questions about which job a jar defines. */
   public JobPlans plans() {
     return plans;
   }
@@ -144,7 +147,8 @@ public final class LiveProgress implements AgentTroubles {
   }
 
   /**
-   * Returns the task's barrier alignment, or an empty result if it has not reported that it waits.
+   * Returns the task's barrier alignment, or an empty result if the task has not reported that it
+   * is waiting for barriers.
    */
   public Optional<Alignment> alignment(JobId job, CheckpointId checkpoint, int task) {
     Progress last = rows.get(new Row(job, checkpoint, task));
@@ -157,8 +161,8 @@ public final class LiveProgress implements AgentTroubles {
   }
 
   /**
-   * Forgets everything that heartbeats have reported. It is called when a leadership begins or
-   * ends.
+   * Forgets everything that heartbeats have reported. It is called when this coordinator gains or
+   * loses the leadership.
    */
   public void clear() {
     rows.clear();

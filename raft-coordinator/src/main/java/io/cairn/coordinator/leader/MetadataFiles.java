@@ -14,20 +14,21 @@ import java.util.function.Supplier;
 /**
  * Writes, publishes and deletes the metadata files of checkpoints in the blob store.
  *
- * <p>Any leader may repeat any method at any time with the same arguments. That is safe because the
- * bytes depend only on the replicated state, and because the log has already condemned whatever is
- * deleted. This class is thread-safe, and its methods block on the store.
+ * <p>Any leader may repeat any method at any time with the same arguments. Repeating a write is
+ * safe because the bytes depend only on the replicated state. Repeating a deletion is safe because
+ * the log has already marked the files as no longer needed. This class is thread-safe, and its
+ * methods block on the store.
  */
 public final class MetadataFiles {
   /**
-   * How often a write is tried at once. If it keeps failing, another leader is writing the same
-   * file, and the action is retried later.
+   * How many times a write is tried without a pause. If it keeps failing, another leader is writing
+   * the same file, and the whole action is retried later.
    */
   private static final int WRITE_ATTEMPTS = 3;
 
   /**
-   * The size limit of {@link #written}. When it is reached, the map is cleared and the files are
-   * read again.
+   * The size limit of {@link #written}. When it is reached, the map is cleared, and the forgotten
+   * files are read back before they are published.
    */
   private static final int MAX_WRITTEN = 1_000;
 
@@ -43,8 +44,9 @@ public final class MetadataFiles {
   /**
    * Writes these bytes durably to {@code _metadata.pending}.
    *
-   * <p>An existing file with other content was left by a crashed writer, and is replaced. That is
-   * safe because nothing reads the file before the log has its length and checksum.
+   * <p>If the file already exists with different content, a crashed writer has left it behind, and
+   * it is replaced. Replacing it is safe because nothing reads the file before the log has its
+   * length and checksum.
    */
   public void writePending(String checkpointDirectory, byte[] bytes) throws IOException {
     String path = StorePaths.pending(checkpointDirectory);
@@ -63,14 +65,14 @@ public final class MetadataFiles {
         store.delete(path);
       }
     }
-    throw new IOException(path + " was there again after " + WRITE_ATTEMPTS + " deletions");
+    throw new IOException(path + " still reappeared after " + WRITE_ATTEMPTS + " deletions");
   }
 
   /**
    * Renames the pending file to {@code _metadata}, which must have the length and checksum that the
    * log records. If the pending file was lost or damaged, it is written again first.
    *
-   * @param again supplies the bytes for writing it again
+   * @param again supplies the bytes if the pending file must be written again
    * @throws IOException if the store fails, or if {@code _metadata} exists with other content; such
    *     a file is left unchanged
    */
@@ -85,7 +87,8 @@ public final class MetadataFiles {
     if (!ready && !store.exists(metadata)) {
       byte[] bytes = again.get();
       if (!stamp.equals(MetadataCodec.stampOf(bytes))) {
-        throw new IOException(pending + " is lost, and cannot be written again as the log has it");
+        throw new IOException(
+            pending + " is lost, and its rebuilt content does not match the checksum in the log");
       }
       writePending(checkpointDirectory, bytes);
       ready = true;
@@ -96,7 +99,7 @@ public final class MetadataFiles {
     if (!matches(metadata, stamp)) {
       throw new IOException(
           metadata
-              + " does not hold what the log says; it is left as it is for a person to look at");
+              + " does not match the checksum in the log; it is left unchanged for inspection");
     }
   }
 
@@ -112,8 +115,8 @@ public final class MetadataFiles {
   }
 
   /**
-   * Deletes a checkpoint's directory. The file {@code _metadata} goes first, so that a half-deleted
-   * checkpoint is never restored.
+   * Deletes a checkpoint's directory. The file {@code _metadata} is deleted first, so that a
+   * half-deleted checkpoint is never restored.
    */
   public void deleteCheckpoint(String checkpointDirectory) throws IOException {
     if (!store.deletesTreesAtOnce()) {
@@ -131,7 +134,8 @@ public final class MetadataFiles {
 
   private boolean matches(String path, MetadataStamp stamp) throws IOException {
     byte[] found = WholeFiles.read(store, path);
-    // The checksum in the log does not cover the file's own copy of the checksum.
+    // The checksum in the log does not cover the last four bytes, where the file stores its own
+    // checksum. So those bytes are checked separately.
     return found != null
         && stamp.equals(MetadataCodec.stampOf(found))
         && MetadataCodec.endsWithItsChecksum(found);

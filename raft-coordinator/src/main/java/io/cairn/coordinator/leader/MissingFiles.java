@@ -21,14 +21,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the segments that checkpoints need with the files in the blob store, so that a loss is
- * noticed before a restore needs the file. In each round it also verifies a few existing segments
- * completely. They are chosen at random, and none is repeated until all have been read.
+ * noticed before a restore needs the file. In each round it also reads a few existing segments
+ * completely and verifies their checksums. These segments are chosen at random, and none is read
+ * twice until all have been read.
  *
- * <p>A segment that is live both before and after the listing must have existed the whole time. If
- * the listing lacks it, it is lost.
+ * <p>The state is read both before and after the store is listed. A segment that is live in both
+ * states must have existed the whole time. So if the listing lacks such a segment, the segment is
+ * lost.
  */
 final class MissingFiles {
-  /** The number of segments that are verified in each round. Each has at most 127 MiB. */
+  /** The number of segments that are verified in each round. A segment has at most 127 MiB. */
   private static final int SAMPLES = 2;
 
   private static final Logger log = LoggerFactory.getLogger(MissingFiles.class);
@@ -45,10 +47,11 @@ final class MissingFiles {
   }
 
   /**
-   * Returns the events that report changes in the missing segments of jobs.
+   * Returns one event for each job whose set of missing segments has changed.
    *
-   * @param before a linearizable read from before the listing; {@code after} was read after the
-   *     listing
+   * @param before the state from a linearizable read before the listing was made
+   * @param listing the listing of the blob store
+   * @param after the state that was read after the listing was made
    */
   List<Event> find(ClusterState before, StoreListing listing, ClusterState after)
       throws IOException {
@@ -100,7 +103,7 @@ final class MissingFiles {
         } else {
           there.add(place);
         }
-      } else if (!store.exists(place.path())) { // the listings of some stores lag behind
+      } else if (!store.exists(place.path())) { // the listing may be out of date
         missing.add(segment);
       }
     }
@@ -130,7 +133,8 @@ final class MissingFiles {
     } else {
       log.warn(
           "{} files that checkpoints of {} need are lost or damaged in the blob store, such as {};"
-              + " somebody else must have done that. The next checkpoint uploads everything again",
+              + " something outside Cairn must have changed them."
+              + " The next checkpoint uploads everything again",
           missing.size(),
           job.id(),
           StorePaths.segment(job.id(), missing.iterator().next()));

@@ -3,11 +3,13 @@ package io.cairn.coordinator.leader;
 import java.util.List;
 
 /**
- * The files in the blob store that will never be needed, and the files that are kept although no
- * checkpoint is known to need them. Creating a plan deletes nothing.
+ * A plan for cleaning up the blob store. It lists the orphans, which are files that will never be
+ * needed. It also lists the files that are kept although no checkpoint is known to need them.
+ * Creating a plan deletes nothing.
  *
  * @param delete the orphans in the order of deletion, with metadata before segments
- * @param keep the files that the log does not explain but that are kept, each with the reason
+ * @param keep the files that are kept although the Raft log does not account for them, each with
+ *     the reason
  * @param space for each job, the size of its retained segments compared with the size of its state
  */
 public record OrphanPlan(List<Orphan> delete, List<Kept> keep, List<JobSpace> space) {
@@ -21,13 +23,13 @@ public record OrphanPlan(List<Orphan> delete, List<Kept> keep, List<JobSpace> sp
   /** Why a file is an orphan. */
   public enum Why {
     /**
-     * The segment's checkpoint has ended, and no checkpoint refers to the segment. It comes from an
-     * abandoned upload or a late ack.
+     * The segment's checkpoint has ended, and no checkpoint refers to the segment. Such a segment
+     * is left behind by an abandoned upload or a late ack.
      */
     DEAD_UPLOAD,
     /**
-     * The metadata belongs to a discarded checkpoint. It comes from a leader that crashed or wrote
-     * it late.
+     * The metadata belongs to a discarded checkpoint. It was left behind by a leader that crashed,
+     * or that wrote it after the checkpoint was discarded.
      */
     DEAD_METADATA
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which of the listed files are orphans. This class has no side effects.
  *
  * <p>The result is correct only if the state was read linearizably <em>after</em> the listing was
- * made. Then the state knows the id of every listed file.
+ * made. Only then does the state know the job and checkpoint ids of all listed files.
  *
  * <p>The decisions rest on facts that never change. An ended checkpoint stays ended. A segment that
  * is not live and does not belong to a running checkpoint never becomes live. So any coordinator
@@ -86,7 +86,7 @@ final class OrphanPlanner {
   /** Returns whether the directory is an orphan, because its checkpoint is discarded. */
   private boolean checkpoint(JobState job, BlobInfo directory) {
     if (!directory.directory() || !NUMBER.matcher(directory.name()).matches()) {
-      keep(directory, "no checkpoint's name");
+      keep(directory, "it is not named like a checkpoint");
       return false;
     }
     CheckpointId id = new CheckpointId(Long.parseLong(directory.name()));
@@ -96,7 +96,8 @@ final class OrphanPlanner {
     }
     CheckpointState checkpoint = job.checkpoint(id);
     if (checkpoint != null && checkpoint.status() != CheckpointStatus.DISCARDED) {
-      return false; // it is needed, or the reconciler deletes it and logs that
+      // the checkpoint is needed, or the reconciler will delete it and log the deletion
+      return false;
     }
     metadata.add(
         new Orphan(
@@ -117,7 +118,7 @@ final class OrphanPlanner {
     SegmentPath path = parse(file);
     Matcher name = SEGMENT.matcher(file.name());
     if (file.directory() || path == null || !name.matches()) {
-      keep(file, "no segment's name");
+      keep(file, "it is not named like a segment");
       return 0;
     }
     if (job.files().isLive(path)) {
@@ -131,7 +132,7 @@ final class OrphanPlanner {
     CheckpointState checkpoint = job.checkpoint(id);
     boolean running = checkpoint != null && checkpoint.status().isUnfinished();
     if (running || job.files().condemned().contains(path)) {
-      return 0; // it may still be acknowledged, or the reconciler is deleting it
+      return 0; // an ack may still name the segment, or the reconciler is deleting it
     }
     if (!unreadable.isEmpty()) {
       keep(file, unreadable.get(0) + " cannot be read and could refer to it");
@@ -147,7 +148,11 @@ final class OrphanPlanner {
             file.path(),
             Why.DEAD_UPLOAD,
             file.length(),
-            "checkpoint " + id + " of " + job.id() + " is decided and nothing refers to it"));
+            "checkpoint "
+                + id
+                + " of "
+                + job.id()
+                + " has ended, and nothing refers to this segment"));
     return 0;
   }
 

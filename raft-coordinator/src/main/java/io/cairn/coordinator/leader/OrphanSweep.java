@@ -34,10 +34,16 @@ import org.slf4j.LoggerFactory;
  * may hang.
  */
 public final class OrphanSweep implements AutoCloseable {
-  /** The most deletions in one run, so that a run ends in bounded time. The next run continues. */
+  /**
+   * The maximum number of deletions in one run, so that a run ends in bounded time. The next run
+   * deletes the remaining orphans.
+   */
   public static final int MAX_DELETIONS = 1_000;
 
-  /** The most user requests that may wait. Each needs its own listing. */
+  /**
+   * The maximum number of user requests that may wait. Each request needs its own listing of the
+   * store.
+   */
   private static final int MAX_WAITING = 8;
 
   private static final long READ_SECONDS = 10;
@@ -107,7 +113,10 @@ public final class OrphanSweep implements AutoCloseable {
     return submit(this::sweep);
   }
 
-  /** Stops the thread. A call that hangs in the store is interrupted and not waited for. */
+  /**
+   * Stops the thread. A call that hangs in the store is interrupted, and this method does not wait
+   * for it to return.
+   */
   @Override
   public void close() {
     thread.shutdownNow();
@@ -123,7 +132,7 @@ public final class OrphanSweep implements AutoCloseable {
         LOG.info("deleted {} orphans, {} left", swept.deleted().size(), swept.left());
       }
     } catch (IOException | RuntimeException e) { // the next run tries again
-      LOG.warn("orphans were not looked for: {}", e.toString());
+      LOG.warn("the search for orphans failed: {}", e.toString());
     }
   }
 
@@ -187,7 +196,8 @@ public final class OrphanSweep implements AutoCloseable {
   private <T> CompletableFuture<T> submit(Callable<T> work) {
     return thread.getQueue().size() > MAX_WAITING
         ? CompletableFuture.failedFuture(
-            new IOException("the blob store is being listed for others; try again later"))
+            new IOException(
+                "too many requests are waiting to list the blob store; try again later"))
         : Futures.call(thread, work);
   }
 }

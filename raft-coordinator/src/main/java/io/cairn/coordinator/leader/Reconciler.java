@@ -7,8 +7,8 @@ import io.cairn.coordinator.checkpoint.state.JobState;
  * that is already running. It has no side effects, so the same view and memory always give the same
  * plan.
  *
- * <p>There is no separate recovery code. A new leader has an empty memory, and plans in the same
- * way.
+ * <p>There is no separate recovery code. A new leader starts with an empty {@link LeaderMemory},
+ * and plans in the same way as at any other time.
  */
 final class Reconciler {
   private Reconciler() {}

@@ -19,7 +19,10 @@ import java.util.function.LongSupplier;
 public final class RefusedAgents {
   private static final int MOST = 100;
 
-  /** How long an agent that was never registered is reported, since it may never try again. */
+  /**
+   * How long the refusal of an agent that has never been registered is reported. The time is
+   * limited because such an agent may never try again.
+   */
   private static final long STRANGER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final Map<AgentId, Row> rows = new ConcurrentHashMap<>();

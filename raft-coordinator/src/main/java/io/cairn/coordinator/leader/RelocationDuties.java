@@ -13,10 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides when a running job moves off a draining agent by taking a RELOCATION checkpoint. That
- * happens once no other checkpoint is in progress and the whole job fits on the other agents. Until
- * then, the job keeps running and taking checkpoints where it is. Once its sources have been told
- * to stop, the move cannot be undone, and the checkpoint is requested again until it completes.
+ * Decides when a running job moves off a draining agent by taking a RELOCATION checkpoint. The
+ * checkpoint is requested once no other checkpoint is in progress and the whole job fits on the
+ * other agents. Until then, the job keeps running and taking checkpoints where it is. Once its
+ * sources have been told to stop, the move cannot be undone, and the checkpoint is requested again
+ * until it completes.
  */
 final class RelocationDuties {
   private RelocationDuties() {}
@@ -46,8 +47,8 @@ final class RelocationDuties {
   }
 
   /**
-   * Returns the elapsed time at which the checkpoint is due. An aborted one is retried after a
-   * short pause.
+   * Returns the elapsed time at which the checkpoint is due. An aborted RELOCATION checkpoint is
+   * retried after a short pause.
    */
   static long dueMillis(JobState job) {
     CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());

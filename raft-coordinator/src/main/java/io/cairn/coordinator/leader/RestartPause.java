@@ -5,9 +5,9 @@ import io.cairn.coordinator.checkpoint.state.Setting;
 
 /**
  * Computes when the next attempt of a job is due. The state holds only the basic restart delay.
- * This class doubles it for each further failure in a row, as often as the policy allows. That way,
- * an outage of one minute does not use up all restarts. The leader applies the doubling, and not
- * the state machine, so that old logs replay unchanged.
+ * This class doubles it for each further consecutive failure, up to the number of doublings that
+ * the policy allows. That way, an outage of one minute does not use up all restarts. The doubling
+ * is done by the leader rather than by the state machine, so that old logs replay unchanged.
  */
 final class RestartPause {
 

@@ -19,12 +19,15 @@ final class SegmentCheck {
   private static final byte[] MAGIC = "CRNSEG01".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] END = "CRNSEGND".getBytes(StandardCharsets.US_ASCII);
 
-  /** The first byte of the footer. It stands where an entry would have its kind. */
+  /**
+   * The first byte of the footer. An entry starts with a byte that gives its kind, so this value in
+   * that position marks the end of the entries.
+   */
   private static final byte FOOTER = 'C';
 
   /**
-   * The largest plausible entry. A block has at most 1 MiB, and an index of 100,000 files is
-   * smaller than this limit.
+   * The maximum size of a valid entry. A block has at most 1 MiB, and even an index of 100,000
+   * files is smaller than this limit.
    */
   private static final int MAX_ENTRY_BYTES = 64 << 20;
 

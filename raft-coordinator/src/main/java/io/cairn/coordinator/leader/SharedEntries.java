@@ -10,14 +10,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes one leader's events to the log. An event that is not urgent waits and shares the log
- * entry of the next event, because every entry has about the same cost whatever it holds. This
- * class is thread-safe.
+ * Proposes one leader's events to the log. An event that is not urgent waits for the next event,
+ * and is written into the same log entry. This saves work, because a log entry costs about the same
+ * however many events it holds. This class is thread-safe.
  */
 final class SharedEntries {
   /**
-   * How long such an event waits for the next one, counted from when the leader's loop first
-   * notices it.
+   * How long an event that is not urgent waits for the next event. The time counts from when the
+   * leader's loop first notices the waiting event.
    */
   static final long MAX_WAIT_MILLIS = 1_000;
 
@@ -45,7 +45,10 @@ final class SharedEntries {
     return propose(List.of());
   }
 
-  /** Proposes the event together with the next one, or by itself after one or two seconds. */
+  /**
+   * Proposes the event together with the next event. If no other event comes, this one is proposed
+   * alone after one or two seconds.
+   */
   synchronized CompletableFuture<List<Outcome>> proposeLater(Event event) {
     CompletableFuture<List<Outcome>> answer = new CompletableFuture<>();
     waiting.add(new Waiting(event, answer));

@@ -8,16 +8,17 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Claims the blob store as soon as the cluster has an id, and records since when the owner file has
- * been readable. An agent that still finds no owner after that must be using a different store. The
- * check runs on its own thread until it has seen the owner.
+ * Claims the blob store as soon as the cluster has an id, by writing the store's owner file. It
+ * also records the time from which that file has been readable. If an agent still finds no owner
+ * file some time later, the agent must be using a different store. The check runs on its own thread
+ * until it has read the owner file.
  */
 public final class StoreClaim {
   private static final long PAUSE_MILLIS = 2_000;
 
   /**
-   * How long it takes until every agent has seen the owner. An agent checks every two seconds, and
-   * reports its last result.
+   * The time after which every agent must have seen the owner file. An agent looks for the file
+   * every two seconds, and reports its last result.
    */
   private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -60,7 +61,7 @@ public final class StoreClaim {
       }
       seenNanos = System.nanoTime();
       seen = StoreOwner.read(store).equals(cluster);
-    } catch (IOException | RuntimeException again) { // clients of stores throw both kinds
+    } catch (IOException | RuntimeException again) { // store clients throw unchecked exceptions too
       seen = false;
     }
   }

@@ -106,7 +106,7 @@ record StoreListing(List<JobFolder> jobs) {
     try {
       byte[] file = WholeFiles.read(store, path);
       if (file == null) {
-        return; // it is not published or already deleted, so it cannot be restored
+        return; // the checkpoint is unpublished or already deleted, so it cannot be restored
       }
       Set<String> segments = new TreeSet<>();
       for (SnapshotHandle handle : MetadataCodec.decode(file).handles()) {

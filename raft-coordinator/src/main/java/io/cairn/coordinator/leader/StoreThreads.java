@@ -6,7 +6,7 @@ import java.util.concurrent.Executors;
 
 /**
  * The thread pools for the leader's work on the blob store. Each kind of work has its own pool, so
- * that it never waits behind the others.
+ * that one kind never has to wait for another.
  *
  * @param deciding writes pending metadata
  * @param publishing renames pending metadata
@@ -27,7 +27,10 @@ public record StoreThreads(
         pool("store-delete", DELETING_THREADS));
   }
 
-  /** Stops the threads. Calls that hang in the store are interrupted and not waited for. */
+  /**
+   * Stops the threads. Calls that hang in the store are interrupted, and this method does not wait
+   * for them to return.
+   */
   @Override
   public void close() {
     deciding.shutdownNow();

@@ -36,7 +36,7 @@ final class StoreWork implements AutoCloseable {
 
   /**
    * Writes the pending metadata durably, and returns its length and checksum. {@code leads} tells
-   * whether the term that planned the write is still going on.
+   * whether this coordinator is still the leader of the term in which the write was planned.
    */
   CompletableFuture<MetadataStamp> writePending(
       ClusterState state, JobId job, CheckpointId checkpoint, BooleanSupplier leads) {
@@ -71,7 +71,7 @@ final class StoreWork implements AutoCloseable {
         });
   }
 
-  /** Deletes condemned files, the metadata first. */
+  /** Deletes condemned files. The metadata is deleted before the segments. */
   CompletableFuture<Boolean> delete(ClusterState state, Action.Delete what) {
     return Futures.call(
         threads.deleting(),
@@ -90,7 +90,10 @@ final class StoreWork implements AutoCloseable {
         });
   }
 
-  /** Stops the pools. Calls that hang in the store are interrupted and not waited for. */
+  /**
+   * Stops the pools. Calls that hang in the store are interrupted, and this method does not wait
+   * for them to return.
+   */
   @Override
   public void close() {
     threads.close();

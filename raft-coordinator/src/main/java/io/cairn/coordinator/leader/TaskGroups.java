@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds the groups of tasks that are best placed on the same agent. An operator belongs with its
- * upstream operator if its only input is a forward edge, so that their records need not cross the
- * network. A small failover region forms one group, so that the loss of another agent does not
- * affect it. This class has no side effects.
+ * Finds the groups of tasks that are best placed on the same agent. If an operator's only input is
+ * a forward edge, each of its tasks is grouped with its upstream task, so that the records between
+ * them need not cross the network. A small failover region forms one group, so that it runs on a
+ * single agent and is not affected by the loss of any other agent. This class has no side effects.
  */
 final class TaskGroups {
   private TaskGroups() {}
@@ -43,7 +43,10 @@ final class TaskGroups {
     return groups;
   }
 
-  /** Returns the groups of tasks that single forward edges connect. */
+  /**
+   * Divides all tasks into groups. A task joins the group of its upstream task if its only input is
+   * a forward edge.
+   */
   static List<List<Integer>> of(JobGraph graph) {
     List<List<Integer>> groups = new ArrayList<>();
     List<List<Integer>> groupOf = new ArrayList<>();

@@ -21,13 +21,14 @@ import org.jspecify.annotations.Nullable;
  * Assigns the tasks of a job to agents. Only the head of each operator chain is placed, and the
  * rest of the chain follows it. This class has no side effects.
  *
- * <p>A chain goes to an agent that has a local copy of its state, or else to its previous agent, as
- * long as that agent stays within its fair share. The remaining chains go to the least loaded
- * agents. The chains of a {@linkplain TaskGroups group} stay together if one agent has enough slots
- * for them.
+ * <p>The first choice for a chain is an agent that has a local copy of the chain's state. The
+ * second choice is the agent on which the chain ran before. In both cases, the agent must stay
+ * within its fair share of the job's chains. The remaining chains go to the least loaded agents.
+ * The chains of a {@linkplain TaskGroups group} stay together if one agent has enough slots for
+ * them.
  *
- * <p>While the blob store is known to lack files of the job, a local copy takes precedence over the
- * fair share.
+ * <p>While the blob store is known to lack files of the job, a chain goes to the agent with its
+ * local copy even if that exceeds the agent's fair share.
  */
 final class TaskPlacement {
   private final OperatorChains chains;
@@ -109,7 +110,8 @@ final class TaskPlacement {
       for (int task : group) {
         Room room = together == null ? leastLoaded(1) : together;
         if (room == null) {
-          throw new IllegalStateException("more chains than free slots, though they were counted");
+          throw new IllegalStateException(
+              "no free slot is left for a chain, although the slots were counted");
         }
         places[task] = take(room);
       }
@@ -128,7 +130,8 @@ final class TaskPlacement {
   }
 
   /**
-   * Leaves the tasks of failover regions that keep running where they are, and counts their slots.
+   * Keeps the placement of the tasks whose failover regions are still running, and counts their
+   * slots as occupied.
    */
   private void stay(JobState job, Placement[] places) {
     List<Placement> running = job.status().hasLiveAttempt() ? List.of() : Slots.of(job);
@@ -146,8 +149,8 @@ final class TaskPlacement {
   }
 
   /**
-   * Returns the previous agent of the group's first task, or null if it lacks the slots for the
-   * whole group.
+   * Returns the previous agent of the group's first task, or null if that agent lacks the slots for
+   * the whole group.
    */
   private @Nullable Room roomBefore(@Nullable AttemptState attempt, List<Integer> group) {
     int first = group.get(0);

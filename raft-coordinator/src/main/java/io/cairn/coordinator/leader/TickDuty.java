@@ -7,7 +7,8 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 
 /**
  * Plans an empty log entry at least twice a second while any timeout or delay is running. The
- * entries advance the state's elapsed time, so a failover loses at most half a second of it.
+ * entries advance the state's elapsed time, so that at most half a second of the measured time is
+ * lost when the leader changes.
  */
 final class TickDuty {
   static final long TICK_MILLIS = 500;

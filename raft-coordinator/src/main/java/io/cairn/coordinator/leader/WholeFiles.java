@@ -9,14 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes small files of the blob store in one piece. The methods block. */
 public final class WholeFiles {
-  /** The largest file that is read. It is far more than the metadata of 10,000 tasks needs. */
+  /**
+   * The maximum size of a file that is read. The limit is far above the size of the metadata for
+   * 10,000 tasks.
+   */
   private static final long MAX_BYTES = 256L << 20;
 
   private WholeFiles() {}
 
   /**
-   * Returns a file's content, or null if the file does not exist. A file that is too large for
-   * metadata gives an empty array.
+   * Returns a file's content, or null if the file does not exist. If the file is too large to be a
+   * metadata file, the result is an empty array.
    */
   public static byte @Nullable [] read(BlobStore store, String path) throws IOException {
     try (BlobInput in = store.open(path)) {

@@ -23,8 +23,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles an agent's hello, and either starts its session or refuses it. Only the sessions' thread
- * may use this class.
+ * Handles an agent's hello, which is its first message, and either starts a session or refuses the
+ * agent. Only the sessions' thread may use this class.
  */
 final class AgentRegistration {
   private static final int PROTOCOL_VERSION = 1;
@@ -50,7 +50,7 @@ final class AgentRegistration {
 
   void hello(ConnectedAgent agent, AgentHello hello) {
     if (agent.hello() != null) {
-      throw new IllegalArgumentException("a second hello");
+      throw new IllegalArgumentException("the agent sent a second hello");
     }
     agent.hello(hello);
     retry(agent);
@@ -163,8 +163,8 @@ final class AgentRegistration {
   }
 
   /**
-   * Returns the refusal of an agent with another protocol version or from another cluster, or an
-   * empty result.
+   * Returns a refusal if the agent speaks a different protocol version or belongs to another
+   * cluster. Otherwise the result is empty.
    */
   private static Optional<Refused> refusal(AgentHello hello, String clusterId) {
     if (hello.getProtocolVersion() != PROTOCOL_VERSION) {
@@ -189,8 +189,8 @@ final class AgentRegistration {
   }
 
   /**
-   * Returns the refusal of an agent that uses a different blob store than the cluster. The result
-   * is empty if the store is the same, or if the agent could not read its store's owner.
+   * Returns a refusal if the agent uses a different blob store than the cluster. The result is
+   * empty if the store is the same, or if the agent could not read its store's owner.
    */
   static Optional<Refused> otherStore(
       AgentHello hello, String clusterId, BooleanSupplier isClaimed) {
@@ -202,15 +202,15 @@ final class AgentRegistration {
     return refuse(
         Refused.Code.CODE_OTHER_CLUSTER,
         "the agent's blobStore "
-            + (owner.isEmpty() ? "is nobody's" : "belongs to cluster '" + shorten(owner) + "'")
-            + ", that of the coordinators belongs to '"
+            + (owner.isEmpty() ? "has no owner" : "belongs to cluster '" + shorten(owner) + "'")
+            + ", but the coordinators' blobStore belongs to '"
             + clusterId
-            + "': give the agent the same blobStore as them");
+            + "': give the agent the same blobStore as the coordinators");
   }
 
   /**
-   * Returns the refusal of an agent that does not know the cluster's format level, or an empty
-   * result.
+   * Returns a refusal if the agent does not support the cluster's format level. Otherwise the
+   * result is empty.
    */
   private static Optional<Refused> tooOld(AgentHello hello, int level) {
     if (FormatLevel.told(hello.getFormatLevel()) >= level) {
@@ -220,14 +220,14 @@ final class AgentRegistration {
         Refused.Code.CODE_PROTOCOL_VERSION,
         "the cluster's format level is "
             + level
-            + ", and the agent knows "
+            + ", but the agent supports only level "
             + FormatLevel.told(hello.getFormatLevel())
-            + ": run the release of the coordinators");
+            + ": run the same release on the agent as on the coordinators");
   }
 
   /**
-   * Returns the refusal of an agent whose id differs from the name in its certificate, or an empty
-   * result.
+   * Returns a refusal if the agent's id differs from the name in its certificate. Otherwise the
+   * result is empty.
    *
    * @param certified the name in the certificate; empty without TLS
    */
@@ -239,7 +239,7 @@ final class AgentRegistration {
         Refused.Code.CODE_MALFORMED,
         "the agent calls itself '"
             + shorten(hello.getAgentId())
-            + "', and its certificate is another's: issue it one with this id as CN");
+            + "', but its certificate has another name: issue a certificate with this id as CN");
   }
 
   /**

@@ -7,29 +7,36 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Protects the leader from agents that send faster than it can log. It counts the messages that
- * have arrived but are not finished yet. A report is finished when it is committed or has failed.
- * Above a limit, the leader stops reading from that agent's socket, and it resumes at half the
- * limit. No message is dropped, because the network and then the agent hold the data.
+ * Protects the leader from agents that send faster than the leader can write to the Raft log. It
+ * counts the messages that have arrived but are not finished yet. A report is finished when it is
+ * committed or has failed. Above a limit, the leader stops reading from that agent's socket, and it
+ * resumes when the count has fallen to half the limit. No message is dropped, because the unread
+ * data waits in the network buffers and, once those are full, in the agent.
  *
  * <p>Refusing a report or closing the connection would only add load, because the agent would
- * reconnect and send everything again. While a socket is not read, its heartbeats are not read
- * either, so the agent's lease does not expire during that time.
+ * reconnect and send everything again. While a socket is not read, the agent's heartbeats cannot
+ * arrive. So the leader itself keeps renewing the agent's lease during that time.
  *
  * <p>After reading stops, Netty may still deliver up to 64 KiB from its last read. This class is
  * thread-safe.
  */
 public final class Backpressure {
   /**
-   * The most unfinished messages of one agent. An agent that waits for its confirmations has at
-   * most 4 reports pending.
+   * The maximum number of unfinished messages from one agent. An agent that waits for its
+   * confirmations has at most 4 reports pending, far below this limit.
    */
   static final int MAX_MESSAGES = 128;
 
-  /** The most unfinished bytes of one agent, which is two of the largest frames. */
+  /**
+   * The maximum total size of one agent's unfinished messages. It is twice the maximum size of a
+   * frame.
+   */
   static final long MAX_BYTES = 8L << 20;
 
-  /** The most unfinished bytes of all agents, which is about 300,000 acks of 200 bytes. */
+  /**
+   * The maximum total size of the unfinished messages of all agents. It corresponds to about
+   * 300,000 acks of 200 bytes.
+   */
   static final long MAX_TOTAL_BYTES = 64L << 20;
 
   private final Limits limits;
@@ -41,9 +48,9 @@ public final class Backpressure {
   /**
    * The limits on unfinished messages.
    *
-   * @param messages the most messages of one agent
-   * @param bytes the most bytes of one agent
-   * @param totalBytes the most bytes of all agents
+   * @param messages the maximum number of messages from one agent
+   * @param bytes the maximum number of bytes from one agent
+   * @param totalBytes the maximum number of bytes from all agents together
    */
   public record Limits(int messages, long bytes, long totalBytes) {
     /** The limits for production. */

@@ -6,8 +6,8 @@ import io.cairn.protocol.v1.CoordinatorMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent's connection from its opening to its end, with or without a session. Only the sessions'
- * thread may use this class.
+ * The state of one agent's connection for as long as it is open, both before and after its session
+ * has begun. Only the sessions' thread may use this class.
  */
 final class ConnectedAgent {
   private final FramedConnection<CoordinatorMessage> connection;

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one agent the deployment and the view of each job that concerns it. A view is sent only if
- * it differs from the last one in this session. While the connection is not writable, nothing is
- * sent, and only the newest view is sent afterwards. Only the sessions' thread may use this class.
+ * it differs from the last one that was sent in this session. Nothing is sent while the connection
+ * is not writable. When it becomes writable again, only the newest view is sent. Only the sessions'
+ * thread may use this class.
  */
 final class JobPush {
   private final FramedConnection<CoordinatorMessage> connection;
@@ -39,8 +40,8 @@ final class JobPush {
   }
 
   /**
-   * Records the jobs that the agent reports it has. The agent gets the views of these jobs even if
-   * they are now placed elsewhere.
+   * Records the jobs that the agent says it is hosting. The agent gets the views of these jobs even
+   * if their tasks are now placed on other agents.
    */
   void hosts(Set<JobId> jobs, ClusterState state, JobViewCache cache) {
     hosted = jobs;
@@ -74,7 +75,7 @@ final class JobPush {
     }
   }
 
-  /** Sends the postponed jobs, because the connection is writable again. */
+  /** Sends the postponed updates of jobs, because the connection is writable again. */
   void resume(ClusterState state, JobViewCache cache) {
     for (JobId job : List.copyOf(postponed)) {
       postponed.remove(job);

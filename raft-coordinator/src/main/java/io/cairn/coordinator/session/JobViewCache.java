@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Caches each job's view and the set of agents that its newest attempt uses. Every session needs
- * both at every change, and computing the set means scanning all tasks. Only the sessions' thread
- * may use this class.
+ * Caches each job's view and the set of agents that its newest attempt uses. The cache saves time,
+ * because every session needs the view and the set whenever the job changes, and computing the set
+ * means scanning all tasks. Only the sessions' thread may use this class.
  */
 final class JobViewCache {
   private record Places(Attempt attempt, Set<Placement> agents) {}
@@ -41,7 +41,8 @@ final class JobViewCache {
   }
 
   /** Returns the job's view, which is the same for all agents. */
-  @SuppressWarnings("ReferenceEquality") // comparing the values would scan all tasks
+  // compares by identity, because equals would scan all tasks
+  @SuppressWarnings("ReferenceEquality")
   JobView view(Term term, JobState job, int formatLevel) {
     Viewed known = views.get(job.id());
     if (known == null

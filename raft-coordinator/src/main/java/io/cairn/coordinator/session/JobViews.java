@@ -33,8 +33,8 @@ final class JobViews {
   private JobViews() {}
 
   /**
-   * Returns the job's view, which is the same for every agent. An ack changes it only if it is a
-   * checkpoint's last ack.
+   * Returns the job's view, which is the same for every agent. Of a checkpoint's acks, only the
+   * last one changes the view.
    */
   static JobView view(Term term, JobState job, int formatLevel) {
     boolean ended = job.status().isEnded();
@@ -89,8 +89,8 @@ final class JobViews {
   }
 
   /**
-   * Returns whether the job's tasks must not run in this status. Uploads continue while a
-   * checkpoint is being salvaged.
+   * Returns whether the job's tasks must not run in this status. While a checkpoint is being
+   * salvaged, the tasks are stopped but their uploads continue.
    */
   private static boolean isHeld(JobStatus status) {
     return status == JobStatus.RESTARTING
@@ -107,7 +107,10 @@ final class JobViews {
     return job.savepoints().stop() != null && attempt != null && !attempt.finalCompleted().isNone();
   }
 
-  /** Returns the view for a job that an agent still runs but the state does not have. */
+  /**
+   * Returns the view for a job that an agent still runs, although the job is no longer in the
+   * replicated state.
+   */
   static JobView unknown(Term term, JobId job) {
     return JobView.newBuilder().setTerm(term.value()).setJobId(job.value()).setEnded(true).build();
   }

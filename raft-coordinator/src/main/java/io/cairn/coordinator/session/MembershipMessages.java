@@ -39,8 +39,8 @@ final class MembershipMessages {
   }
 
   /**
-   * Returns the message that redirects an agent. It has the leader's address if this replica knows
-   * of another leader.
+   * Returns the message that redirects an agent. The message contains the leader's address if this
+   * replica knows that another coordinator is the leader.
    */
   CoordinatorMessage notLeader(Leadership leadership) {
     String leader =

@@ -40,7 +40,7 @@ final class PendingChanges {
         agents = true;
         addChanged(change.before(), change.after());
       } else if (event instanceof Event.OfJob of && !change.isProgress()) {
-        jobs.add(of.job()); // mere progress changes no view
+        jobs.add(of.job()); // a task's progress within a checkpoint does not change the job's view
       }
     }
     return announce();
@@ -68,10 +68,11 @@ final class PendingChanges {
   }
 
   /**
-   * Adds all jobs that differ between two states. The loss of an agent restarts jobs that its event
-   * does not name.
+   * Adds all jobs that differ between two states. This comparison is needed because the loss of an
+   * agent restarts jobs, but the event does not name those jobs.
    */
-  @SuppressWarnings("ReferenceEquality") // comparing the values would scan all tasks
+  // compares by identity, because equals would scan all tasks
+  @SuppressWarnings("ReferenceEquality")
   private void addChanged(ClusterState before, ClusterState after) {
     for (Map.Entry<JobId, JobState> entry : after.jobs().inOrder()) {
       if (entry.getValue() != before.job(entry.getKey())) {

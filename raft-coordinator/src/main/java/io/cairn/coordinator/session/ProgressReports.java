@@ -11,8 +11,8 @@ import io.cairn.protocol.v1.TaskActivity;
 /** Converts a task's report in a heartbeat into the coordinator's own records. */
 final class ProgressReports {
   /**
-   * The longest text that is kept. Agents send nothing longer, but the leader's memory must be
-   * bounded even if one does.
+   * The maximum length of a text that is kept. Agents do not send longer texts, but the leader's
+   * memory must stay bounded even if an agent does.
    */
   private static final int MAX_CHARS = 300;
 
@@ -64,7 +64,7 @@ final class ProgressReports {
             tally(task.getFuture()),
             tally(task.getBad()),
             task.getWatermarkHeldMillis());
-    // most tasks share this instance
+    // Most tasks have no problems, so they share one instance to save memory.
     return health.equals(TaskHealth.NONE) ? TaskHealth.NONE : health;
   }
 

@@ -51,7 +51,7 @@ final class ReportEvents {
   private static void checkCount(int count) {
     if (count > Batch.MAX_EVENTS) {
       throw new IllegalArgumentException(
-          "a report of " + count + " events; at most " + Batch.MAX_EVENTS);
+          "a report has " + count + " events, but the limit is " + Batch.MAX_EVENTS);
     }
   }
 }

@@ -27,7 +27,10 @@ final class Reports {
   private final Executor owner;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** A report that has not been proposed yet. {@link Backpressure} bounds their number. */
+  /**
+   * A report that has not been proposed yet. {@link Backpressure} bounds the number of such
+   * reports.
+   */
   private record Waiting(
       ConnectedAgent agent, AgentSession session, long batch, List<Event> events, long bytes) {}
 
@@ -105,7 +108,7 @@ final class Reports {
   private void ended(Waiting report, @Nullable Throwable error) {
     if (error != null && isRejected(error) && sessions.leading() != null) {
       waiting.addFirst(report); // the log was full, so the report was certainly not logged
-      return; // the next answer or the periodic sweep retries it
+      return; // the report is retried after the next commit, or by the periodic sweep
     }
     report.agent.share().settled(report.bytes);
     if (sessions.isHere(report.agent)) {

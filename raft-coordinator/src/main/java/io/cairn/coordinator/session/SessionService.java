@@ -141,7 +141,7 @@ public final class SessionService {
 
   /**
    * Passes the events of one connection from its event loop to the sessions' thread. {@link
-   * Backpressure} bounds the messages that wait.
+   * Backpressure} bounds the number of waiting messages.
    */
   private final class Connection implements ConnectionHandler<AgentMessage, CoordinatorMessage> {
     private Backpressure.@Nullable Share share;

@@ -9,10 +9,10 @@ import java.util.function.BooleanSupplier;
  *
  * @param leaseMillis how long an agent may go without a message; at least 100
  * @param backpressure the limits on unfinished messages from agents
- * @param agentSecrets the secrets of which an agent must prove that it knows one; empty if no proof
- *     is required
- * @param storeIsClaimed tells whether the cluster's blob store has its owner file, so that an agent
- *     which finds none must be using a different store
+ * @param agentSecrets the accepted secrets. An agent must prove that it knows one of them. Empty if
+ *     no proof is required
+ * @param storeIsClaimed tells whether the cluster's blob store already has its owner file. If so,
+ *     an agent that finds no owner file must be using a different store
  */
 public record SessionSettings(
     long leaseMillis,
@@ -43,7 +43,7 @@ public record SessionSettings(
     return new SessionSettings(leaseMillis, backpressure, secrets, storeIsClaimed);
   }
 
-  /** Returns a copy with this check of whether the blob store has been claimed. */
+  /** Returns a copy that uses this function to check whether the blob store has been claimed. */
   public SessionSettings claimed(BooleanSupplier storeIsClaimed) {
     return new SessionSettings(leaseMillis, backpressure, agentSecrets, storeIsClaimed);
   }

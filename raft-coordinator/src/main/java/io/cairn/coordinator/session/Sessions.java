@@ -33,7 +33,10 @@ import org.slf4j.LoggerFactory;
  * this class.
  */
 final class Sessions {
-  /** The most connections. It is twice the most agents, because each agent may be reconnecting. */
+  /**
+   * The maximum number of connections. It is about twice the maximum number of agents, because a
+   * reconnecting agent may have two connections for a moment.
+   */
   static final int MAX_CONNECTIONS = 2_048;
 
   private static final Logger log = LoggerFactory.getLogger(Sessions.class);
@@ -181,7 +184,10 @@ final class Sessions {
     retry();
   }
 
-  /** Handles the waiting agents again, because the leader may have changed. */
+  /**
+   * Tries again to register or redirect the agents that are waiting for a leader, because the
+   * leader may have changed.
+   */
   void retry() {
     all().forEach(registration::retry);
   }
@@ -221,7 +227,8 @@ final class Sessions {
     log.info("session with {} began", agent);
     ClusterState state = replicated.state();
     if (!mayStay(agent, session, state)) {
-      // it was replaced or lost after its registration, and no later change would reveal that
+      // The agent was replaced or lost after its registration. This must be checked here, because
+      // no later change of the state would trigger the check.
       return;
     }
     for (JobId job : state.jobs().entries().keySet()) {
@@ -255,20 +262,21 @@ final class Sessions {
   }
 
   /**
-   * Closes the connections of agents that send no hello or do not read, and does other periodic
-   * work.
+   * Closes the connections of agents that send no hello or do not read their messages. It also does
+   * the other periodic work of the sessions.
    */
   void sweep(long nowNanos, long helloNanos, long fullNanos) {
     for (ConnectedAgent agent : all()) {
       boolean mute = agent.hello() == null && nowNanos - agent.sinceNanos() > helloNanos;
       if (mute || agent.fullNanos(nowNanos) > fullNanos) {
-        complaints.warn(log, agent.toString(), mute ? "it said no hello" : "it does not read");
+        complaints.warn(log, agent.toString(), mute ? "it sent no hello" : "it does not read");
         agent.connection().close();
         forget(agent);
       } else if (agent.session() == null && agent.hello() != null) {
         registration.retry(agent);
       } else if (agent.session() != null && agent.share().isHeld()) {
-        // Backpressure keeps its heartbeats unread, so the agent must not be declared lost.
+        // The agent's heartbeats are not being read because of backpressure, so the agent must not
+        // be declared lost.
         liveness.heard(agent.session().agent(), agent.session().incarnation());
       }
     }

@@ -27,9 +27,10 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to a deployment the snapshots that its tasks restore. They come from the first of these that
- * exists: the attempt's own restore point, the savepoint or checkpoint that the job was submitted
- * from, or a checkpoint of another cluster. This class has no side effects.
+ * Adds the snapshots that tasks must restore to a deployment message. If the job has a checkpoint
+ * of its own, the snapshots come from the one that the attempt restores. Otherwise they come from
+ * the savepoint or checkpoint that the job was submitted from, which may belong to another cluster.
+ * This class has no side effects.
  */
 final class TaskRestores {
   private final JobGraph graph;
@@ -155,8 +156,8 @@ final class TaskRestores {
   }
 
   /**
-   * Adds the snapshots of another cluster's checkpoint. Its graph is the same, so the task numbers
-   * match.
+   * Adds the snapshots of another cluster's checkpoint. The job has the same graph as that
+   * checkpoint, so the task numbers match.
    */
   private static boolean addForeign(
       Deploy.Builder deploy, ForeignCheckpoint foreign, List<Placement> placement, Placement to) {

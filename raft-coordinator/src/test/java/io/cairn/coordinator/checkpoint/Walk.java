@@ -67,7 +67,7 @@ public final class Walk {
     return events;
   }
 
-  /** Decoding adds all hashes up anew, so that this checks the incremental hash too. */
+  /** Decoding recomputes all hashes from scratch, so this checks the incremental hash too. */
   static void checkRoundTrip(ClusterState state) {
     try {
       ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -28,7 +28,7 @@ class OtherStoreTest {
   @Test
   void aStoreOfNobodyIsRefusedOnceOursHasAnOwner() {
     assertEquals("", told(owner(""), false), "a new cluster, whose store is claimed in a moment");
-    assertTrue(told(owner(""), true).contains("is nobody's"));
+    assertTrue(told(owner(""), true).contains("has no owner"));
   }
 
   @Test

@@ -11,7 +11,10 @@ import java.util.List;
  * @param events the events in order; a batch without events only advances the time
  */
 public record Batch(long elapsedMillis, long wallMillis, List<Event> events) {
-  /** The most events of a batch. Each ack of an {@link Event.AckRun} counts as one event. */
+  /**
+   * The maximum number of events in a batch. Each ack of an {@link Event.AckRun} counts as one
+   * event.
+   */
   public static final int MAX_EVENTS = 2_048;
 
   /** Checks the ranges. */
@@ -19,11 +22,11 @@ public record Batch(long elapsedMillis, long wallMillis, List<Event> events) {
     events = List.copyOf(events);
     if (elapsedMillis < 0 || wallMillis < 0 || count(events) > MAX_EVENTS) {
       throw new IllegalArgumentException(
-          "a batch has no negative time and at most " + MAX_EVENTS + " events");
+          "a batch must have no negative time and at most " + MAX_EVENTS + " events");
     }
   }
 
-  /** Returns how many events the list counts as for {@link #MAX_EVENTS}. */
+  /** Counts the events in the list in the way that {@link #MAX_EVENTS} describes. */
   public static int count(List<Event> events) {
     int count = 0;
     for (Event event : events) {

@@ -63,7 +63,7 @@ public sealed interface Event {
     List<Ack> acks();
   }
 
-  /** The first event of a cluster, which gives it its id. */
+  /** The first event of a cluster. It sets the cluster's id. */
   @Field(1)
   record Bootstrap(@Field(1) String clusterId) implements Event {
     public Bootstrap {
@@ -71,7 +71,10 @@ public sealed interface Event {
     }
   }
 
-  /** An agent registers and gets an incarnation. A repeated nonce gets the same incarnation. */
+  /**
+   * An agent registers and gets an incarnation number. If the agent registers again with the same
+   * nonce, it keeps that number.
+   */
   @Field(2)
   record RegisterAgent(
       @Field(1) AgentId agent,
@@ -121,7 +124,9 @@ public sealed interface Event {
     }
   }
 
-  /** The leader starts a job's next attempt, which fixes the checkpoint that it restores. */
+  /**
+   * The leader starts a job's next attempt. The attempt restores the newest completed checkpoint.
+   */
   @Field(5)
   record StartAttempt(
       @Field(1) JobId job,
@@ -135,8 +140,8 @@ public sealed interface Event {
   }
 
   /**
-   * A task reports a phase of its attempt or of a checkpoint. With FAILED, the leader sets {@code
-   * salvage}, and the task sets {@code incurable} if every retry would fail too.
+   * A task reports a phase of its attempt or of a checkpoint. If the phase is FAILED, the leader
+   * sets {@code salvage}, and the task sets {@code incurable} if every retry would fail too.
    */
   @Field(6)
   record TaskStatusUpdate(
@@ -166,8 +171,9 @@ public sealed interface Event {
   }
 
   /**
-   * A checkpoint is requested. Only a MANUAL one or a SAVEPOINT has a request id. A full one has no
-   * base, so every task uploads all its state. A SAVEPOINT with an empty name gets a generated one.
+   * A checkpoint is requested. Only a MANUAL checkpoint or a SAVEPOINT has a request id. If {@code
+   * full} is set, the checkpoint is not incremental, so every task uploads all its state. If a
+   * SAVEPOINT has an empty name, a name is generated.
    */
   @Field(7)
   record CheckpointRequest(
@@ -270,11 +276,15 @@ public sealed interface Event {
       @Field(4) CheckpointId checkpoint)
       implements OfJob {}
 
-  /** Checkpoints need these lost or damaged segments. An empty list means that all are intact. */
+  /**
+   * These segments are lost or damaged, although checkpoints need them. An empty list means that
+   * all segments are intact.
+   */
   @Field(value = 32, level = 5)
   record FilesMissing(@Field(1) JobId job, @Field(2) List<SegmentPath> segments) implements OfJob {
     /**
-     * The most segments in one event. Further ones are reported once these are no longer missing.
+     * The maximum number of segments in one event. Any further missing segments are reported once
+     * the listed ones are no longer missing.
      */
     public static final int MAX_SEGMENTS = 256;
 
@@ -299,7 +309,9 @@ public sealed interface Event {
     }
   }
 
-  /** A user stops a job. Only a stop with a savepoint may have a name, which is the savepoint's. */
+  /**
+   * A user stops a job. {@code name} is the savepoint's name, if the job stops with a savepoint.
+   */
   @Field(13)
   record StopJob(
       @Field(1) String requestId,
@@ -320,8 +332,8 @@ public sealed interface Event {
   }
 
   /**
-   * A user rescales a job. {@code operators} has the new parallelism of single operators. All other
-   * operators get {@code parallelism}, or stay unchanged if it is 0.
+   * A user rescales a job. {@code operators} holds the new parallelism of individual operators. All
+   * other operators get {@code parallelism}, or stay unchanged if it is 0.
    */
   @Field(22)
   record RescaleJob(
@@ -331,7 +343,9 @@ public sealed interface Event {
       @Field(4) SortedMap<String, Integer> operators,
       @Field(5) String who)
       implements OfJob, Asked {
-    /** Checks the bounds; whether the graph allows it is decided when it is applied. */
+    /**
+     * Checks the bounds. The parallelism is checked against the graph when the event is applied.
+     */
     public RescaleJob {
       Text.asked(requestId, who);
       operators = Collections.unmodifiableSortedMap(new TreeMap<>(operators));
@@ -441,8 +455,9 @@ public sealed interface Event {
   }
 
   /**
-   * A coordinator has left Raft's configuration or, if {@code neverVoted}, could not be added. The
-   * Raft address identifies it, because a newer coordinator may reuse its id.
+   * A coordinator has left Raft's configuration. If {@code neverVoted} is true, it could not be
+   * added in the first place. The Raft address identifies the coordinator, because a newer
+   * coordinator may reuse the same id.
    */
   @Field(18)
   record MemberRemoved(
@@ -469,7 +484,9 @@ public sealed interface Event {
     }
   }
 
-  /** The cluster uses a higher format level from here on, because all its processes know it. */
+  /**
+   * The cluster switches to a higher format level, because all its processes support that level.
+   */
   @Field(value = 31, level = 2)
   record FormatRaised(@Field(1) int level) implements Event {
     /** Checks the range. */

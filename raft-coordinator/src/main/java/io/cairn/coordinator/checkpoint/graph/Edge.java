@@ -12,8 +12,8 @@ import io.cairn.coordinator.checkpoint.value.Text;
  * @param from the id of the sending operator
  * @param to the id of the receiving operator
  * @param partitioning how the records are distributed over the receiver's tasks
- * @param unchained whether the job keeps the two operators in separate threads, although the edge
- *     is a forward edge
+ * @param unchained whether the job keeps the two operators in separate threads instead of chaining
+ *     them, although the edge is a forward edge
  * @param side the name of the side output at which the edge begins, or an empty string for the main
  *     output
  */
@@ -29,7 +29,7 @@ public record Edge(
   public enum Partitioning implements Coded {
     /** Task i sends to task i. Both operators have the same parallelism. */
     FORWARD,
-    /** The key group of the record's key decides. */
+    /** The key group of the record's key determines the receiving task. */
     HASH,
     /** Records are distributed round robin. */
     REBALANCE
@@ -45,7 +45,10 @@ public record Edge(
     this(from, to, partitioning, false, "");
   }
 
-  /** Adds the edge to a hash. Fields of later format levels count only if they are set. */
+  /**
+   * Adds the edge to a hash. Fields from later format levels are added only if they are set, so
+   * that the hashes of old edges do not change.
+   */
   public void addTo(Hash64 hash) {
     hash.add(from).add(to).add(partitioning.code());
     if (unchained) {

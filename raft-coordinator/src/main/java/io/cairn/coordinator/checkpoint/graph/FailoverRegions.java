@@ -5,18 +5,21 @@ import java.util.List;
 /**
  * The failover regions of a job. A region is a set of tasks that exchange records, directly or
  * through other tasks. A failure in one region does not affect the others, although all regions
- * take part in the same checkpoints. A region is identified by the number of its lowest task.
+ * take part in the same checkpoints. A region is identified by the lowest task number in it.
  */
 public final class FailoverRegions {
   /** The first task of each operator. */
   private final int[] first;
 
-  /** For each operator, the first task of the lowest operator that it is connected to. */
+  /**
+   * For each operator, the lowest task number among all operators that are connected to it,
+   * including the operator itself.
+   */
   private final int[] lowest;
 
   /**
-   * For each operator, whether any edge among its connected operators is not a forward edge. If so,
-   * all their tasks form one region.
+   * For each operator, whether its group of connected operators contains an edge that is not a
+   * forward edge. If so, all tasks of the group form one region.
    */
   private final boolean[] whole;
 

@@ -19,10 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record JobGraph(
     @Field(1) List<OperatorNode> operators, @Field(2) List<Edge> edges, @Field(3) int keyGroups) {
-  /** The most operators of a graph. The limit is low because look-ups scan the list. */
+  /**
+   * The maximum number of operators in a graph. The limit is low because look-ups scan the list.
+   */
   public static final int MAX_OPERATORS = 256;
 
-  /** The most tasks of a job. The placement of that many tasks fits into one log entry of 1 MiB. */
+  /**
+   * The maximum number of tasks in a job. The placement of that many tasks fits into one log entry
+   * of 1 MiB.
+   */
   public static final int MAX_TASKS = 10_000;
 
   /** Checks the graph. */
@@ -66,7 +71,7 @@ public record JobGraph(
 
   /**
    * Returns the operators whose parallelism a rescale must keep. These are the operators marked as
-   * fixed, and all operators that forward edges connect to them.
+   * fixed, and all operators that are connected to them by forward edges.
    */
   public Set<String> fixedOperators() {
     return inStepWith(
@@ -74,8 +79,8 @@ public record JobGraph(
   }
 
   /**
-   * Returns these operators and all operators that forward edges connect to them. Operators that
-   * are connected in this way always have the same parallelism.
+   * Returns these operators and all operators that are connected to them by forward edges.
+   * Operators that are connected in this way always have the same parallelism.
    */
   public Set<String> inStepWith(List<String> ids) {
     Set<String> found = new HashSet<>(ids);

@@ -77,9 +77,9 @@ public final class OperatorChains {
   }
 
   /**
-   * Returns whether the task takes a slot of its own. It does unless it is chained to a task in the
-   * same place. A chain that was placed below {@link #FORMAT_LEVEL} may be spread over several
-   * agents, and then each of its pieces takes a slot.
+   * Returns whether the task takes a slot of its own. That is the case unless it is chained to a
+   * task on the same agent. A chain that was placed before the cluster reached {@link
+   * #FORMAT_LEVEL} may be spread over several agents. Each piece of such a chain takes a slot.
    *
    * @param places where each task of the graph runs, in task order
    */

@@ -26,7 +26,10 @@ public record RegionAttempts(Attempt whole, TreePMap<Integer, Region> apart) {
     return new RegionAttempts(number, TreePMap.empty());
   }
 
-  /** Returns whether all regions started together and none is down by itself. */
+  /**
+   * Returns whether all regions started with the same attempt, and no region is stopped while
+   * others run.
+   */
   public boolean isWhole() {
     return apart.isEmpty();
   }

@@ -2,7 +2,8 @@ package io.cairn.coordinator.checkpoint.member;
 
 /**
  * The cluster's id counters at the time when a checkpoint was requested. They are written into the
- * checkpoint's metadata. They are fixed at the request, so that every leader writes the same bytes.
+ * checkpoint's metadata. They are captured at the request rather than when the metadata is written,
+ * so that every leader writes the same bytes.
  *
  * @param job newest job id
  * @param incarnation newest incarnation

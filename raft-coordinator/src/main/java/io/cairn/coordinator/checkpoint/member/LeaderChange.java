@@ -8,7 +8,7 @@ import io.cairn.coordinator.checkpoint.value.Text;
 /**
  * Records that a coordinator became the leader.
  *
- * @param number the position among all leaders, counted from 1
+ * @param number the sequence number of this change of leader, counted from 1
  * @param term the Raft term, which only increases
  * @param leader the coordinator's configured id
  * @param startedWallMillis the wall-clock time of the start, for display

@@ -9,7 +9,7 @@ import io.cairn.coordinator.checkpoint.value.Text;
 /**
  * Records that a user changed the set of coordinators.
  *
- * @param number the position among all such changes
+ * @param number the sequence number of this change
  * @param what the kind of change
  * @param id the coordinator's id
  * @param raft the coordinator's Raft address
@@ -31,7 +31,7 @@ public record MemberChange(
      * The coordinator's addresses were recorded, so that it can be added to Raft's configuration.
      */
     ADDED,
-    /** The coordinator got another session address or admin address. */
+    /** The coordinator's session address or admin address was changed. */
     CORRECTED,
     /** The coordinator was removed from Raft's configuration. */
     REMOVED,

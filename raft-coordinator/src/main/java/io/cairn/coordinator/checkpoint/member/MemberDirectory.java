@@ -6,7 +6,7 @@ import io.cairn.coordinator.checkpoint.value.HashedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of the coordinators, their past leaders, and the cluster's format level. No
+ * The addresses of the coordinators, the list of past leaders, and the cluster's format level. No
  * coordinator is listed until the membership is changed for the first time. Until then, the
  * configuration files define the members. This class is immutable.
  *
@@ -26,8 +26,8 @@ public record MemberDirectory(
     int format)
     implements MemberDirectoryEdit.With {
   /**
-   * The most coordinators. Seven already survive the loss of three, and each further one makes
-   * writes slower.
+   * The maximum number of coordinators. A cluster of seven already survives the loss of three, and
+   * each additional coordinator makes writes slower.
    */
   public static final int MAX_MEMBERS = 15;
 
@@ -38,8 +38,8 @@ public record MemberDirectory(
   public static final int MAX_REMOVED = 64;
 
   /**
-   * The number of leaders that are remembered. Each takes 100 bytes, and this many cover a night of
-   * instability.
+   * The number of leaders that are remembered. Each entry takes 100 bytes. The limit is enough to
+   * cover a whole night of frequent leader changes.
    */
   public static final int MAX_LEADERS = 256;
 
@@ -114,7 +114,7 @@ public record MemberDirectory(
     return false;
   }
 
-  /** Adds the fields that are not empty to a hash. */
+  /** Adds the directory to a hash. Empty fields are left out. */
   public void addTo(Hash64 hash) {
     if (present.size() > 0 || removed.size() > 0) {
       hash.add("members").add(present.sum()).add(removed.sum());

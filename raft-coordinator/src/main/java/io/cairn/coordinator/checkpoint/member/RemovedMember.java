@@ -9,7 +9,7 @@ import io.cairn.coordinator.checkpoint.value.Text;
  * A coordinator that was removed. It is remembered because its process may still run or come back,
  * and must then learn of its removal.
  *
- * @param number the position among all removed coordinators
+ * @param number the sequence number of this removal
  * @param id its configured id, which another coordinator may have by now
  * @param raft its former Raft address
  */

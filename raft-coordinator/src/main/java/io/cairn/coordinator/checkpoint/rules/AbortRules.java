@@ -61,7 +61,8 @@ final class AbortRules {
 
   /**
    * Returns the cause of the abort. A task is blamed for a timeout only if its ack is still
-   * missing, because the ack may have arrived after the leader proposed the abort.
+   * missing. That is checked again here, because the ack may have arrived after the leader proposed
+   * the abort.
    */
   private static AbortCause cause(Event.AbortCheckpoint event, CheckpointState open) {
     boolean blamed =

@@ -19,9 +19,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for the acks of a checkpoint. Several acks in one event give the same state as the same
- * acks one by one, but the checkpoint, its job and the cluster are copied only once. The cost does
- * not depend on the job's number of tasks. An instance serves a single call on one thread.
+ * The rules for the acks of a checkpoint. Applying several acks in one event gives the same state
+ * as applying them one by one. It is cheaper, because the states of the checkpoint, the job and the
+ * cluster are copied only once. The cost does not depend on the job's number of tasks. An instance
+ * serves a single call on one thread.
  */
 final class AckRules {
   private final ClusterState state;
@@ -46,8 +47,8 @@ final class AckRules {
   }
 
   /**
-   * Applies the acks. The event is accepted if at least one ack is. Otherwise the outcome says why
-   * the last ack was refused.
+   * Applies the acks. The event is accepted if at least one ack is accepted. Otherwise the outcome
+   * says why the last ack was refused.
    */
   static Verdict acknowledge(ClusterState state, Event.Acked event) {
     JobState job = state.job(event.job());
@@ -65,7 +66,7 @@ final class AckRules {
   }
 
   /** Applies one ack. Returns why it was refused, or null if it was accepted. */
-  // an equal list that is another object is only checked again
+  // Segment lists are compared by identity. At worst, an equal list is checked a second time.
   @SuppressWarnings("ReferenceEquality")
   private @Nullable Verdict take(Attempt attempt, Ack ack) {
     Attempt taking = CheckpointRules.taking(job, open, attempt, ack.task());
@@ -108,7 +109,8 @@ final class AckRules {
 
   /**
    * Returns why the ack names an unacceptable segment, or null if it names none. A segment must be
-   * live or written for this checkpoint, because any other may be deleted at any moment.
+   * live, or must have been written for this checkpoint. Any other segment could be deleted at any
+   * moment.
    */
   private @Nullable String strangeSegment(Attempt attempt, Ack ack) {
     for (SegmentPath path : ack.handle().segments()) {
@@ -127,9 +129,9 @@ final class AckRules {
   }
 
   /**
-   * Protects the segments from deletion. The list is remembered, because the acks of a batch often
-   * share the same list object. A savepoint's segments are not tracked, because its directory is
-   * deleted as a whole.
+   * Protects the segments from deletion. The list is remembered so that it is not processed again,
+   * because the acks of a batch often share the same list object. A savepoint's segments are not
+   * tracked, because its directory is deleted as a whole.
    */
   private void hold(List<SegmentPath> paths) {
     for (SegmentPath path : paths) {

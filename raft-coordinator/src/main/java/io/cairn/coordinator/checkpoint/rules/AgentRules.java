@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules for the registration, loss and removal of agents. */
 final class AgentRules {
-  /** The most agents in the cluster. */
+  /** The maximum number of agents in the cluster. */
   static final int MAX_AGENTS = 1_000;
 
-  /** The most slots of one agent. */
+  /** The maximum number of slots per agent. */
   static final int MAX_SLOTS = 10_000;
 
   private static final int MAX_PORT = 65_535;

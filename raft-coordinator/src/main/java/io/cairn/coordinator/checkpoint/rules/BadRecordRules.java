@@ -16,8 +16,8 @@ import java.util.List;
  * <p>A job that is stuck on a bad record has often FAILED before a user looks at it, and restarting
  * it creates a job with a new id. So a failed or cancelled job also accepts an override. It passes
  * its overrides on to the next job with the same name, if that job has the same code and arguments.
- * Different code inherits nothing, so that an old override cannot skip records which the new code
- * would keep.
+ * A job with different code inherits no overrides, so that an old override cannot skip records
+ * which the new code would keep.
  */
 final class BadRecordRules {
   private BadRecordRules() {}
@@ -43,8 +43,8 @@ final class BadRecordRules {
   }
 
   /**
-   * Returns the new job with the overrides of the failed or cancelled job that it repeats, if there
-   * is one.
+   * Returns the new job with any overrides that it inherits. It inherits them if the last job with
+   * the same name has failed or was cancelled, and had the same specification.
    */
   static JobState inheriting(ClusterState before, JobState submitted) {
     JobState former = before.jobNamed(submitted.spec().name());

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** The rules for requesting a checkpoint, and for the progress reports of its tasks. */
 public final class CheckpointRules {
   /**
-   * The most unfinished checkpoints of a job: the maximum of {@link Setting#MAX_CONCURRENT}, plus a
-   * MANUAL and a FINAL one. One SAVEPOINT may run in addition.
+   * The maximum number of unfinished checkpoints per job. It is the highest allowed value of {@link
+   * Setting#MAX_CONCURRENT}, plus one MANUAL and one FINAL checkpoint. One SAVEPOINT may run in
+   * addition.
    */
   static final int MAX_UNFINISHED = 4 + 2;
 
@@ -81,9 +82,10 @@ public final class CheckpointRules {
   }
 
   /**
-   * Returns the base of a new checkpoint, or NONE if everything must be uploaded again. A savepoint
-   * cannot be a base, because a user may delete its files at any time. A checkpoint with missing
-   * files cannot be one either.
+   * Returns the base of a new checkpoint, which is the completed checkpoint whose files it may
+   * reuse. The result is NONE if everything must be uploaded again. A savepoint cannot be a base,
+   * because a user may delete its files at any time. A checkpoint with missing files cannot be a
+   * base either.
    */
   private static CheckpointId base(JobState job) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
@@ -176,9 +178,10 @@ public final class CheckpointRules {
   }
 
   /**
-   * Returns the attempt under which a task's report counts. A task in a failover region that kept
-   * running reports an older attempt, {@code began}. If that is its region's current attempt, the
-   * checkpoint's attempt is returned.
+   * Returns the attempt under which a task's report counts. A task reports the attempt in which it
+   * started, {@code began}. That is older than the checkpoint's attempt if the task's failover
+   * region kept running while other regions restarted. If the region is still running under the
+   * reported attempt, the report counts for the checkpoint's attempt.
    */
   static Attempt taking(JobState job, CheckpointState checkpoint, Attempt began, int task) {
     AttemptState attempt = job.attempt();

@@ -2,7 +2,7 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 
-/** Advances the two clocks of the replicated state. */
+/** Advances the two clocks of the replicated state: the elapsed time and the wall clock. */
 public final class Clocks {
   private Clocks() {}
 

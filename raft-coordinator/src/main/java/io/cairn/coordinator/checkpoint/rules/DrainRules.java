@@ -84,8 +84,8 @@ public final class DrainRules {
   }
 
   /**
-   * Ends the attempt if the completed checkpoint is its RELOCATION. The next attempt is due at
-   * once.
+   * Ends the attempt if the completed checkpoint is the attempt's RELOCATION checkpoint. The next
+   * attempt is due at once.
    */
   static ClusterState completed(ClusterState state, JobId id, CheckpointState completed) {
     JobState job = state.existing(id);

@@ -13,7 +13,10 @@ import java.util.function.Predicate;
 public final class Ending {
   private Ending() {}
 
-  /** Aborts an unfinished checkpoint. The segments that only its acks refer to are condemned. */
+  /**
+   * Aborts an unfinished checkpoint. Segments that no other checkpoint refers to are condemned,
+   * which marks them for deletion.
+   */
   public static ClusterState abort(
       ClusterState state, JobId jobId, CheckpointId id, AbortCause cause) {
     JobState job = state.existing(jobId);

@@ -12,8 +12,9 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
  * Fails an attempt when more checkpoints fail in a row than the policy tolerates, because such a
- * job makes no durable progress. Failures are counted per attempt, and only while the policy has a
- * limit. A completed checkpoint resets the count. Savepoints neither count nor reset the count.
+ * job makes no durable progress. Failures are counted per attempt, and only while the policy limits
+ * their number. A completed checkpoint resets the count. A savepoint does not affect the count,
+ * whether it fails or completes.
  */
 final class FailureRules {
   private FailureRules() {}

@@ -13,9 +13,9 @@ final class ForeignRules {
   private ForeignRules() {}
 
   /**
-   * Creates the job. Its job, checkpoint and attempt ids start above all ids of the other cluster
-   * that the checkpoint records. So nothing that the other cluster left behind can be mistaken for
-   * this job's data.
+   * Creates the job. The checkpoint records the highest ids that the other cluster had allocated.
+   * The new job, checkpoint and attempt ids start above those. So nothing that the other cluster
+   * left behind can be mistaken for this job's data.
    */
   static Verdict restore(ClusterState state, Event.RestoreJob event) {
     ForeignCheckpoint from = event.from();

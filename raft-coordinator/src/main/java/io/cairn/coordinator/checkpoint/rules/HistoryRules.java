@@ -22,8 +22,8 @@ final class HistoryRules {
   }
 
   /**
-   * Rebuilds the history after the format level was raised, because the level decides what each job
-   * keeps.
+   * Rebuilds the history after the format level was raised, because the level determines how many
+   * ended checkpoints each job keeps.
    */
   static ClusterState renew(ClusterState state) {
     History history = History.empty(state.members().format());
@@ -43,9 +43,11 @@ final class HistoryRules {
   }
 
   /**
-   * Drops the oldest summary whose files are gone. It skips a base that still holds segments; a job
-   * has at most a few of those. It also skips a savepoint that still has files. A savepoint may be
-   * deleted long after it ended, and would otherwise be forgotten before its files are removed.
+   * Drops the summary of the oldest ended checkpoint whose files are gone. Two kinds of checkpoints
+   * are skipped. The first is the base of an unfinished checkpoint, which still holds segments; a
+   * job has at most a few such bases. The second is a savepoint that still has files. A user may
+   * delete a savepoint long after it was taken, so it could otherwise be forgotten before its files
+   * are removed.
    */
   private static ClusterState dropOldest(ClusterState state) {
     for (Map.Entry<History.Entry, History.Entry> each : state.history().others().entrySet()) {

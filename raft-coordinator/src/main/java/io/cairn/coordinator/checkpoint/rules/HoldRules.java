@@ -29,7 +29,8 @@ public final class HoldRules {
   static boolean isDamage(AttemptState attempt, Event.TaskStatusUpdate failed) {
     CheckpointId named = failed.checkpoint();
     CheckpointId restored = attempt.restoreFrom();
-    // A job that starts from a savepoint or from another cluster has NONE as its restore point.
+    // If the job starts from a savepoint or from another cluster's checkpoint, the attempt's
+    // restoreFrom is NONE. Any checkpoint that the task names then counts.
     return attempt.status() == AttemptStatus.DEPLOYING
         && !named.isNone()
         && (restored.isNone() || restored.equals(named));
@@ -49,8 +50,8 @@ public final class HoldRules {
   }
 
   /**
-   * Returns the checkpoints that the job could go back to, oldest first. There are none if it has
-   * stopped with a savepoint.
+   * Returns the checkpoints that the job could go back to, oldest first. The list is empty if the
+   * job has stopped with a savepoint.
    */
   private static List<CheckpointId> older(JobState job) {
     if (hasStopped(job)) {
@@ -116,7 +117,10 @@ public final class HoldRules {
                 + (older.isEmpty() ? "none older is retained" : "there are " + older));
   }
 
-  /** Makes an older checkpoint the job's newest. The newer ones and their files are given up. */
+  /**
+   * Makes an older checkpoint the job's newest completed checkpoint. The checkpoints after it are
+   * subsumed, so their files will be deleted.
+   */
   static ClusterState backTo(ClusterState state, JobState job, CheckpointId to) {
     ClusterState next = state.with(job.withNewestCompleted(to));
     for (CheckpointState newer : job.retained()) {

@@ -21,8 +21,8 @@ import java.util.Set;
  */
 final class JobRules {
   /**
-   * The format level from which a user can cancel a FAILED job. That acknowledges the failure and
-   * ends its alarm.
+   * The format level from which a user can cancel a FAILED job. Cancelling acknowledges the failure
+   * and ends its alarm.
    */
   private static final int SEEN_LEVEL = 3;
 
@@ -78,9 +78,11 @@ final class JobRules {
   }
 
   /**
-   * Returns whether the earlier failures no longer count. Normally a completed checkpoint resets
-   * the count. Without this rule, a job that takes no periodic checkpoints would fail for good when
-   * it loses its eleventh agent, even over years.
+   * Returns whether the job's earlier failures no longer count against its restart limit. Normally
+   * a completed checkpoint resets the count, but a job without periodic checkpoints may never
+   * complete one. For such a job, the count is reset once an attempt has lasted long enough.
+   * Otherwise the job would fail permanently after, say, its eleventh lost agent, even if the
+   * losses were years apart.
    */
   private static boolean isForgiven(ClusterState state, JobState job) {
     boolean takesNone = job.schedule().mode() != CheckpointSchedule.Mode.ON;
@@ -89,8 +91,9 @@ final class JobRules {
   }
 
   /**
-   * Ends the job as FAILED if too many attempts have failed in a row. It waits for unfinished
-   * checkpoints, because one that completes resets the count.
+   * Ends the job as FAILED if too many attempts have failed in a row. The job does not end while it
+   * has unfinished checkpoints, because one of them may still complete and reset the count of
+   * failures.
    */
   static ClusterState giveUpIfExhausted(ClusterState state, JobId id) {
     JobState job = state.existing(id);
@@ -110,7 +113,7 @@ final class JobRules {
         : failed;
   }
 
-  /** Ends the job for good, and aborts all its unfinished checkpoints. */
+  /** Ends the job permanently, and aborts all its unfinished checkpoints. */
   static ClusterState end(ClusterState state, JobState job, JobStatus how, String reason) {
     AbortCause cause = AbortCause.of(AbortReason.JOB_ENDED, reason);
     ClusterState next = Ending.abortAll(state, job, any -> true, cause);

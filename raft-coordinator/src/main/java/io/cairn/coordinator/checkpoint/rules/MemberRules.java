@@ -10,8 +10,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 
 /**
- * The rules that record the coordinators, their leaders and the format level. Raft decides on
- * membership and leadership, and these rules only record its decisions.
+ * The rules that record the coordinators, the changes of leader, and the format level. Raft decides
+ * on membership and leadership, and these rules only record its decisions.
  */
 final class MemberRules {
   private MemberRules() {}

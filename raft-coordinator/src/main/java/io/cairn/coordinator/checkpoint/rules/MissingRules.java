@@ -31,7 +31,8 @@ final class MissingRules {
     ClusterState next = state.with(job.withFiles(job.files().withMissing(missing)));
     for (CheckpointState open : job.unfinished()) {
       JobState now = next.existing(job.id());
-      if (now.unfinished().contains(open)) { // aborting another checkpoint may have ended it
+      // the previous abort may have ended this checkpoint too
+      if (now.unfinished().contains(open)) {
         next = abortIfItLacks(next, now, open);
       }
     }
@@ -39,8 +40,8 @@ final class MissingRules {
   }
 
   /**
-   * Aborts the checkpoint if it or its base has missing files, because its tasks refer to the
-   * base's files.
+   * Aborts the checkpoint if it or its base has missing files. The base matters because incremental
+   * snapshots refer to the base's files.
    */
   private static ClusterState abortIfItLacks(
       ClusterState state, JobState job, CheckpointState open) {

@@ -15,9 +15,9 @@ import java.util.function.IntPredicate;
 
 /**
  * Decides which failover regions restart when tasks fail. Only the regions of the failed tasks
- * restart. The others keep running, because they get no records from those regions. A job that is
- * stopping, relocating or rescaling restarts as a whole, because all its tasks then depend on the
- * same checkpoint.
+ * restart. The other regions keep running, because they exchange no records with the failed ones. A
+ * job that is stopping, relocating or rescaling restarts as a whole, because all its tasks then
+ * depend on the same checkpoint.
  */
 public final class RegionRules {
   /** The format level from which a failover region can restart by itself. */
@@ -36,7 +36,10 @@ public final class RegionRules {
     return SalvageRules.failAttempt(state, job, cause, wait, down(state, job, failed));
   }
 
-  /** Handles more failed tasks while some regions are already waiting for the next attempt. */
+  /**
+   * Handles further task failures that occur while some regions are already waiting for the next
+   * attempt.
+   */
   static ClusterState failMore(ClusterState state, JobState job, IntPredicate failed) {
     AttemptState attempt = job.attempt();
     if (attempt == null) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * running needs no such checkpoint.
  *
  * <p>The previous parallelism is remembered until every task of the new attempt runs. No checkpoint
- * can complete before that, so a rescale that fails can be undone.
+ * with the new parallelism can complete before then, so a rescale that fails can be undone.
  */
 final class RescaleRules {
   private static final AbortCause REPLACED =
@@ -68,7 +68,7 @@ final class RescaleRules {
   }
 
   /**
-   * Returns whether the job has yet to restore another cluster's checkpoint. That needs the
+   * Returns whether the job has yet to restore another cluster's checkpoint. Restoring it needs the
    * original graph, so the rescale must wait.
    */
   private static boolean needsForeign(JobState job) {
@@ -131,7 +131,7 @@ final class RescaleRules {
     }
     JobGraph before = job.spec().graph();
     AttemptState attempt = job.attempt();
-    // No failover region can keep running under another graph.
+    // No failover region can keep running once the graph has changed.
     JobState still =
         attempt != null && attempt.isPartlyDown()
             ? job.withAttempt(attempt.withStatus(AttemptStatus.FAILED))
@@ -144,8 +144,8 @@ final class RescaleRules {
   }
 
   /**
-   * Handles a completed checkpoint. If it is the awaited RESCALE, the attempt ends and the new
-   * parallelism takes effect.
+   * Handles a completed checkpoint. If it is the RESCALE checkpoint that the job is waiting for,
+   * the attempt ends and the new parallelism takes effect.
    */
   static ClusterState cut(ClusterState state, JobId id, CheckpointState completed) {
     JobState job = state.existing(id);
@@ -157,8 +157,8 @@ final class RescaleRules {
   }
 
   /**
-   * Handles an aborted checkpoint. If it is the awaited RESCALE, the rescale is dropped. The
-   * attempt still ends, because its sources may have stopped.
+   * Handles an aborted checkpoint. If it is the RESCALE checkpoint that the job is waiting for, the
+   * rescale is cancelled. The attempt ends nevertheless, because its sources may have stopped.
    */
   static ClusterState uncut(
       ClusterState state, JobId id, CheckpointState aborted, AbortCause cause) {
@@ -189,7 +189,10 @@ final class RescaleRules {
     return over(state.with(explained), explained, cause);
   }
 
-  /** Ends the attempt in the same way, but keeps the job's earlier reason and its time. */
+  /**
+   * Ends the attempt without counting a failure, and leaves the job's reason and the time of that
+   * reason unchanged.
+   */
   private static ClusterState over(ClusterState state, JobState job, AbortCause cause) {
     ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);
     JobState held =
@@ -203,7 +206,7 @@ final class RescaleRules {
 
   /**
    * Applies a pending rescale after the attempt has failed. No task runs, so no RESCALE checkpoint
-   * is needed. If slots are lacking, the rescale is dropped.
+   * is needed. If there are too few slots, the rescale is cancelled.
    */
   static ClusterState attemptFailed(ClusterState state, JobId id) {
     JobState job = state.existing(id);

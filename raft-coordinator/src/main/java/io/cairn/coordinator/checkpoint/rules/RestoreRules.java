@@ -26,7 +26,8 @@ final class RestoreRules {
   private RestoreRules() {}
 
   /**
-   * The job's origin, or the reason for refusing the job. It has neither if the job starts without
+   * The result of the search: either the job's origin, which is the savepoint or checkpoint that it
+   * starts from, or the reason for refusing the job. Both are absent if the job starts without
    * state.
    */
   record Resolved(@Nullable RestoreOrigin origin, Outcome.Code code, String why) {
@@ -65,8 +66,8 @@ final class RestoreRules {
   }
 
   /**
-   * Resolves to the newest checkpoint of the last job with the same name, or else to that job's own
-   * origin.
+   * Finds the newest checkpoint of the last job with the same name. If that job has completed no
+   * checkpoint, the result is the origin from which that job started.
    */
   private static Resolved continued(ClusterState state, JobSpec spec, RestoreWish wish) {
     JobState last = state.jobNamed(spec.name());
@@ -100,8 +101,8 @@ final class RestoreRules {
   }
 
   /**
-   * Resolves to the origin of the last job with the same name, because that job completed no
-   * checkpoint of its own.
+   * Finds the origin from which the last job with the same name started. It is used because that
+   * job completed no checkpoint of its own.
    */
   private static Resolved asBefore(
       ClusterState state, JobState last, RestoreOrigin origin, JobSpec spec, RestoreWish wish) {

@@ -13,13 +13,13 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 
 /**
- * The rules for which completed checkpoints are kept, and for condemning and deleting their
- * segments.
+ * The rules for which completed checkpoints are kept, and for condemning their segments (marking
+ * them for deletion) and recording that they were deleted.
  */
 final class Retention {
   private Retention() {}
 
-  /** Subsumes the oldest completed checkpoints that exceed the number the policy retains. */
+  /** Subsumes the oldest completed checkpoints, until only as many remain as the policy retains. */
   static ClusterState subsume(ClusterState state, JobId id) {
     JobState job = state.existing(id);
     List<CheckpointState> retained = job.retained();
@@ -84,7 +84,8 @@ final class Retention {
     }
     ClusterState after = state.with(next);
     for (int i = 0; i < savepoints; i++) {
-      after = HistoryRules.trim(after); // trimming skipped each savepoint while it had files
+      // earlier trimming had to skip the savepoint, because it still had files
+      after = HistoryRules.trim(after);
     }
     return changed
         ? Verdict.accepted(after)

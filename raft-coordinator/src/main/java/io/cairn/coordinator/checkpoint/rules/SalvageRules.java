@@ -17,15 +17,16 @@ import org.jspecify.annotations.Nullable;
  * The rules for salvaging a checkpoint whose attempt has failed.
  *
  * <p>A checkpoint can still complete if the log shows that every missing snapshot is on an agent's
- * disk (the phase LOCAL). The job is then SALVAGING while the remaining agents, and the lost one if
- * it returns, finish their uploads. The job starts no new attempt meanwhile. Afterwards it restores
- * this checkpoint instead of the previous one.
+ * disk (the phase LOCAL). The job is then SALVAGING while the agents finish their uploads. A lost
+ * agent finishes its uploads too if it returns in time. The job starts no new attempt meanwhile.
+ * Afterwards it restores this checkpoint instead of the previous one.
  */
 final class SalvageRules {
   private SalvageRules() {}
 
   /**
-   * Fails the live attempt. A checkpoint that cannot be salvaged is aborted with the reason.
+   * Fails the live attempt. A checkpoint that cannot be salvaged is aborted, and the abort says why
+   * it could not be salvaged.
    *
    * @param wait how long to wait for uploads; NONE turns salvage off
    * @param down the failover regions that have failed; an empty set means all
@@ -59,8 +60,8 @@ final class SalvageRules {
   }
 
   /**
-   * Returns the time since the last completed checkpoint, which is the work that would be repeated
-   * without salvage.
+   * Returns the time since the last completed checkpoint, which is the amount of work that would
+   * have to be repeated without salvage.
    */
   private static long sinceCompleted(ClusterState state, JobState job) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
@@ -97,7 +98,8 @@ final class SalvageRules {
   }
 
   /**
-   * Makes a SALVAGING job restart at once, when the last checkpoint that it waited for has ended.
+   * Makes a SALVAGING job restart at once, as soon as all the checkpoints that it was waiting for
+   * have ended.
    */
   static ClusterState settle(ClusterState state, JobId id) {
     JobState job = state.existing(id);

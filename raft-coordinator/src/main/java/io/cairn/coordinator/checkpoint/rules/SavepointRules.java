@@ -19,12 +19,13 @@ import org.jspecify.annotations.Nullable;
  * their deletion.
  */
 public final class SavepointRules {
-  /** The most savepoints of a job that still have files. */
+  /** The maximum number of savepoints per job. Only savepoints that still have files count. */
   public static final int MAX_PER_JOB = 50;
 
   /**
-   * The most task rows of all savepoints that still have files. A row takes 300 bytes with its
-   * handle, which makes 150 MB. A savepoint keeps its rows for good, because a restore needs them.
+   * The maximum number of task rows in all savepoints that still have files. A row with its handle
+   * takes 300 bytes, so the limit amounts to 150 MB. A savepoint's rows are never dropped, because
+   * a restore needs them.
    */
   static final int MAX_ROWS = 500_000;
 
@@ -50,7 +51,7 @@ public final class SavepointRules {
     return checkpoint.status().isUnfinished() || checkpoint.status() == CheckpointStatus.COMPLETED;
   }
 
-  /** Returns the refusal of a new savepoint with this name, or null if it is allowed. */
+  /** Returns a refusal if a new savepoint with this name is not allowed, or else null. */
   static @Nullable Verdict refuse(ClusterState state, JobState job, String name) {
     if (SavepointName.isReserved(name)) {
       return Verdict.invalid(
@@ -95,7 +96,10 @@ public final class SavepointRules {
     return rows;
   }
 
-  /** Returns the name and the user for a new checkpoint, or null if it is not a savepoint. */
+  /**
+   * Returns the savepoint's name and the requesting user for a new checkpoint, or null if the
+   * checkpoint is not a savepoint.
+   */
   static @Nullable SavepointInfo info(
       JobState job, Event.CheckpointRequest event, CheckpointId id) {
     if (event.kind() == CheckpointKind.SAVEPOINT) {
@@ -163,7 +167,7 @@ public final class SavepointRules {
 
   /**
    * Deletes a savepoint at a user's request. It becomes SUBSUMED, and the leader then deletes its
-   * files, the metadata first.
+   * files, starting with the metadata.
    */
   static Verdict delete(ClusterState state, Event.SavepointDeleted event) {
     JobState job = state.existing(event.job());

@@ -35,7 +35,8 @@ public final class Slots {
   }
 
   /**
-   * Returns one element for each slot that the tasks of a job take, which names the slot's agent.
+   * Returns one element for each slot that the tasks of a job occupy. Each element names the agent
+   * that has the slot.
    *
    * @param places where each task runs, as {@link #of(JobState)} returns it
    */
@@ -60,8 +61,8 @@ public final class Slots {
   }
 
   /**
-   * Returns why the job cannot be placed with this graph and what to do, or null if there are
-   * enough slots.
+   * Returns null if there are enough slots to run the job with this graph. Otherwise it returns a
+   * message that says how many slots are needed and what to do.
    */
   public static @Nullable String lack(ClusterState state, JobState job, JobGraph graph) {
     int needed = needed(state, graph);

@@ -13,11 +13,12 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
- * The rules for a stop whose savepoint fails. The sources have already stopped for the savepoint,
- * so the job continues in a new attempt and tries again later. A user may also withdraw the stop.
+ * The rules for stopping a job with a savepoint, in the case that the savepoint fails. The sources
+ * have already stopped for the savepoint, so the job continues in a new attempt and tries to stop
+ * again later. A user may also withdraw the stop.
  */
 public final class StopRules {
-  /** The format level from which the job keeps running between two tries. */
+  /** The format level from which the job keeps running between two tries to take the savepoint. */
   public static final int LEVEL = 5;
 
   private static final long MIN_PAUSE_MILLIS = 10_000;
@@ -32,9 +33,9 @@ public final class StopRules {
   }
 
   /**
-   * Handles an aborted final savepoint. The job resumes its work for twice the time that the
-   * savepoint took, and then tries again. A job whose input has ended is not restarted, because it
-   * has no work left.
+   * Handles an aborted final savepoint. The job resumes processing, and tries the savepoint again
+   * after a pause. The pause is twice as long as the aborted savepoint took, within fixed limits. A
+   * job whose input has ended is not restarted, because it has no work left.
    */
   static ClusterState notYet(
       ClusterState state, JobId id, CheckpointState aborted, AbortCause cause) {

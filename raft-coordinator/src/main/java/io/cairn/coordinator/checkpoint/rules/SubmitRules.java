@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules for submitting a job. */
 public final class SubmitRules {
-  /** The most jobs in the state, including those that have ended. */
+  /** The maximum number of jobs in the state, including those that have ended. */
   static final int MAX_JOBS = 1_000;
 
   private SubmitRules() {}
@@ -39,7 +39,7 @@ public final class SubmitRules {
     return Verdict.accepted(room.withLastJob(id.value()).with(job), id.value());
   }
 
-  /** Returns the refusal if a job with this name has not ended, or else null. */
+  /** Returns a refusal if a job with this name exists and has not ended, or else null. */
   static @Nullable Verdict nameTaken(ClusterState state, String name) {
     JobState sameName = state.jobNamed(name);
     return sameName == null || sameName.status().isEnded()
@@ -58,8 +58,9 @@ public final class SubmitRules {
   }
 
   /**
-   * Returns the job with its origin. Its checkpoint and attempt ids continue above those of the
-   * origin, so the ids that user code sees only increase.
+   * Returns the job with its origin set, which is the savepoint or checkpoint that it starts from.
+   * The job's checkpoint and attempt ids continue above those of the origin, so the ids that user
+   * code sees only increase.
    */
   private static JobState begun(ClusterState state, JobState submitted, RestoreOrigin origin) {
     CheckpointState savepoint = state.existing(origin.job()).existing(origin.savepoint());

@@ -74,8 +74,8 @@ final class TaskRules {
   }
 
   /**
-   * Returns whether the job is deploying and has completed no checkpoint. Only such a job fails for
-   * good at its first incurable failure.
+   * Returns whether the job is deploying and has completed no checkpoint. Only such a job fails
+   * permanently as soon as a task reports a failure that no retry can fix.
    */
   private static boolean isNew(ClusterState state, JobState job) {
     return state.members().format() >= RegionRules.LEVEL

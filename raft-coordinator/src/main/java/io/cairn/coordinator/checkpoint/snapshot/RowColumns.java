@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a batch of task rows in arrays instead of objects. Under full load, a checkpoint's rows
- * live for about a second, which is long enough for the garbage collector to copy them. Copying a
- * few arrays is much faster than copying three objects per task.
+ * live for about a second, so they survive a garbage collection and have to be copied by it.
+ * Copying a few arrays is much faster than copying three objects per task.
  *
  * <p>One thread adds the rows. After {@link TaskRows.Edit} has finished, they are only read.
  */
@@ -27,7 +27,10 @@ final class RowColumns {
   private @Nullable Where[] places;
   private int size;
 
-  /** The location fields that snapshots in the same segments share. */
+  /**
+   * The fields of a handle that say where a snapshot is stored. Consecutive rows with equal values
+   * share one instance.
+   */
   private record Where(
       Optional<SegmentPath> segment, List<SegmentPath> segments, InlineBytes inline) {
     private boolean isOf(SnapshotHandle handle) {

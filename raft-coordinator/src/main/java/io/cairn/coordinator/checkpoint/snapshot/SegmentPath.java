@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The path of a segment, relative to the job's root: {@code
  * segments/<checkpoint>-<attempt>-<agent>-<uuid>.seg}. The name tells for which checkpoint and
- * attempt the segment was written, so that can be checked without reading it. This class is
- * immutable.
+ * attempt the segment was written, so an ack can be validated without reading the segment. This
+ * class is immutable.
  */
 public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
   /**
-   * The longest path in characters. It has room for the prefix, two numbers of 19 digits, the agent
-   * id and the UUID.
+   * The maximum length of a path, in characters. It leaves room for the prefix, two numbers of 19
+   * digits, the agent id and the UUID.
    */
   public static final int MAX_LENGTH = 160;
 

@@ -26,10 +26,13 @@ public record SnapshotHandle(
     @Field(5) List<SegmentPath> segments,
     @Field(6) long stateBytes,
     @Field(7) InlineBytes inline) {
-  /** The most bytes of an inline snapshot. */
+  /** The maximum size of an inline snapshot, in bytes. */
   public static final int MAX_INLINE_BYTES = 1024;
 
-  /** The most segments of one snapshot. With 512 paths of 100 bytes, an ack has about 50 KiB. */
+  /**
+   * The maximum number of segments in one snapshot. With 512 paths of 100 bytes, an ack has about
+   * 50 KiB.
+   */
   public static final int MAX_SEGMENTS = 512;
 
   /** Checks ranges, and that the index's own segment is among the segments. */
@@ -50,7 +53,8 @@ public record SnapshotHandle(
               + segments.size());
     }
     if (segment.isPresent() ? !segments.contains(segment.get()) : !segments.isEmpty()) {
-      throw new IllegalArgumentException("a snapshot handle's segments must hold its index's one");
+      throw new IllegalArgumentException(
+          "a snapshot handle's segments must include the segment of its index");
     }
   }
 
@@ -67,7 +71,7 @@ public record SnapshotHandle(
       hash.add("");
     }
     hash.add(indexOffset).add(indexLength).add(indexCrc32c).add(stateBytes);
-    for (int i = 0; i < segments.size(); i++) { // no iterator, as this runs for every ack
+    for (int i = 0; i < segments.size(); i++) { // avoids allocating an iterator for every ack
       segments.get(i).addTo(hash);
     }
     inline.addTo(hash.add(segments.size()));

@@ -28,8 +28,8 @@ public record SnapshotStats(
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 
   /**
-   * The number of leading metrics that are durations. They are combined by their maximum, because
-   * tasks run in parallel.
+   * The number of metrics that are durations; they are the first components. Durations are combined
+   * by taking their maximum, because tasks run in parallel.
    */
   private static final int TIMES = 3;
 

@@ -28,19 +28,20 @@ public record TaskProgress(
     @Field(40) long sinceWallMillis)
     implements Hashed {
   /**
-   * The common prefix of all hashes, which must only be copied. It saves time, because every
-   * replica hashes a row for every ack.
+   * The common prefix of the hashes of all rows. It is mutable, so it must be copied before use.
+   * Computing it only once saves time, because every replica hashes a row for every ack.
    */
   private static final Hash64 KIND = Hash64.of("progress");
 
-  /** Checks that a handle is there exactly when ACKED. */
+  /** Checks that the handle is present if and only if the phase is ACKED. */
   public TaskProgress {
     if ((phase == SnapshotPhase.ACKED) != (handle != null)) {
-      throw new IllegalArgumentException("a task's snapshot has a handle exactly when ACKED");
+      throw new IllegalArgumentException(
+          "a task's snapshot must have a handle if and only if it is ACKED");
     }
   }
 
-  /** Creates a row without the time of its phase. */
+  /** Creates a row without the time at which the task entered its phase. */
   public TaskProgress(
       int task,
       SnapshotPhase phase,

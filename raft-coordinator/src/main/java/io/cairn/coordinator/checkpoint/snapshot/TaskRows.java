@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a checkpoint's tasks by task number, with the sum of their hashes. This class is
- * immutable.
+ * The progress of a checkpoint's tasks, with one row per task, indexed by task number. The sum of
+ * the rows' hashes is kept too. This class is immutable.
  *
  * <p>Rows that were added together are stored in one {@link RowColumns}, which all later versions
- * share. The index from tasks to rows is divided into chunks. A change copies one chunk and the
- * list of chunks, and an {@link Edit} with many changes copies each chunk only once.
+ * of the collection share. The index from tasks to rows is divided into chunks. A change copies one
+ * chunk and the list of chunks, and an {@link Edit} with many changes copies each chunk only once.
  */
 public final class TaskRows {
   private static final int CHUNK = 64;
@@ -136,7 +136,8 @@ public final class TaskRows {
   }
 
   /**
-   * A batch of changes that leads to the next version. Only the method that began it may use it.
+   * A batch of changes that produces the next version of the rows. An instance must not be used
+   * outside the method that created it.
    */
   public static final class Edit {
     private final RowColumns fresh;
@@ -162,7 +163,7 @@ public final class TaskRows {
     /** Sets a task's row. The task's number must be below {@link JobGraph#MAX_TASKS}. */
     public void put(TaskProgress row) {
       if (done) {
-        throw new IllegalStateException("the rows are made already");
+        throw new IllegalStateException("this edit has already ended");
       }
       if (row.task() < 0 || row.task() >= JobGraph.MAX_TASKS) {
         throw new IllegalArgumentException("no graph has a task " + row.task());

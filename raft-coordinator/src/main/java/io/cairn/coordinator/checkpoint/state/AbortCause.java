@@ -44,8 +44,8 @@ public record AbortCause(
   }
 
   /**
-   * Adds the fields that are set to a hash. A task that declined or failed is not added here,
-   * because its name is in the detail, which is hashed.
+   * Adds the fields that are set to a hash. The task is added only for a timeout. If a task
+   * declined or failed, its name is part of the detail, which is hashed elsewhere.
    */
   void addTo(Hash64 hash) {
     if (reason == AbortReason.TIMEOUT && hasTask()) {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation the number that this process got when it registered
  * @param status REGISTERED or LOST; {@link #shownStatus} also tells whether the agent is draining
  * @param nonce the random value that identifies the process
- * @param dataHost the host at which other agents reach its channels
- * @param dataPort the port of its channels, from 1 to 65,535
+ * @param dataHost the host to which other agents connect to exchange records
+ * @param dataPort the port for those connections, from 1 to 65,535
  * @param slots the number of operator chains that it can run; below format level 8, the number of
  *     tasks
  * @param fencedNonces the nonces of the last {@link #MAX_FENCED} replaced processes, with the
@@ -41,8 +41,8 @@ public record AgentState(
     @Field(11) long sinceWallMillis)
     implements Hashed, AgentStateEdit.With {
   /**
-   * The number of replaced processes that are remembered. That many could run under one id by
-   * mistake.
+   * The number of replaced processes that are remembered. It allows for several processes being
+   * started with the same agent id by mistake.
    */
   public static final int MAX_FENCED = 8;
 

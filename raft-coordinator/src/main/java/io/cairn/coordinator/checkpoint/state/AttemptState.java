@@ -32,8 +32,8 @@ import java.util.Set;
  * @param sourcesAtEnd number of source tasks that have reported END_OF_INPUT
  * @param finalCompleted the FINAL checkpoint that completed in this attempt, or NONE
  * @param sinksDone the number of sink tasks that have committed that checkpoint
- * @param checkpointFailures the number of checkpoints that failed in a row; it is counted only
- *     while the policy has a limit
+ * @param checkpointFailures the number of checkpoints that failed in a row; they are counted only
+ *     while the policy limits their number
  * @param regions the attempt with which each failover region started
  * @param relocating whether its sources have been told to stop for a RELOCATION checkpoint
  */
@@ -93,7 +93,8 @@ public record AttemptState(
   }
 
   /**
-   * Returns this attempt as FAILED, with only these failover regions down. The others keep running.
+   * Returns a copy of this attempt with the status FAILED, in which only the given failover regions
+   * are down. The other regions keep running.
    */
   public AttemptState partlyDown(Set<Integer> down, JobGraph graph) {
     FailoverRegions all = new FailoverRegions(graph);
@@ -175,7 +176,10 @@ public record AttemptState(
         .done();
   }
 
-  /** Returns the hash. Fields that were added in later releases count only if they are set. */
+  /**
+   * Returns the hash. Fields that were added in later releases contribute only if they are set, so
+   * that old logs keep their hashes.
+   */
   @Override
   public long stateHash() {
     Hash64 hash = Hash64.of("attempt").add(number.value()).add(status.code());

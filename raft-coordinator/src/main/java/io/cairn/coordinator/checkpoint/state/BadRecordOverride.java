@@ -18,7 +18,7 @@ public record BadRecordOverride(
     @Field(3) long limit,
     @Field(4) String who) {
 
-  /** The limit if the user gives none. The job API has the same default. */
+  /** The limit that applies if the user specifies none. The job API has the same default. */
   public static final long DEFAULT_LIMIT = 100;
 
   /** What happens to a bad record. */

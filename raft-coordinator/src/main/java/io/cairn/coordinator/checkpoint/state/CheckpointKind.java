@@ -10,8 +10,8 @@ public enum CheckpointKind implements Coded {
   MANUAL,
   /**
    * The last checkpoint of a job whose input has ended. Operators emit their remaining output at
-   * its barrier, and the job is FINISHED once the sinks have committed it. So the end of a job
-   * needs no separate protocol.
+   * its barrier, and the job is FINISHED once the sinks have committed it. Because an ordinary
+   * checkpoint does this work, ending a job needs no separate protocol.
    */
   FINAL,
   /**
@@ -55,9 +55,9 @@ public enum CheckpointKind implements Coded {
   }
 
   /**
-   * Returns whether the job's progress depends on the checkpoint. Such a checkpoint becomes a base
-   * and a restore point, sinks commit up to it, and its failure counts against the policy. This is
-   * true of every kind except SAVEPOINT.
+   * Returns whether the job's progress depends on the checkpoint. Later checkpoints build on such a
+   * checkpoint, new attempts restore it, and sinks commit up to it. If it fails, that counts
+   * against the failures that the policy tolerates. This is true of every kind except SAVEPOINT.
    */
   public boolean isProgress() {
     return this != SAVEPOINT;

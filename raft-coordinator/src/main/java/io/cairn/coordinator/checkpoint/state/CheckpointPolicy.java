@@ -16,7 +16,10 @@ public final class CheckpointPolicy {
   /** The value that tolerates any number of failed checkpoints. */
   public static final long UNLIMITED = -1;
 
-  /** The smallest recovery goal. With less, checkpoints would run back to back on most machines. */
+  /**
+   * The smallest allowed recovery goal. With a smaller goal, checkpoints would run back to back on
+   * most machines.
+   */
   private static final long MIN_RECOVERY_MILLIS = 1_000;
 
   private final long[] values;
@@ -104,16 +107,17 @@ public final class CheckpointPolicy {
   }
 
   /**
-   * Returns how many checkpoints may be in progress once a periodic one has started, including that
-   * one.
+   * Returns the maximum number of concurrent checkpoints. A periodic checkpoint starts only while
+   * fewer than this many are in progress.
    */
   public int concurrency() {
     return get(Setting.MIN_PAUSE_MILLIS) > 0 ? 1 : (int) get(Setting.MAX_CONCURRENT);
   }
 
   /**
-   * Adds the policy to a hash. The first six settings are always added. Later ones are added only
-   * if they differ from their defaults, in the groups in which they were introduced.
+   * Adds the policy to a hash. The first six settings are always added. The later settings are
+   * added in the groups in which they were introduced. A group is added only if one of its settings
+   * differs from its default, so that old logs keep their hashes.
    */
   void addTo(Hash64 hash) {
     for (int i = 0; i < Setting.RESTART_DELAY_MILLIS.code(); i++) {

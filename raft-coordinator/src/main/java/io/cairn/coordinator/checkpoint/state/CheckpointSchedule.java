@@ -30,7 +30,10 @@ public record CheckpointSchedule(
   public enum Mode {
     /** Periodic checkpoints are taken. */
     ON,
-    /** The interval is 0, and there is no goal. */
+    /**
+     * Periodic checkpoints are off, because the interval is 0 and there is no recovery goal or
+     * overhead goal.
+     */
     OFF,
     /** A user has paused the periodic checkpoints. */
     PAUSED
@@ -80,8 +83,8 @@ public record CheckpointSchedule(
    * Returns the schedule for periodic checkpoints that start now. The first one is delayed by a
    * fraction of the jitter, so that jobs which start together do not take their checkpoints at the
    * same time. The fraction depends only on the job and its attempt, so every replica computes the
-   * same delay. A recovery goal shortens the jitter, because the goal applies from the start of the
-   * job.
+   * same delay. If there is a recovery goal, the jitter is limited to a quarter of it, because the
+   * goal must be met from the start of the job.
    */
   public CheckpointSchedule begun(long elapsedMillis, JobId job, Attempt attempt) {
     long goal = policy.get(Setting.RECOVERY_GOAL_MILLIS);

@@ -27,19 +27,21 @@ import org.jspecify.annotations.Nullable;
  *     counts
  * @param requestedWallMillis wall clock at the request, for display
  * @param taskCount number of tasks of the job
- * @param floors counters of the cluster at the request
+ * @param floors the cluster's id counters at the time of the request
  * @param status the checkpoint's status
  * @param endedElapsedMillis the elapsed time at which it was completed or aborted, or 0 before that
  * @param cause why it was aborted, or null; the cause stays when the status becomes DISCARDED
- * @param tally counts and sums over the tasks, which stay when the rows are dropped
+ * @param tally counts and sums over the tasks, which are kept even after the per-task rows are
+ *     dropped
  * @param tasks one row for each task that has reported; old checkpoints in the history lose their
  *     rows
- * @param segments the segments that its acks name. They are protected from deletion while it is
- *     unfinished, completed, or the base of an unfinished checkpoint. The set is empty for a
- *     savepoint, whose directory is deleted as a whole
+ * @param segments the segments that its acks name. They are protected from deletion while this
+ *     checkpoint is unfinished, is completed, or is the base of an unfinished checkpoint. The set
+ *     is empty for a savepoint, whose directory is deleted as a whole
  * @param metadata the length and checksum of its metadata file, once it has completed
  * @param savepoint the name and the requesting user of a savepoint, or null for other checkpoints
- * @param salvage why its attempt ended before it did; empty if that did not happen
+ * @param salvage if the attempt failed and the job waited to salvage this checkpoint, the reason
+ *     for that failure; otherwise empty
  */
 @Editable
 @Field(7)

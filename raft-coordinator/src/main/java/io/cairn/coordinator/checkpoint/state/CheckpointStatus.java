@@ -12,7 +12,7 @@ public enum CheckpointStatus implements Coded {
   COMMITTING,
   /** The checkpoint is complete and can be restored. */
   COMPLETED,
-  /** The checkpoint was given up, and has a reason. */
+  /** The checkpoint was aborted. The cause is recorded with it. */
   ABORTED,
   /** The checkpoint was complete, but newer ones are now retained instead. */
   SUBSUMED,

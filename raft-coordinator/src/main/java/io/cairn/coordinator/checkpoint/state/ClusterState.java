@@ -97,7 +97,8 @@ public record ClusterState(
   }
 
   /**
-   * Raises the id counters to those of another cluster, so that its ids are not allocated again.
+   * Raises this cluster's id counters to at least those of another cluster, so that no id of the
+   * other cluster is allocated again here.
    */
   public ClusterState withFloors(CounterFloors floors) {
     return with()

@@ -11,7 +11,7 @@ public record Drain(String who, long wallMillis) {
   /** Checks that the user's name is given. */
   public Drain {
     if (who.isEmpty()) {
-      throw new IllegalArgumentException("who wants an agent to drain is empty");
+      throw new IllegalArgumentException("the name of the user who drains the agent is empty");
     }
   }
 }

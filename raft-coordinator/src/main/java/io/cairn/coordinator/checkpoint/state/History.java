@@ -9,11 +9,12 @@ import org.pcollections.TreePMap;
  * are forgotten. It is derived from the jobs and the format level, so it is neither hashed nor
  * stored in snapshots.
  *
- * <p>Each job keeps its newest {@link #EACH_JOB} ended checkpoints, whatever other jobs do. Of all
- * the rest, the cluster keeps the newest {@link #MAX_OTHERS}. With {@code SubmitRules.MAX_JOBS}
- * jobs, that makes at most 1,000 x 20 + 1,000 = 21,000 summaries. Depending on the length of its
- * reason, a summary takes 0.4 to 0.8 KB in memory and 0.05 to 0.55 KB in a snapshot. The totals are
- * 8 to 17 MB in memory and 1 to 12 MB in a snapshot.
+ * <p>Each job keeps its newest {@link #EACH_JOB} ended checkpoints, whatever other jobs do. Of the
+ * remaining ended checkpoints, the cluster keeps the newest {@link #MAX_OTHERS}. A summary of each
+ * of these checkpoints is stored. With {@code SubmitRules.MAX_JOBS} jobs, there are at most 1,000 x
+ * 20 + 1,000 = 21,000 summaries. Depending on the length of its abort reason, a summary takes 0.4
+ * to 0.8 KB in memory and 0.05 to 0.55 KB in a snapshot. The totals are 8 to 17 MB in memory and 1
+ * to 12 MB in a snapshot.
  *
  * @param ofEachJob how many checkpoints each job always keeps; 0 below {@link #EACH_JOB_LEVEL}
  * @param others the checkpoints that may be forgotten, oldest first
@@ -33,10 +34,15 @@ public record History(
   /** The format level from which each job keeps its own newest checkpoints. */
   static final int EACH_JOB_LEVEL = 3;
 
-  /** The most summaries that the cluster keeps in addition to those of {@link #EACH_JOB}. */
+  /**
+   * The maximum number of summaries that the cluster keeps in addition to the {@link #EACH_JOB}
+   * newest of each job.
+   */
   public static final int MAX_OTHERS = 1_000;
 
-  /** The most per-task rows of ended checkpoints in the cluster. They take about 10 MB. */
+  /**
+   * The maximum number of per-task rows of ended checkpoints in the cluster. They take about 10 MB.
+   */
   public static final int MAX_ROWS = 20_000;
 
   /** Identifies an ended checkpoint. Entries are ordered by the time of their end. */
@@ -86,9 +92,10 @@ public record History(
   }
 
   /**
-   * Adds a checkpoint that has just ended. The job then has one more than it always keeps, so the
-   * oldest of these may now be forgotten. That can be the new checkpoint itself. Finding it takes
-   * about 20 steps, once per checkpoint.
+   * Adds a checkpoint that has just ended. Only a job's newest {@link #EACH_JOB} ended checkpoints
+   * are protected from being forgotten, so one checkpoint may now lose that protection. If the
+   * added checkpoint is older than all protected ones, it is that checkpoint. The search takes
+   * about 20 steps, and is done once per checkpoint.
    */
   public History plus(JobState job, CheckpointState terminal) {
     Entry entry = Entry.of(job.id(), terminal);

@@ -18,8 +18,8 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
  * @param restores the attempts that started from a checkpoint; not hashed
  * @param failures the estimated time between failures; not hashed
  * @param statusSinceWallMillis when the job's status last changed; only displayed, and not hashed
- * @param reasonWallMillis when the job's reason arose, or 0 if that is unknown; only displayed, and
- *     not hashed
+ * @param reasonWallMillis when {@link JobState#reason} was set, or 0 if that is unknown; only
+ *     displayed, and not hashed
  */
 @Editable
 public record JobCounters(

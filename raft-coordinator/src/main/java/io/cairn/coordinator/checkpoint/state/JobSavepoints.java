@@ -6,8 +6,8 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a job that concerns its origin, a stop with a savepoint, and rescaling. The
- * savepoints themselves are among the job's checkpoints.
+ * The part of a job's state that records what the job started from, whether it is to stop with a
+ * savepoint, and how it is rescaled. The savepoints themselves are among the job's checkpoints.
  *
  * @param stop the pending request to stop with a savepoint, or null
  * @param origin the savepoint or checkpoint of this cluster from which the job was submitted, or
@@ -62,7 +62,7 @@ public record JobSavepoints(
 
   /**
    * Drops the handles of the other cluster's checkpoint. They are not needed once the job has
-   * completed its own.
+   * completed a checkpoint of its own.
    */
   public JobSavepoints withoutForeignHandles() {
     return foreign == null ? this : withForeign(foreign.withoutHandles());

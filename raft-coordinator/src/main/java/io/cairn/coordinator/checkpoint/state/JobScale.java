@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * The pending and the earlier parallelisms of a job. The current parallelism is in the job's
  * specification.
  *
- * @param wish a requested parallelism that waits for its checkpoint, or null
- * @param unproven whether no attempt has reached RUNNING with the current parallelism yet. If a
- *     task fails before that, the rescale is undone
+ * @param wish a requested parallelism that takes effect once its RESCALE checkpoint has completed,
+ *     or null
+ * @param unproven whether the job was rescaled and has not yet reached RUNNING with the new
+ *     parallelism. If a task fails while this is true, the rescale is undone
  * @param former the parallelisms of older attempts, each with one number per operator in graph
  *     order. The key is the last attempt that had that parallelism. An entry is kept as long as a
  *     checkpoint of such an attempt exists

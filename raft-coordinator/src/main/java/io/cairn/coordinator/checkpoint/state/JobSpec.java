@@ -32,7 +32,7 @@ public record JobSpec(
     @Field(4) String entryClass,
     @Field(5) SortedMap<String, String> arguments,
     @Field(6) CheckpointPolicy policy) {
-  /** The most characters of all arguments together. */
+  /** The maximum total length of all arguments, in characters. */
   public static final int MAX_ARGUMENTS_LENGTH = 65_536;
 
   private static final Pattern SHA256 = Pattern.compile("[0-9a-f]{64}");

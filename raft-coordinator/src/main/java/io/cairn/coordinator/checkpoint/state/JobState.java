@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param spec the job's specification
  * @param specHash the hash of the specification, which is computed once
  * @param status the job's status
- * @param reason why it last failed, restarted or ended; empty if none of this has happened
+ * @param reason why it last failed, restarted or ended; empty if it has never done so
  * @param draining whether a user has stopped it with the mode DRAIN
  * @param attempt the newest attempt, or null before the first
  * @param budget the failures in a row, and when the next attempt is due

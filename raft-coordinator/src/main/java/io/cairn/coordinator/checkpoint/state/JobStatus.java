@@ -31,7 +31,7 @@ public enum JobStatus implements Coded {
    */
   HELD;
 
-  /** Returns whether the job has ended for good, as FINISHED, FAILED or CANCELLED. */
+  /** Returns whether the job has ended permanently, as FINISHED, FAILED or CANCELLED. */
   public boolean isEnded() {
     return this == FINISHED || this == FAILED || this == CANCELLED;
   }

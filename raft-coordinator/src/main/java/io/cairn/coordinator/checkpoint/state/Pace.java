@@ -3,18 +3,19 @@ package io.cairn.coordinator.checkpoint.state;
 import java.util.Locale;
 
 /**
- * The checkpoint interval of a job, and its consequences. It is computed from the metrics of the
- * last checkpoints. These are in the log, so every leader gets the same result.
+ * The checkpoint interval of a job, together with the overhead and the reprocessing after a failure
+ * that result from it. The values are computed from the metrics of the last checkpoints. Those
+ * metrics are in the log, so every leader gets the same result.
  *
- * <p>A job without a goal keeps its configured interval. With a goal, the interval is the one that
- * loses the least time to checkpoints and to reprocessing after failures (J. W. Young, 1974; J. T.
- * Daly, 2006), within the limits of the recovery goal and the overhead goal. If the two goals
- * conflict, the recovery goal wins.
+ * <p>A job without a goal keeps its configured interval. With a recovery goal or an overhead goal,
+ * the interval minimises the total time spent on checkpoints and on reprocessing after failures (J.
+ * W. Young, 1974; J. T. Daly, 2006). The result is then adjusted to meet the goals. If the two
+ * goals conflict, the recovery goal wins.
  *
  * @param everyMillis the time from one request to the next, assuming that checkpoints take as long
  *     as the recent ones
- * @param replayMillis the most input that is processed again after a failure, under the same
- *     assumption
+ * @param replayMillis the maximum time span of input that is processed again after a failure, under
+ *     the same assumption
  * @param costPercent the share of the job's time that checkpoints cost
  * @param measured whether a completed checkpoint was available to measure
  * @param summary a summary in one line, with the reason for the interval
@@ -36,8 +37,8 @@ public record Pace(
   private static final long SHORTEST_MILLIS = 100;
 
   /**
-   * The least cost that is assumed, because tasks do not measure the work of the coordinators and
-   * the blob store.
+   * The minimum cost that is assumed for a checkpoint. The measured cost is too low, because tasks
+   * do not measure the work of the coordinators and the blob store.
    */
   private static final double LEAST_COST_MILLIS = 1;
 
@@ -66,7 +67,10 @@ public record Pace(
     }
   }
 
-  /** Returns the job's interval and its consequences at this elapsed time of the cluster. */
+  /**
+   * Returns the job's interval, with the resulting overhead and reprocessing, at this elapsed time
+   * of the cluster.
+   */
   public static Pace of(JobState job, long elapsedMillis) {
     Recent recent = Recent.of(job);
     CheckpointPolicy policy = job.policy();
@@ -85,8 +89,8 @@ public record Pace(
   }
 
   /**
-   * Returns the time from one checkpoint's request until the next is due, provided that the first
-   * has ended by then.
+   * Returns the time from one checkpoint's request until the next checkpoint is due, assuming that
+   * the earlier checkpoint has ended by then.
    */
   public static long intervalMillis(JobState job, long elapsedMillis) {
     return intervalMillis(job, Recent.of(job), elapsedMillis);

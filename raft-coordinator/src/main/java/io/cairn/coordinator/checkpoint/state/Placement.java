@@ -4,7 +4,7 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 
-/** The agent and its incarnation on which a task runs. */
+/** Where a task runs: the agent, and the incarnation of that agent. */
 public record Placement(@Field(1) AgentId agent, @Field(2) Incarnation incarnation) {
   /** The placement of a task that is not running on any agent. */
   public static final Placement NOWHERE =

@@ -17,7 +17,10 @@ import org.pcollections.TreePMap;
  */
 public record RequestLog(
     long next, HashedMap<String, Answer> answers, TreePMap<Long, String> order) {
-  /** The number of remembered requests. It covers several minutes of retries by a busy script. */
+  /**
+   * The number of remembered requests. Even if a script sends many requests, a retry is still
+   * recognised for several minutes.
+   */
   public static final int MAX_REQUESTS = 1_000;
 
   /** The empty log. */

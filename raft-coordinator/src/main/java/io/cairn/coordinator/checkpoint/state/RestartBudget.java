@@ -9,7 +9,10 @@ package io.cairn.coordinator.checkpoint.state;
  * @param notBeforeElapsedMillis the cluster's elapsed time at which the next attempt is due
  */
 public record RestartBudget(int failuresInRow, long notBeforeElapsedMillis) {
-  /** Ten minutes, counted from the time when the attempt was due. */
+  /**
+   * How long an attempt of a job without periodic checkpoints must last before earlier failures no
+   * longer count. The ten minutes are counted from the time when the attempt was due.
+   */
   public static final long FORGIVEN_AFTER_MILLIS = 600_000;
 
   /** The budget of a job that has not failed yet. */

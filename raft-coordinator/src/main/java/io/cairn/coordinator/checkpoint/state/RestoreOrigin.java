@@ -20,8 +20,8 @@ import java.util.TreeSet;
  * @param leavesTransactions whether the new job must not commit the sink transactions in the
  *     savepoint. That is the case if the old job was still running at the submission, because the
  *     old job commits them itself
- * @param unproven whether the job's code has yet to show that it declares every state in the
- *     savepoint. It has shown this once all tasks run. The flag is set only from format level
+ * @param unproven whether it is still unknown if the job's code declares every state in the
+ *     savepoint. The flag is cleared once all tasks run. The flag is set only from format level
  *     {@value #PROOF_LEVEL} on
  */
 public record RestoreOrigin(
@@ -31,8 +31,8 @@ public record RestoreOrigin(
     @Field(4) boolean leavesTransactions,
     @Field(value = 5, level = RestoreOrigin.PROOF_LEVEL) boolean unproven) {
   /**
-   * The format level from which single states can be dropped, and all other states must be declared
-   * by the new code.
+   * The format level from which individual states can be dropped. From this level on, the new code
+   * must declare every restored state that is not dropped.
    */
   public static final int PROOF_LEVEL = 6;
 
@@ -47,7 +47,7 @@ public record RestoreOrigin(
     this(job, savepoint, dropped, leavesTransactions, false);
   }
 
-  /** Returns the dropped entries that name single states, as {@code operator/state}. */
+  /** Returns the dropped entries that name individual states, as {@code operator/state}. */
   public List<String> droppedStates() {
     return dropped.stream().filter(RestoreWish::isState).toList();
   }

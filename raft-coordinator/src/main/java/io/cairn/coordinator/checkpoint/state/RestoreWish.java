@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param savepoint the savepoint's name, or an empty string for that job's newest checkpoint
  * @param dropped the operators whose state is discarded, sorted. From format level {@value
  *     RestoreOrigin#PROOF_LEVEL} on, an entry may also name one state as {@code operator/state}
- * @param rescales whether operators may have another parallelism than in the checkpoint
+ * @param rescales whether operators may have a different parallelism than they had in the
+ *     checkpoint
  */
 @Reserved("4 to 21")
 public record RestoreWish(
@@ -40,7 +41,7 @@ public record RestoreWish(
   /** Checks the bounds. */
   public RestoreWish {
     if ((job == null) != savepoint.isEmpty()) {
-      throw new IllegalArgumentException("a savepoint has a job and a name, or neither is given");
+      throw new IllegalArgumentException("give both the savepoint's job and its name, or neither");
     }
     if (job != null && !SavepointName.SYNTAX.matcher(savepoint).matches()) {
       throw new IllegalArgumentException(
@@ -59,7 +60,11 @@ public record RestoreWish(
       String operator = operatorOf(each);
       if (isState(each) && !STATE.matcher(each.substring(operator.length() + 1)).matches()) {
         throw new IllegalArgumentException(
-            "a state's name must match " + STATE + ", is not one in '" + Text.cut(each, 130) + "'");
+            "a state's name must match "
+                + STATE
+                + ", but does not in '"
+                + Text.cut(each, 130)
+                + "'");
       }
       if (!OperatorNode.SYNTAX.matcher(operator).matches()) {
         throw new IllegalArgumentException(
@@ -72,7 +77,7 @@ public record RestoreWish(
     }
   }
 
-  /** Returns whether any single state is dropped. */
+  /** Returns whether any entry drops an individual state rather than a whole operator. */
   public boolean dropsStates() {
     return dropped.stream().anyMatch(RestoreWish::isState);
   }

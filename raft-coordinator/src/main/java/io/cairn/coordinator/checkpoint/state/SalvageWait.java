@@ -6,19 +6,19 @@ package io.cairn.coordinator.checkpoint.state;
  * attempt. A later release can then change them without changing the meaning of old logs.
  *
  * @param atMostMillis the longest wait, or 0 if nothing is salvaged
- * @param atLeastMillis the shortest wait, which applies even if the last completed checkpoint is
- *     more recent than that
+ * @param atLeastMillis the shortest wait, which applies even if salvage would save less processing
+ *     time than this
  */
 public record SalvageWait(long atMostMillis, long atLeastMillis) {
   /**
-   * The longest wait for a lost agent to come back and finish its uploads. A process and its
-   * session are up within a few seconds, and the rest of an upload takes a few more.
+   * The longest wait for a lost agent to come back and finish its uploads. An agent restarts and
+   * reconnects within a few seconds, and finishing an upload takes a few seconds more.
    */
   public static final long MAX_MILLIS = 10_000;
 
   /**
-   * The shortest wait. It is twice the three seconds that a restarted agent may need to resume
-   * work, so a shorter wait would be in vain.
+   * The shortest wait. A restarted agent may need three seconds to resume its uploads, so a much
+   * shorter wait would be useless. This value is twice that time.
    */
   public static final long MIN_MILLIS = 6_000;
 
@@ -39,8 +39,8 @@ public record SalvageWait(long atMostMillis, long atLeastMillis) {
   }
 
   /**
-   * Returns the time to wait. It equals the processing time that would otherwise be repeated,
-   * within the two limits.
+   * Returns the time to wait. It equals the processing time that would have to be repeated without
+   * salvage, clamped to the two limits.
    */
   public long millis(long atStakeMillis) {
     return Math.min(atMostMillis, Math.max(atLeastMillis, atStakeMillis));

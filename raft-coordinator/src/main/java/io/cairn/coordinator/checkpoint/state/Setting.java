@@ -10,9 +10,12 @@ import io.cairn.coordinator.checkpoint.value.Coded;
 public enum Setting implements Coded {
   /** The time from one checkpoint's request to the next, or 0 for no periodic checkpoints. */
   INTERVAL_MILLIS("intervalMillis", 1, 0, Long.MAX_VALUE, 0),
-  /** The longest time from a checkpoint's request to its end, in the cluster's elapsed time. */
+  /**
+   * The maximum time from a checkpoint's request to its end, measured in the cluster's elapsed
+   * time.
+   */
   TIMEOUT_MILLIS("timeoutMillis", 1, 1, Long.MAX_VALUE, 0),
-  /** The least time from the end of one checkpoint to the request of the next. */
+  /** The minimum time from the end of one checkpoint to the request of the next. */
   MIN_PAUSE_MILLIS("minPauseMillis", 1, 0, Long.MAX_VALUE, 0),
   /**
    * How many completed checkpoints are kept. The limit is low because all their handles are held in
@@ -24,8 +27,9 @@ public enum Setting implements Coded {
   /** The time from a failure to the next attempt. */
   RESTART_DELAY_MILLIS("restartDelayMillis", 1, 0, Long.MAX_VALUE, 0),
   /**
-   * A periodic checkpoint waits while this many are in progress. Each holds its acks in memory and
-   * its snapshots on the agents' disks, and more than four gain nothing.
+   * The maximum number of concurrent checkpoints. A periodic checkpoint waits while this many are
+   * in progress. Each checkpoint in progress holds its acks in memory and its snapshots on the
+   * agents' disks. Allowing more than four would bring no benefit.
    */
   MAX_CONCURRENT("maxConcurrent", 1, 1, 4, 1),
   /** How many checkpoints may fail in a row before the attempt fails, or -1 for any number. */
@@ -38,19 +42,21 @@ public enum Setting implements Coded {
    */
   PAUSED("paused", 1, 0, 1, 0),
   /**
-   * How often the restart delay doubles with failures in a row. By default it grows to 32 times its
-   * value. With the maximum, a delay of one second grows to 12 days.
+   * How many times the restart delay is doubled for consecutive failures. With the default, the
+   * delay grows to at most 32 times its initial value. With the maximum, a delay of one second can
+   * grow to 12 days.
    */
   RESTART_DOUBLINGS("restartDoublings", 1, 0, 20, 5),
   /**
-   * A checkpoint becomes unaligned for a task that still lacks a barrier this long after the
-   * checkpoint began. 0 means at once, and -1 means never. Most alignments take less than the
-   * default.
+   * If a task is still waiting for a barrier this long after the checkpoint began, the task
+   * switches to an unaligned checkpoint. 0 means at once, and -1 means never. Most alignments take
+   * less time than the default.
    */
   ALIGNMENT_TIMEOUT_MILLIS("alignmentTimeoutMillis", 4, -1, Long.MAX_VALUE / 1_000_000, 500),
   /**
-   * The most input that may be processed again after a failure, or 0 for no such goal. With less
-   * than a second, checkpoints would run back to back on most machines.
+   * The maximum time span of input that may be processed again after a failure, or 0 for no such
+   * goal. A goal below one second is refused, because checkpoints would then run back to back on
+   * most machines.
    */
   RECOVERY_GOAL_MILLIS("recoveryGoalMillis", 5, 0, Long.MAX_VALUE, 0),
   /** The largest share of the job's time that checkpoints may cost, or 0 for no such goal. */

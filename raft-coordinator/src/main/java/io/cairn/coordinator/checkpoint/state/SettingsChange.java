@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * One change of a job's settings, as the history stores it.
  *
- * @param number the change's position among all changes in the cluster
+ * @param number the sequence number of the change within the cluster
  * @param job the job whose settings were changed
  * @param requestId the id of the request
  * @param who the user who asked for it

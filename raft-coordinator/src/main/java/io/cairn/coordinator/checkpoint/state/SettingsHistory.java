@@ -11,8 +11,8 @@ import io.cairn.coordinator.checkpoint.value.HashedMap;
  */
 public record SettingsHistory(long last, HashedMap<Long, SettingsChange> changes) {
   /**
-   * The number of changes that are kept. They take at most about 1 MB, and cover years of manual
-   * changes.
+   * The number of changes that are kept. They take at most about 1 MB, and are enough for years of
+   * manual changes.
    */
   public static final int MAX_CHANGES = 1_000;
 

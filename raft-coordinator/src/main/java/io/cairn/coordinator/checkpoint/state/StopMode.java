@@ -7,11 +7,14 @@ import io.cairn.coordinator.checkpoint.value.Field;
 public enum StopMode implements Coded {
   /** The job stops at once, without a checkpoint. */
   CANCEL,
-  /** The sources end, the job takes a final checkpoint, and the sinks commit it. */
+  /**
+   * The sources stop as if their input had ended. The job then takes a final checkpoint, and the
+   * sinks commit it.
+   */
   DRAIN,
   /**
-   * The sources stop where they are, the job takes a savepoint to continue from, and the sinks
-   * commit it.
+   * The sources stop at their current positions. The job takes a savepoint from which it can be
+   * continued later, and the sinks commit up to that savepoint.
    */
   SAVEPOINT,
   /** A pending stop with a savepoint is withdrawn, and the job keeps running. */

@@ -3,8 +3,9 @@ package io.cairn.coordinator.checkpoint.value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the constants of each {@link Coded} enum, so that they can be found by code. Task rows are
- * decoded up to a million times a second, and Java copies the array of constants on every call.
+ * Caches the constants of each {@link Coded} enum, so that they can be found by code. The cache is
+ * needed because {@code getEnumConstants} copies its array on every call, and task rows are decoded
+ * up to a million times a second.
  */
 final class CodeTable extends ClassValue<Coded[]> {
   private static final CodeTable ALL = new CodeTable();

@@ -10,9 +10,9 @@ import java.lang.annotation.Target;
  * snapshots and in metadata. The records are thus the schema, and {@code docs/coordinator.proto} is
  * generated from them. A component without this annotation must be marked {@link NotStored}.
  *
- * <p>On a record type, the annotation gives the record's number among the events, the outcomes or
- * the records of a snapshot. On a constant of a {@link Coded} enum, it gives only the level and the
- * feature.
+ * <p>On a record type, the annotation gives the type's field number in a {@code oneof}. Events,
+ * outcomes and the records of a snapshot each form one such {@code oneof}. On a constant of a
+ * {@link Coded} enum, it gives only the level and the feature.
  *
  * <p>Old logs must stay readable. So a number is never changed, and never reused in its record (see
  * {@link Reserved}). In data that was written before a field existed, the field has the value
@@ -23,22 +23,22 @@ import java.lang.annotation.Target;
 public @interface Field {
   /**
    * The field number. A component that is itself a record can be flattened into the outer message
-   * in two ways. With several numbers, each belongs to one of its components, and any remaining
-   * components count on from the last number. With no number, its components declare their own
-   * numbers.
+   * in two ways. If several numbers are given, they are assigned to the inner record's components
+   * in order, and any remaining components are numbered consecutively after the last number. If no
+   * number is given, the inner record's components declare their own numbers.
    */
   int[] value() default {};
 
   /**
-   * The format level from which the field is written. Fields inside it inherit the level. A command
+   * The format level from which the field is written. Nested fields inherit the level. A command
    * whose event has such a field waits until the cluster has reached the level. A rule that puts
    * such a field into the state must check the cluster's level itself.
    */
   int level() default 1;
 
   /**
-   * Whether the field may also be written below its {@link #level}. That is safe only if a replica
-   * that skips the field still reaches the same state hash.
+   * Whether the field may be written even before the cluster has reached the field's {@link
+   * #level}. That is safe only if a replica that skips the field still reaches the same state hash.
    */
   boolean ignorable() default false;
 
@@ -48,7 +48,10 @@ public @interface Field {
    */
   String feature() default "";
 
-  /** The value that is not written, and that a missing field stands for. */
+  /**
+   * The field's default value. This value is not written, and a missing field is read as this
+   * value.
+   */
   long absent() default 0;
 
   /** Whether a number is written with a fixed width, which suits checksums. */

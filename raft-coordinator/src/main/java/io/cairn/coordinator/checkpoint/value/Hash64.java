@@ -13,7 +13,10 @@ public final class Hash64 {
     this.state = state;
   }
 
-  /** Begins the hash of a value of the named kind. */
+  /**
+   * Begins a hash. {@code kind} names the type of the hashed value, so that values of different
+   * types get different hashes.
+   */
   public static Hash64 of(String kind) {
     return new Hash64(STEP).add(kind);
   }

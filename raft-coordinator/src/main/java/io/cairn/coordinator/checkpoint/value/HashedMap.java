@@ -6,8 +6,8 @@ import org.pcollections.TreePMap;
 
 /**
  * A sorted persistent map that keeps the sum of its values' hashes, so that updating the hash of a
- * large map costs one addition. Each value's hash must include its key. This class is immutable,
- * and a change takes O(log n).
+ * large map costs one addition. Keys are not hashed separately, so each value's hash must include
+ * its key. This class is immutable, and a change takes O(log n).
  *
  * @param <K> the type of keys, with a total order that agrees with equals
  * @param <V> the type of values
@@ -36,8 +36,8 @@ public record HashedMap<K extends Comparable<? super K>, V extends Hashed>(
   }
 
   /**
-   * Returns a copy with the key set to the value. If it has more than {@code most} entries, the
-   * smallest key is dropped.
+   * Returns a copy with the key set to the value. If the copy would have more than {@code most}
+   * entries, the entry with the smallest key is dropped.
    */
   public HashedMap<K, V> plus(K key, V value, int most) {
     HashedMap<K, V> grown = plus(key, value);

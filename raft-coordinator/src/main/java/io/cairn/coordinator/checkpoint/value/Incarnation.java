@@ -1,8 +1,9 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * The number of one run of an agent's process. It is granted at registration, and increases across
- * the cluster.
+ * Identifies one run of an agent's process. An agent gets a new incarnation number when a new
+ * process registers. The numbers come from one counter for the whole cluster, so a later process
+ * always has a higher number.
  */
 public record Incarnation(long value) implements Comparable<Incarnation> {
   /** Checks that the number is at least 1. */

@@ -7,8 +7,9 @@ import java.lang.annotation.Target;
 
 /**
  * Field numbers that a message must never use, because they were skipped or their fields were
- * removed. It stands on the record, or on the type that lists the kinds of a {@code oneof}. The
- * build fails if a {@link Field} has such a number, or if a gap in the numbers is not listed.
+ * removed. The annotation is placed on the record, or on the type that lists the alternatives of a
+ * {@code oneof}. The build fails if a {@link Field} has such a number, or if a record's field
+ * numbers have a gap that is not listed here.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

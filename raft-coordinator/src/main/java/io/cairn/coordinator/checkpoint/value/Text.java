@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 
 /** The length limits of texts that are stored in the replicated state. */
 public final class Text {
-  /** The longest reason or detail, in bytes of UTF-8. */
+  /** The maximum length of a reason or detail, in bytes of UTF-8. */
   public static final int MAX_REASON_BYTES = 512;
 
-  /** The longest request id, nonce or host name, in characters. */
+  /** The maximum length of a request id, nonce or host name, in characters. */
   public static final int MAX_NAME_LENGTH = 255;
 
   private Text() {}
@@ -44,7 +44,10 @@ public final class Text {
     return text;
   }
 
-  /** Checks the lengths of the request id and the user's name, which every user command has. */
+  /**
+   * Checks the lengths of the two values that every user command has: the request id and the user's
+   * name.
+   */
   public static void asked(String requestId, String who) {
     name("request id", requestId);
     name("who", who);
