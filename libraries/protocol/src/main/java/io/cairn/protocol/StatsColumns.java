@@ -54,7 +54,7 @@ public final class StatsColumns {
       }
     }
     if (!in.isAtEnd()) {
-      throw new IOException("its columns differ in length");
+      throw new IOException("the statistics columns differ in length");
     }
     return column;
   }

@@ -193,7 +193,7 @@ final class AdminHandler extends Handler.Abstract {
   private static List<String> segments(String path) {
     List<String> all = List.of(path.substring(1).split("/", -1));
     if (all.size() <= PREFIX.size() || !all.subList(0, PREFIX.size()).equals(PREFIX)) {
-      throw ProblemException.of(404, "no-such-path", "everything is below /api/v1/");
+      throw ProblemException.of(404, "no-such-path", "all API paths begin with /api/v1/");
     }
     return all.subList(PREFIX.size(), all.size());
   }

@@ -180,7 +180,7 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private AdminHandler.Pages pages(Observation observation) {
-    observation.metrics().gauge("http.streams", "Open streams of events", events::size);
+    observation.metrics().gauge("http.streams", "Open event streams", events::size);
     alarms.register(observation.metrics());
     return new AdminHandler.Pages(
         texts,
@@ -206,7 +206,7 @@ public final class AdminServer implements AutoCloseable {
       throw e;
     } catch (Exception e) { // Jetty's life cycle declares Exception
       close();
-      throw new IOException("the HTTP server does not start: " + e.getMessage(), e);
+      throw new IOException("the HTTP server failed to start: " + e.getMessage(), e);
     }
   }
 
@@ -229,7 +229,7 @@ public final class AdminServer implements AutoCloseable {
    */
   public CompletableFuture<Void> reportFailedDisk() {
     self.markStuck();
-    disk.ifPresent(probe -> probe.failedForGood("it failed or was full"));
+    disk.ifPresent(probe -> probe.failedForGood("the disk failed or was full"));
     return CompletableFuture.allOf(
         cluster.members().members().stream()
             .filter(member -> !member.id().equals(cluster.members().selfId()))
@@ -258,7 +258,7 @@ public final class AdminServer implements AutoCloseable {
     try {
       server.stop();
     } catch (Exception e) { // Jetty's life cycle declares Exception
-      throw new IllegalStateException("the HTTP server does not stop", e);
+      throw new IllegalStateException("the HTTP server failed to stop", e);
     } finally {
       routeThreads.shutdownNow();
       readThreads.shutdownNow();

@@ -73,7 +73,9 @@ final class Dashboard {
     Served file = find(asked.matches() ? asked.group(2) : path.equals("/") ? FIRST : path);
     if (file == null) {
       throw ProblemException.of(
-          404, "no-such-path", "the dashboard is at /, everything else is below /api/v1/");
+          404,
+          "no-such-path",
+          "no such path; the dashboard is at /, and the API is below /api/v1/");
     }
     AdminHandler.requireRead(request.getMethod());
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, file.type());

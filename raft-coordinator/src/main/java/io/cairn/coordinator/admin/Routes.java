@@ -228,6 +228,6 @@ final class Routes {
           405, "method-not-allowed", call.method() + " is not served on this path");
     }
     throw ProblemException.of(
-        404, "no-such-path", "nothing is served here; see docs for the paths of /api/v1");
+        404, "no-such-path", "no such path; /api/v1/openapi.yaml lists the paths of the API");
   }
 }

@@ -164,7 +164,7 @@ final class CheckpointAlarms {
     }
     List<CheckpointState> open = job.unfinished();
     return open.isEmpty()
-        ? "none is in progress"
+        ? "no checkpoint is in progress"
         : "#" + open.get(0).id() + " " + waits(open.get(0));
   }
 
@@ -214,7 +214,7 @@ final class CheckpointAlarms {
    */
   private String waits(CheckpointState open) {
     if (open.status() == CheckpointStatus.COMMITTING) {
-      return "waits for the blob store to take its metadata";
+      return "waits for its metadata to be written to the blob store";
     }
     int first = -1;
     int least = SnapshotPhase.ACKED.code();
@@ -229,7 +229,7 @@ final class CheckpointAlarms {
       }
     }
     if (first < 0) {
-      return "waits for its end";
+      return "waits to be completed";
     }
     String doing =
         least == 0

@@ -97,7 +97,7 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
         subjects.subList(0, Math.min(subjects.size(), Alarm.MAX_SUBJECTS)),
         count,
         speaks.what(),
-        same || speaks.why().isEmpty() ? speaks.why() : "for one: " + speaks.why(),
+        same || speaks.why().isEmpty() ? speaks.why() : "for example: " + speaks.why(),
         speaks.detail(),
         since,
         remedy(speaks));

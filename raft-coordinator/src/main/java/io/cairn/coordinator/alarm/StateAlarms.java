@@ -71,7 +71,7 @@ public final class StateAlarms {
     if (agent.status() == AgentStatus.LOST) {
       alarms.add(
           Alarm.warning(AlarmKind.AGENT_LOST, id, "agent is lost")
-              .because("last at " + HostPort.text(agent.dataHost(), agent.dataPort()))
+              .because("last seen at " + HostPort.text(agent.dataHost(), agent.dataPort()))
               .since(agent.sinceWallMillis())
               .next(
                   drain == null
@@ -142,7 +142,9 @@ public final class StateAlarms {
     return Optional.of(
         alarm
             .because(
-                "somebody deleted or damaged " + file + (needed ? "; all is uploaded again" : ""))
+                "somebody deleted or damaged "
+                    + file
+                    + (needed ? "; all state is uploaded again" : ""))
             .next("cairn checkpoint list " + name));
   }
 

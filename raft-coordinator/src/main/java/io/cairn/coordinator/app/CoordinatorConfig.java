@@ -229,7 +229,8 @@ public record CoordinatorConfig(
           key,
           "nobody can connect to "
               + address.host()
-              + "; give the address that the others reach, and this one as bind."
+              + "; put the address at which others reach this machine here, and move "
+              + "the wildcard address to bind."
               + key);
     }
     return address;
@@ -239,7 +240,10 @@ public record CoordinatorConfig(
     HostPort address = section.hostPort(key);
     if (address.port() == 0) {
       throw section.invalid(
-          key, "'" + address + "' needs a fixed port, 1 to 65535: the other members must find it");
+          key,
+          "'"
+              + address
+              + "' needs a fixed port, 1 to 65535, so that the other members can connect to it");
     }
     return address;
   }
@@ -248,7 +252,8 @@ public record CoordinatorConfig(
     String id = section.text("id");
     if (!ID.matcher(id).matches()) {
       throw section.invalid(
-          "id", "'" + id + "' should be 1 to 32 of a-z 0-9 -, not beginning with -");
+          "id",
+          "'" + id + "' should be 1 to 32 characters (a-z, 0-9 or -), and must not begin with -");
     }
     return id;
   }

@@ -61,7 +61,8 @@ final class FormatWatch {
       int known = Math.min(ofAgents(), ofMembers(level));
       if (known > level) {
         cluster.replica().propose(term.get(), List.of(new Event.FormatRaised(known))).join();
-        LOG.info("the format level is {} from now on: all members and agents know it", known);
+        LOG.info(
+            "the format level is {} from now on: all coordinators and agents support it", known);
       }
     } catch (RuntimeException failed) { // some members do not answer, so try again later
       LOG.debug("the format level cannot be raised now: {}", failed.toString());

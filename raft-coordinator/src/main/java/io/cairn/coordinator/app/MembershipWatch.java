@@ -102,7 +102,9 @@ final class MembershipWatch {
       return; // an election is under way
     }
     if (!mayFound) {
-      warn("it holds no log: it waits until a cluster adds it, or sends it the log it has lost");
+      warn(
+          "this coordinator has no log, and waits until a cluster adds it or sends it "
+              + "the log again");
       return;
     }
     Set<String> members = new TreeSet<>();
@@ -115,7 +117,7 @@ final class MembershipWatch {
         .found(configured.members().stream().map(ClusterMember::raft).toList())) {
       founded = true;
       LOG.info(
-          "founds the cluster with {}",
+          "bootstrapping the cluster with the members {}",
           configured.members().stream().map(ClusterMember::id).toList());
     }
   }
@@ -138,11 +140,14 @@ final class MembershipWatch {
             self.id()
                 + " was removed from the cluster "
                 + ours
-                + ": it takes no part any more. To add it again, move its data directory away"
+                + ". To add it again, move its data directory away"
                 + " first");
         return;
       }
-      warn("it is no member of the cluster " + ours + "; add it with 'cairn member add'");
+      warn(
+          "this coordinator is not a member of the cluster "
+              + ours
+              + "; add it with 'cairn member add'");
     }
   }
 

@@ -19,7 +19,7 @@ final class PortCheck {
 
   private static void check(CoordinatorConfig config, String key, HostPort address) {
     if (address.resolve().isUnresolved()) {
-      throw config.faults().address(key, address + ": there is no host of that name");
+      throw config.faults().address(key, address + ": the host name cannot be resolved");
     }
     try (ServerSocket probe = new ServerSocket()) {
       probe.setReuseAddress(true); // a port in TIME_WAIT is free

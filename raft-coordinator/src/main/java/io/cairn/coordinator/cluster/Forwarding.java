@@ -64,7 +64,8 @@ public final class Forwarding {
   void leads(HostPort leader) {
     for (Sent sent : underWay.values()) {
       if (!sent.to().equals(leader)) {
-        String why = "another leads now, and " + sent.to() + " did not answer";
+        String why =
+            "the leader has changed, and the former leader " + sent.to() + " did not answer";
         sent.reply().completeExceptionally(new OutcomeUnknownException(why));
       }
     }
@@ -83,7 +84,7 @@ public final class Forwarding {
   private CompletableFuture<Reply> reply(HttpResponse<String> response) {
     if (response.statusCode() == 503) { // it is not the leader now, so the request can be retried
       return CompletableFuture.failedFuture(
-          new NotLeaderException("the leader that was known is not ready"));
+          new NotLeaderException("the last known leader is not ready"));
     }
     if (response.statusCode() == 401) { // the leader refused this coordinator, not the client
       return CompletableFuture.failedFuture(
@@ -92,7 +93,8 @@ public final class Forwarding {
               "peer-refused",
               "the leader does not know "
                   + selfId
-                  + " as a coordinator: security.coordinatorSecret should be the same on all"));
+                  + " as a coordinator: security.coordinatorSecret should be the same "
+                  + "on all coordinators"));
     }
     String contentType = response.headers().firstValue("Content-Type").orElse("application/json");
     return CompletableFuture.completedFuture(

@@ -211,7 +211,7 @@ public final class LeaderRoute {
     }
     return CompletableFuture.failedFuture(
         new NotLeaderException(
-            membership.selfId() + " does not lead, and knows no leader that is ready"));
+            membership.selfId() + " is not the leader, and knows no leader that is ready"));
   }
 
   /**

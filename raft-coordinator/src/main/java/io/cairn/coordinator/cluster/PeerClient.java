@@ -71,16 +71,17 @@ public final class PeerClient {
     if (response.statusCode() == 401) {
       return CompletableFuture.failedFuture(
           new IOException(
-              "it does not know this coordinator; security.coordinatorSecret should be the same"));
+              "the peer rejects this coordinator; security.coordinatorSecret should be "
+                  + "the same on both"));
     }
     if (response.statusCode() != 200) {
       return CompletableFuture.failedFuture(
-          new IOException("it answers with HTTP status " + response.statusCode()));
+          new IOException("the peer answers with HTTP status " + response.statusCode()));
     }
     try {
       return CompletableFuture.completedFuture(JSON.readTree(response.body()));
     } catch (JsonProcessingException e) {
-      return CompletableFuture.failedFuture(new IOException("it answers with something else", e));
+      return CompletableFuture.failedFuture(new IOException("the peer's answer is not JSON", e));
     }
   }
 

@@ -28,7 +28,7 @@ public final class AlarmWatch {
           List.of(
               Alarm.critical(AlarmKind.NO_LEADER, "cluster", "no coordinator leads")
                   .because("there is no majority")
-                  .next("start the others")));
+                  .next("start the other coordinators")));
 
   private final HealthCheck health;
   private final Supplier<Leadership> leadership;
@@ -48,7 +48,8 @@ public final class AlarmWatch {
   public void register(Metrics metrics) {
     metrics.gauge(
         "verdict",
-        "0 when all is well, 1 when redundancy is lost, 2 when users lose something",
+        "0 without alarms, 1 with a warning (redundancy is lost), 2 with a critical "
+            + "alarm (users are affected)",
         this::severity);
   }
 

@@ -40,8 +40,8 @@ public record Churn(int leaders, long latestMillis, String what) {
         String.format(
             Locale.ROOT,
             "%d leaders in the last minute: the processors or disks are too busy, or the network"
-                + " between coordinators is bad (they hear each other up to %.1f s late); give them"
-                + " more of the processors and a disk of their own",
+                + " between coordinators is bad (their messages arrive up to %.1f s "
+                + "late); give the coordinators more CPU and dedicated disks",
             leaders,
             latest / 1e3));
   }
@@ -50,7 +50,7 @@ public record Churn(int leaders, long latestMillis, String what) {
   String cause() {
     return String.format(
         Locale.ROOT,
-        "busy processors or disks, or a bad network: they are heard %.1f s late",
+        "busy processors or disks, or a bad network: messages arrive %.1f s late",
         latestMillis / 1e3);
   }
 }

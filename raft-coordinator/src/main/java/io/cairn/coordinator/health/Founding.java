@@ -41,12 +41,12 @@ public final class Founding {
     others.forEach((id, answer) -> answer.ifPresentOrElse(status -> {}, () -> silent.add(id)));
     String why =
         silent.isEmpty()
-            ? obstacle(members, others).orElse("all its members answer: it begins now")
+            ? obstacle(members, others).orElse("all members answer, so the cluster is starting now")
             : "it waits for " + String.join(", ", silent);
     return Optional.of(
         Alarm.critical(AlarmKind.NO_LEADER, "cluster", "is not founded yet")
             .because(why)
-            .next("start every coordinator that its files name"));
+            .next("start every coordinator in the members list"));
   }
 
   /**
@@ -67,9 +67,9 @@ public final class Founding {
       JsonNode status = other.getValue().get();
       if (!status.path("id").asText().equals(id)) {
         return Optional.of(
-            "at the address of "
+            "the coordinator at the address of "
                 + id
-                + " answers "
+                + " calls itself "
                 + status.path("id").asText()
                 + ": the members' lists differ; no cluster is founded");
       }
@@ -84,12 +84,14 @@ public final class Founding {
             id
                 + " belongs to the cluster "
                 + status.path("clusterId").asText()
-                + " already: none is founded; this replica is empty and does not vote until that"
+                + " already, so no new cluster is bootstrapped; this replica is empty "
+                + "and does not vote until that"
                 + " cluster sends it its log, or adds it ('cairn member add')");
       }
     }
     return silent.isEmpty()
         ? Optional.empty()
-        : Optional.of("it founds no cluster before all its members answer; silent: " + silent);
+        : Optional.of(
+            "the cluster is bootstrapped only when all members answer; no answer from " + silent);
   }
 }

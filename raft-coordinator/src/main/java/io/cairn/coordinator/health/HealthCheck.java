@@ -150,7 +150,7 @@ public final class HealthCheck {
     if (gone > (answers.size() - 1) / 2) {
       read.completeExceptionally(
           new NotLeaderException(
-              "no majority: " + gone + " of " + answers.size() + " coordinators do not run"));
+              "no majority: " + gone + " of " + answers.size() + " coordinators are not running"));
     }
   }
 

@@ -44,7 +44,7 @@ final class MemberAlarms {
       alarms.add(
           Alarm.warning(AlarmKind.CHURN, "cluster", churn.leaders() + " leaders in the last minute")
               .because(churn.cause())
-              .next("give the coordinators more, and disks of their own"));
+              .next("give the coordinators more CPU and dedicated disks"));
     }
     long silent =
         members.stream()
@@ -59,7 +59,7 @@ final class MemberAlarms {
               .because(
                   lost
                       ? silent + " of " + members.size() + " do not answer"
-                      : "an election is going on")
+                      : "an election is in progress")
               .next("cairn member list"));
     }
     for (ReplicaComparison.MemberHealth member : members) {
@@ -93,7 +93,7 @@ final class MemberAlarms {
             Alarm.warning(
                     AlarmKind.CLOCK, answer.member().id(), "its clock is " + how + " the others")
                 .because("times in lists and logs are wrong while it leads")
-                .next("set its clock, and let NTP keep it"));
+                .next("set its clock, and synchronize it with NTP"));
       }
     }
   }
@@ -119,8 +119,8 @@ final class MemberAlarms {
                   AlarmKind.DIVERGED,
                   member.id(),
                   member.verdict() == ReplicaComparison.Verdict.DIFFERS
-                      ? "holds another state than the others"
-                      : "is no member of this cluster");
+                      ? "has a different state than the others"
+                      : "is not a member of this cluster");
           case UNREACHABLE ->
               Alarm.of(
                   spare < 0 && !confirmed ? Severity.CRITICAL : Severity.WARNING,
@@ -128,7 +128,7 @@ final class MemberAlarms {
                   member.id(),
                   "does not answer; " + left(spare, confirmed));
           case LAGS, EMPTY ->
-              Alarm.warning(AlarmKind.COORDINATOR, member.id(), "does not know the latest");
+              Alarm.warning(AlarmKind.COORDINATOR, member.id(), "lags behind the leader");
         };
     if (alarm != null) {
       alarms.add(alarm.because(member.detail()).next(step(member)));
@@ -137,12 +137,12 @@ final class MemberAlarms {
 
   private static String left(long spare, boolean confirmed) {
     if (spare > 0) {
-      return "the cluster bears " + spare + " more";
+      return "the cluster can lose " + spare + " more";
     }
     if (spare < 0 && confirmed) {
       return "a majority still decides";
     }
-    return spare == 0 ? "the cluster bears no further loss" : "no majority is left";
+    return spare == 0 ? "the cluster survives no further loss" : "no majority is left";
   }
 
   private static String step(ReplicaComparison.MemberHealth member) {
@@ -216,7 +216,7 @@ final class MemberAlarms {
                   "does not reach the blob store")
               .because(trouble.path("why").asText())
               .since(now - trouble.path("forMillis").asLong())
-              .next("look at the store, and at the network to it");
+              .next("look at the store and the network path to it");
       leaders = leads ? alarm : leaders;
       found.add(alarm);
     }

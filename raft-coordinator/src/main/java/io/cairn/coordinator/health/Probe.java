@@ -118,7 +118,7 @@ public final class Probe {
     File directory = file.toAbsolutePath().resolveSibling("").toFile();
     long free = directory.getUsableSpace();
     boolean isKnown = directory.getTotalSpace() > 0; // some file systems do not report their size
-    return isKnown && free < LEAST_FREE_BYTES ? "No space left but " + free / 1024 + " KiB" : "";
+    return isKnown && free < LEAST_FREE_BYTES ? "No space left: only " + free / 1024 + " KiB" : "";
   }
 
   public Repeated.Running start() {

@@ -117,7 +117,8 @@ public final class ReplicaComparison {
       return health(answer.member(), Verdict.EMPTY, status, "it waits for the log");
     }
     if (!theirs.equals(ours)) {
-      return health(answer.member(), Verdict.FOREIGN, status, "it is of the cluster " + theirs);
+      return health(
+          answer.member(), Verdict.FOREIGN, status, "it belongs to the cluster " + theirs);
     }
     return compare(answer.member(), status);
   }
@@ -140,7 +141,11 @@ public final class ReplicaComparison {
             status.path("stateHash").asText(),
             ReplicaRoute.hex(here.getAsLong()),
             index)
-        : health(member, Verdict.NOT_COMPARED, status, "no index is known to both any more");
+        : health(
+            member,
+            Verdict.NOT_COMPARED,
+            status,
+            "the two replicas have no state hash for a common index");
   }
 
   private MemberHealth agreed(

@@ -100,7 +100,7 @@ public final class AccessControl {
     String host = request.getHeaders().get(HttpHeader.HOST);
     if (origin != null && !origin.replaceFirst("^[a-z]+://", "").equalsIgnoreCase(host)) {
       throw ProblemException.of(
-          403, "cross-origin", "a page of " + origin + " may not give commands here");
+          403, "cross-origin", "a page of " + origin + " may not send commands to this server");
     }
   }
 

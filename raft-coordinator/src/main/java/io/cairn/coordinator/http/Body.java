@@ -181,7 +181,7 @@ public final class Body {
     String wanted =
         e instanceof MismatchedInputException other && other.getTargetType() != null
             ? inWords(other.getTargetType())
-            : "a number nearer to 0";
+            : "a number within range";
     String shown = Text.cut(value.toString(), LONGEST_SHOWN);
     return value.isMissingNode() || value.isNull()
         ? wrong(path, "is missing; it should be " + wanted)

@@ -47,7 +47,8 @@ public final class BodyReader implements Runnable {
       chunk.release();
       if (!fits) {
         whole.completeExceptionally(
-            ProblemException.of(413, "too-large", "a body has at most " + maxBytes + " bytes"));
+            ProblemException.of(
+                413, "too-large", "a request body may have at most " + maxBytes + " bytes"));
         return;
       }
       if (last) {

@@ -48,7 +48,7 @@ public record Call(
       case "stale" -> true;
       default ->
           throw Body.wrong(
-              "consistency", "should be linearizable or stale, is '" + consistency + "'");
+              "consistency", "should be linearizable or stale, but is '" + consistency + "'");
     };
   }
 }

@@ -44,7 +44,8 @@ public final class Failures {
       return Problem.of(429, "overloaded", cause.getMessage() + "; try again later");
     }
     if (cause instanceof RejectedExecutionException) {
-      return Problem.of(429, "overloaded", "too many requests wait for an answer; try again later");
+      return Problem.of(
+          429, "overloaded", "too many requests are waiting for an answer; try again later");
     }
     if (cause instanceof GroupChangeException refused) {
       return problemOf(refused);
@@ -53,15 +54,16 @@ public final class Failures {
       return Problem.of(
           503,
           "timeout",
-          "no answer from a quorum in time; a command may have happened: repeat it with the same"
+          "no answer from a quorum in time; the command may have taken effect: repeat "
+              + "it with the same"
               + " requestId");
     }
     if (cause instanceof HttpException bad && bad.getCode() < 500) {
       return Problem.of(
           bad.getCode(), MalformedHttpHandler.code(bad.getCode()), String.valueOf(bad.getReason()));
     }
-    LOG.error("a request failed in a way that was not foreseen", cause);
-    return Problem.of(500, "internal", "an error of this coordinator; its log says more");
+    LOG.error("a request failed unexpectedly", cause);
+    return Problem.of(500, "internal", "internal error; see this coordinator's log for details");
   }
 
   private static Problem problemOf(GroupChangeException refused) {
@@ -87,7 +89,7 @@ public final class Failures {
       return REFUSED;
     }
     String why = String.valueOf(cause.getMessage());
-    return why.contains(NO_BYTES) ? "it hangs up" : why;
+    return why.contains(NO_BYTES) ? "the peer closed the connection" : why;
   }
 
   /**

@@ -31,7 +31,7 @@ public final class HttpMeters {
 
   private Timer timer(String method, int status) {
     return Timer.builder("cairn.http.requests")
-        .description("Requests under /api/v1, from their arrival to the answer")
+        .description("Time from the arrival of a request under /api/v1 to its answer")
         .tag("method", method)
         .tag("status", Integer.toString(status))
         .register(registry);

@@ -45,7 +45,7 @@ public final class JobLookup {
       throw ProblemException.of(
           409,
           "ambiguous-job",
-          ("'%s' is the number of one job and the name of another; nothing was done."
+          ("'%s' is the id of one job and the name of another; nothing was done."
                   + " Write %s%d for %s, or %s%s for %s")
               .formatted(
                   typed, ID, byId.id().value(), byId.spec().name(), NAME, typed, byName.id()));
@@ -79,7 +79,7 @@ public final class JobLookup {
       return any -> true;
     }
     if (!id.equals(NO_OPERATOR) && graph.operator(id) == null) {
-      throw Body.wrong("operator", "the job has none that is called '" + id + "'");
+      throw Body.wrong("operator", "the job has no operator called '" + id + "'");
     }
     return node -> node.id().equals(id);
   }
@@ -106,7 +106,7 @@ public final class JobLookup {
     } catch (NumberFormatException e) {
       // fall through to the same error as for a negative number
     }
-    throw Body.wrong(field, "should be a number of 1 or more, is '" + text + "'");
+    throw Body.wrong(field, "should be a number of 1 or more, but is '" + text + "'");
   }
 
   private static @Nullable JobState byName(ClusterState state, String text) {

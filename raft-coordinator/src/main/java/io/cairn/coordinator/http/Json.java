@@ -57,7 +57,7 @@ public final class Json implements JsonSerializable {
     try {
       return new Json(WRITER.writeValueAsBytes(view));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a view that is not JSON: " + view.getClass(), e);
+      throw new IllegalStateException("cannot serialize this view as JSON: " + view.getClass(), e);
     }
   }
 

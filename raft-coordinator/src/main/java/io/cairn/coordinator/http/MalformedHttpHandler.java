@@ -28,7 +28,7 @@ final class MalformedHttpHandler extends ErrorHandler {
     complaints.warn(
         LOG,
         request.getConnectionMetaData().getRemoteSocketAddress(),
-        "it does not speak HTTP as it should: " + why);
+        "the peer sent an invalid HTTP request: " + why);
     int status = statusOf(response.getStatus());
     Reply.of(Problem.of(status, code(status), String.valueOf(why))).write(response, callback);
     return true;

@@ -47,16 +47,17 @@ public final class HealthMeters {
   private enum Gauge {
     SINK_WAITING_SECONDS("Age of the oldest output that waits for the store"),
     SINK_WAITING_BYTES("Size of the output that waits for the store"),
-    SINK_DELIVERED_RECORDS("Records that the store has taken since the tasks began"),
-    SINK_FAILING("1 while a call to the store has failed and is tried again"),
+    SINK_DELIVERED_RECORDS("Records that the store has accepted since the tasks started"),
+    SINK_FAILING("1 while a failed call to the store is being retried"),
     JOB_INPUT_UNREACHABLE_SECONDS("For how long a source has been unable to read"),
-    JOB_WATERMARK_STALLED_SECONDS("For how long records have come while a watermark stood still"),
+    JOB_WATERMARK_STALLED_SECONDS(
+        "How long a watermark has not advanced although records were arriving"),
     JOB_WATERMARK_AHEAD_SECONDS("How far a watermark is ahead of the clock"),
     JOB_LATE_RECORDS("Late records that were dropped since the tasks began"),
-    JOB_LATE_RECORDS_PER_SECOND("Late records that are dropped, over the last ten seconds or so"),
+    JOB_LATE_RECORDS_PER_SECOND("Late records dropped per second, over about the last ten seconds"),
     JOB_FUTURE_RECORDS("Records with timestamps far ahead of the clock since the tasks began"),
     JOB_BAD_RECORDS("Records skipped or written as dead letters since the tasks began"),
-    JOB_ALARM("1 while the job has a warning of this kind, 2 while it is critical");
+    JOB_ALARM("1 while the job has a warning of this kind, 2 while it has a critical alarm");
 
     private final String what;
 

@@ -50,10 +50,10 @@ public final class JobMeters {
     }
     metrics.gauge(
         "history.checkpoints",
-        "Ended checkpoints that are remembered",
+        "Ended checkpoints in the checkpoint history",
         () -> state.history().size());
     metrics.gauge(
-        "history.rows", "Rows of tasks that are remembered of them", () -> state.history().rows());
+        "history.rows", "Per-task rows in the checkpoint history", () -> state.history().rows());
   }
 
   /** Registers the metrics. */

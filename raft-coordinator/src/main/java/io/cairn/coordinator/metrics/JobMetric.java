@@ -24,39 +24,46 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
               "Checkpoints COMPLETED",
               job -> job.counters().completed()),
           of("numberOfFailedCheckpoints", "Checkpoints ABORTED", job -> job.counters().aborted()),
-          of("numberOfInProgressCheckpoints", "Unfinished ones", job -> job.unfinished().size()),
+          of(
+              "numberOfInProgressCheckpoints",
+              "Checkpoints in progress",
+              job -> job.unfinished().size()),
           of(
               "totalNumberOfCheckpoints",
               "Checkpoints requested",
               job -> job.counters().lastCheckpoint().value()),
-          of("lastCompletedCheckpointId", "Newest COMPLETED", ofLast(c -> c.id().value())),
+          of(
+              "lastCompletedCheckpointId",
+              "Id of the newest completed checkpoint",
+              ofLast(c -> c.id().value())),
           of(
               "lastCheckpointDuration",
-              "Of the newest COMPLETED, from request to end, in milliseconds",
+              "Duration of the newest completed checkpoint from request to end, in milliseconds",
               ofLast(CheckpointState::durationMillis)),
           of(
               "lastCheckpointSize",
-              "What the newest COMPLETED has uploaded, in bytes",
+              "Bytes uploaded by the newest completed checkpoint",
               ofLast(checkpoint -> checkpoint.tally().stats().uploadedBytes())),
           of(
               "lastCheckpointFullSize",
-              "All that the newest COMPLETED refers to, in bytes",
+              "Total size of the state in the newest completed checkpoint, in bytes",
               ofLast(checkpoint -> checkpoint.tally().stateBytes())),
           of(
               "lastCheckpointAlignment",
-              "Longest alignment of a task in the newest COMPLETED, in milliseconds",
+              "Longest alignment of a task in the newest completed checkpoint, in milliseconds",
               ofLast(checkpoint -> checkpoint.tally().stats().alignMillis())),
           of(
               "lastCheckpointSync",
-              "Longest local stage of a task in the newest COMPLETED, in milliseconds",
+              "Longest local snapshot of a task in the newest completed checkpoint, in "
+                  + "milliseconds",
               ofLast(checkpoint -> checkpoint.tally().stats().localMillis())),
           of(
               "lastCheckpointAsync",
-              "Longest upload of a task in the newest COMPLETED, in milliseconds",
+              "Longest upload of a task in the newest completed checkpoint, in milliseconds",
               ofLast(checkpoint -> checkpoint.tally().stats().uploadMillis())),
           of(
               "lastCheckpointTimestamp",
-              "When the newest COMPLETED was requested, in milliseconds since 1970",
+              "When the newest completed checkpoint was requested, in milliseconds since 1970",
               ofLast(CheckpointState::requestedWallMillis)),
           of(
               "lastCheckpointRestoreTimestamp",
@@ -69,20 +76,34 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
               "numberOfRestoredCheckpoints",
               "Attempts that began from a checkpoint",
               job -> job.counters().restores().count()),
-          ofPace("checkpointInterval", "From one to the next, in milliseconds", Pace::everyMillis),
+          ofPace(
+              "checkpointInterval",
+              "Time between periodic checkpoints, in milliseconds",
+              Pace::everyMillis),
           ofPace(
               "replayAfterFailure",
-              "So much input at most is processed again, in milliseconds",
+              "Maximum span of input that is processed again after a failure, in milliseconds",
               Pace::replayMillis),
-          ofPace("checkpointCostPercent", "Of the job's time", Pace::costPercent),
+          ofPace(
+              "checkpointCostPercent",
+              "Percentage of the job's time that checkpoints cost",
+              Pace::costPercent),
           of("numRestarts", "Attempts that failed", job -> job.counters().restarts()),
-          of("numberOfRetainedCheckpoints", "Kept for a restore", job -> job.retained().size()),
+          of(
+              "numberOfRetainedCheckpoints",
+              "Checkpoints retained for a restore",
+              job -> job.retained().size()),
           of("attempt", "Number of the newest attempt", job -> job.attemptNumber().value()),
           of("tasks", "Tasks of the job", job -> job.spec().graph().taskCount()),
           of("runningTasks", "Tasks that have reported RUNNING", Slots::running),
           new JobMetric(
-              "oldestInProgressCheckpointAge", "In milliseconds; -1: none", JobMetric::oldestAge),
-          of("pendingAcks", "Acks that unfinished ones wait for", JobMetric::pendingAcks));
+              "oldestInProgressCheckpointAge",
+              "Age of the oldest checkpoint in progress in milliseconds, or -1 if there is none",
+              JobMetric::oldestAge),
+          of(
+              "pendingAcks",
+              "Acks that checkpoints in progress are waiting for",
+              JobMetric::pendingAcks));
 
   private static JobMetric of(String shown, String what, Function<JobState, Number> value) {
     return new JobMetric(shown, what, (state, job) -> value.apply(job).doubleValue());

@@ -79,36 +79,41 @@ public final class ReplicaMeters {
         "1 while this replica knows a leader",
         () -> leadership.leaderId().isPresent() ? 1 : 0);
     metrics.gauge("raft.voters", "Replicas that vote", () -> status.voters().size());
-    metrics.gauge("raft.last.index", "Last entry of this log", () -> status.lastLogIndex());
-    metrics.gauge("raft.applied.index", "Last entry applied here", () -> status.appliedIndex());
+    metrics.gauge(
+        "raft.last.index",
+        "Index of the last entry in this replica's log",
+        () -> status.lastLogIndex());
+    metrics.gauge(
+        "raft.applied.index",
+        "Index of the last entry that this replica has applied",
+        () -> status.appliedIndex());
     metrics.gauge(
         "raft.apply.lag",
-        "Entries of this log that are not applied yet, committed or not",
+        "Entries in this replica's log, committed or not, that are not applied yet",
         () -> Math.max(0, status.lastLogIndex() - status.appliedIndex()));
     metrics.gauge(
-        "raft.leaders.lately",
-        "Leaders that began in the last minute",
-        () -> leadersWithin(RECENT));
+        "raft.leaders.lately", "New leaders in the last minute", () -> leadersWithin(RECENT));
     metrics.gauge(
         "raft.patience",
         "seconds",
-        "How long the leader may be silent now",
+        "Current election timeout",
         () -> replica.lateness().patience().toNanos() / 1e9);
     metrics.gauge(
         "raft.latest",
         "seconds",
-        "Longest wait for another in the last minute",
+        "Longest delay of another coordinator's message in the last minute",
         () -> replica.lateness().latest().toNanos() / 1e9);
-    metrics.gauge("raft.log.size", "bytes", "The Raft log on the disk", () -> disk.logBytes());
+    metrics.gauge("raft.log.size", "bytes", "Size of the Raft log on disk", () -> disk.logBytes());
     metrics.gauge(
         "raft.snapshot.index", "Index of the newest snapshot", () -> disk.snapshotIndex());
-    metrics.gauge("raft.snapshot.size", "bytes", "The newest snapshot", () -> disk.snapshotBytes());
+    metrics.gauge(
+        "raft.snapshot.size", "bytes", "Size of the newest snapshot", () -> disk.snapshotBytes());
     metrics.gauge(
         "raft.snapshot.timestamp",
         "When the newest snapshot was written, in milliseconds since 1970",
         () -> disk.snapshotMillis());
     FunctionCounter.builder("cairn.raft.leader.changes", replica, ReplicaMeters::changes)
-        .description("How often a leader began, as the log tells")
+        .description("Leader changes recorded in the Raft log")
         .register(metrics.registry());
   }
 

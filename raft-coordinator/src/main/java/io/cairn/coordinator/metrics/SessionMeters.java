@@ -14,16 +14,16 @@ public final class SessionMeters {
     metrics.gauge("sessions", "Sessions with agents", () -> load.get().sessions());
     metrics.gauge(
         "sessions.held",
-        "Connections from which nothing is read, lest too much waits",
+        "Agent connections whose reading is paused for backpressure",
         () -> load.get().held());
     metrics.gauge(
         "sessions.waiting",
         "bytes",
-        "What agents have sent and is not settled",
+        "Size of the agents' messages that are received but not fully processed yet",
         () -> load.get().waitingBytes());
     // The counter refers to its source only weakly. The gauges above keep the source alive.
     FunctionCounter.builder("cairn.sessions.push.backs", load, l -> l.get().pushBacks())
-        .description("How often reading from a connection was stopped")
+        .description("How often reading from an agent's connection was paused for backpressure")
         .register(metrics.registry());
   }
 }

@@ -41,12 +41,12 @@ public final class TimedProposals implements ReplicatedState {
     this.replica = replica;
     this.commit =
         Timer.builder("cairn.raft.commit")
-            .description("From a proposal on this leader to its outcome, which is applied here")
+            .description("Time from a proposal on this leader until this leader has applied it")
             .serviceLevelObjectives(BOUNDS)
             .register(registry);
     this.read =
         Timer.builder("cairn.raft.read")
-            .description("Linearizable reads of this replica")
+            .description("Duration of linearizable reads on this replica")
             .serviceLevelObjectives(BOUNDS)
             .register(registry);
     this.failed =

@@ -211,7 +211,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
       found =
           longest(
               task -> graph.isSource(task) && is(task, Doing.IDLE) && hasLeft(task),
-              "has read nothing for %s, though there is more");
+              "has read nothing for %s, though input is available");
     }
     if (found.isPresent()) {
       return found;

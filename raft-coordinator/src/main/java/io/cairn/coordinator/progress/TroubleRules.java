@@ -104,7 +104,7 @@ public final class TroubleRules {
     String cure = "look at that store; the output is kept";
     if (why.isEmpty() && sink.pausedMillis() >= OUTPUT_WAITS_MILLIS) {
       why = "a call has not returned, and there is no error";
-      cure = "look for locks there, and at the network";
+      cure = "check that store for locks, and check the network";
     } else if (why.isEmpty()) {
       why = "it takes output more slowly than the job makes it";
       cure = "look at the load and quotas of that store";
@@ -193,7 +193,7 @@ public final class TroubleRules {
                     Watermarks.name(job, source)),
             0,
             "correct the timestamps, cancel the job, and submit it with"
-                + " --set cairn.watermarks.rewind=true; if the dates are meant, with"
+                + " --set cairn.watermarks.rewind=true; if the dates are intended, submit it with"
                 + " --set cairn.watermarks.future=allow"));
   }
 

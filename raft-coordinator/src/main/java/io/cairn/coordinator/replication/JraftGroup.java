@@ -169,8 +169,8 @@ final class JraftGroup implements ReplicaGroup {
               Reason.UNREACHABLE,
               "no coordinator accepts the log at "
                   + change.adding().map(HostPort::toString).orElse("the new address")
-                  + "; start it first (bootstrap: false, an empty directory), and look whether this"
-                  + " address is the one it serves"));
+                  + "; start it first (bootstrap: false, an empty directory), and check"
+                  + " that it listens on this address"));
     } else {
       answer.completeExceptionally(new NotLeaderException(String.valueOf(status.getErrorMsg())));
     }

@@ -24,7 +24,7 @@ final class JraftGuards {
     SerializerManager.addSerializer(RefusingSerializer.HESSIAN, new RefusingSerializer());
     if (!(RpcFactoryHelper.rpcFactory() instanceof RaftRpcClients)) {
       throw new IllegalStateException(
-          "jraft found another factory of connections than ours, which would not speak TLS: "
+          "jraft loaded a connection factory that is not Cairn's and would not use TLS: "
               + RpcFactoryHelper.rpcFactory().getClass().getName());
     }
     // Check each frame's length, type and arrival time before Bolt decodes it.

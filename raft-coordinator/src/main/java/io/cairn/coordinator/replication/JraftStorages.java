@@ -67,7 +67,7 @@ final class JraftStorages extends DefaultJRaftServiceFactory {
   private GuardedLogStorage opened() {
     GuardedLogStorage opened = log;
     if (opened == null) {
-      throw new IllegalStateException("jraft opens the log before vote and snapshot");
+      throw new IllegalStateException("jraft must open the log before the vote and the snapshots");
     }
     return opened;
   }

@@ -81,7 +81,8 @@ public final class MembershipChanges {
     if (before != null && !before.end().isDone()) {
       return before.what().equals(what)
           ? before.end().copy()
-          : failed(Reason.BUSY, "another change of the members is under way; try again then");
+          : failed(
+              Reason.BUSY, "another change of the members is under way; try again when it is done");
     }
     Running now = new Running(what, change.get());
     running = now;
@@ -155,7 +156,7 @@ public final class MembershipChanges {
    */
   private CompletableFuture<Void> handOver(String id) {
     if (group.status().voters().size() == 1) {
-      return failed(Reason.QUORUM, id + " is the only replica: nobody would remain");
+      return failed(Reason.QUORUM, id + " is the only replica and cannot be removed");
     }
     return group
         .transferLeadership(Optional.empty())

@@ -139,7 +139,7 @@ final class Proposer implements Runnable {
     Proposal proposal = Proposal.of(events);
     if (weight(proposal) > Batch.MAX_EVENTS) {
       throw new IllegalArgumentException(
-          weight(proposal) + " events in one proposal; at most " + Batch.MAX_EVENTS);
+          weight(proposal) + " events in one proposal; the limit is " + Batch.MAX_EVENTS);
     }
     synchronized (this) {
       if (!ready || !term.equals(leading)) {
@@ -148,7 +148,7 @@ final class Proposer implements Runnable {
       }
       if (queuedEvents + weight(proposal) > MAX_QUEUED_EVENTS) {
         return CompletableFuture.failedFuture(
-            new CommandRejectedException(queuedEvents + " events wait already"));
+            new CommandRejectedException(queuedEvents + " events are already waiting"));
       }
       enqueue(proposal);
       return proposal.answer();

@@ -27,7 +27,7 @@ final class QuorumRule {
     long remaining = voters.stream().filter(v -> !removing.equals(Optional.of(v))).count() + more;
     long answering = alive.stream().filter(v -> !removing.equals(Optional.of(v))).count() + more;
     if (remaining == 0) {
-      return Optional.of("nobody would remain: this is the only replica");
+      return Optional.of("this is the only replica, so it cannot be removed");
     }
     if (answering < remaining / 2 + 1) {
       return Optional.of(
@@ -35,8 +35,8 @@ final class QuorumRule {
               + answering
               + " of the "
               + remaining
-              + " replicas that would then vote answer, which is no majority; start the others, or"
-              + " remove those that are dead first");
+              + " voters after this change are responding, which is no majority; start "
+              + "the others, or first remove the dead ones");
     }
     return Optional.empty();
   }

@@ -92,12 +92,12 @@ final class RaftFrames implements CommandDecoder {
                   .schedule(() -> tooLate(context), DEADLINE_SECONDS, TimeUnit.SECONDS));
     }
     if (!context.channel().isActive()) {
-      refuse(complaints, context, in, "the peer closed it in the middle of a frame");
+      refuse(complaints, context, in, "the peer disconnected in the middle of a frame");
     }
   }
 
   private void tooLate(ChannelHandlerContext context) {
-    end(complaints, context, "a frame did not become whole in " + DEADLINE_SECONDS + " s");
+    end(complaints, context, "a frame was still incomplete after " + DEADLINE_SECONDS + " s");
   }
 
   private static void cancelDeadline(ChannelHandlerContext context) {
@@ -149,13 +149,13 @@ final class RaftFrames implements CommandDecoder {
      */
     String wrong(ByteBuf in) {
       if (wrongCode(type, code)) {
-        return "command " + code + " of type " + type + " is none of Raft's";
+        return "command " + code + " of type " + type + " is not a Raft command";
       }
       if (lengths.name() < 0
           || lengths.extra() < 0
           || lengths.body() < 0
           || lengths.body() > MAX_BODY_BYTES) {
-        return "a frame of " + lengths.body() + " bytes; at most " + MAX_BODY_BYTES;
+        return "a frame of " + lengths.body() + " bytes; the limit is " + MAX_BODY_BYTES;
       }
       if (lengths.name() == 0) {
         return lengths.body() == 0 ? "" : "a body without a type";
@@ -170,7 +170,9 @@ final class RaftFrames implements CommandDecoder {
     }
 
     private static String printable(String name) {
-      return name.codePoints().allMatch(c -> c > ' ' && c < 0x7f) ? name : "a name of garbage";
+      return name.codePoints().allMatch(c -> c > ' ' && c < 0x7f)
+          ? name
+          : "a type with an unprintable name";
     }
   }
 

@@ -44,7 +44,7 @@ final class RaftProtocol implements Protocol {
                       complaints,
                       context,
                       in,
-                      "it does not speak Raft (first byte " + number + ")");
+                      "the peer does not speak Raft (first byte " + number + ")");
       ProtocolManager.unRegisterProtocol((byte) code);
       ProtocolManager.registerProtocol(new RaftProtocol(bolt, decoder), (byte) code);
     }

@@ -127,7 +127,7 @@ final class RaftRpc implements AutoCloseable {
       executor.shutdownNow();
       throw new ReplicaStartException(
           Reason.ADDRESS_IN_USE,
-          bind + " cannot be bound; is the port in use or the host another machine's?",
+          bind + " cannot be bound; is the port in use, or is the host not this machine?",
           e);
     }
     NodeManager.getInstance().addAddress(endpoint);

@@ -36,7 +36,7 @@ public final class RaftRpcClients extends BoltRaftRpcFactory {
 
   private static void secure(RpcClient client, TlsEngines engines) {
     if (!(client instanceof RaftRpcClient known)) {
-      throw new IllegalStateException("jraft's client was not made here: " + client);
+      throw new IllegalStateException("jraft's client was not created by this factory: " + client);
     }
     known
         .getRpcClient()

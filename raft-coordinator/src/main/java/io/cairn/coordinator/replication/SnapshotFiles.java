@@ -82,7 +82,9 @@ final class SnapshotFiles {
     }
     if (!checksum(reader.load()).equals(meta.getUserMeta())) {
       throw new DamageException(
-          "the table of the snapshot " + reader.getPath() + " is damaged: index, term or members");
+          "the table of the snapshot "
+              + reader.getPath()
+              + " is damaged: its index, term or members do not match the checksum");
     }
     Path file = Path.of(reader.getPath(), FILE);
     if (!Files.exists(file)) {

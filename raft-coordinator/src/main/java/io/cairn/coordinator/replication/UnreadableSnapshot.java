@@ -42,7 +42,7 @@ final class UnreadableSnapshot {
             + " machine's disk",
         why);
     if (handOver.getAsBoolean()) {
-      LOG.warn("another coordinator is asked to lead, and to give its snapshot");
+      LOG.warn("transferring leadership, so that another coordinator can serve its snapshot");
     }
     writeSnapshot.run();
   }

@@ -431,7 +431,7 @@ class AdminServerTest {
     assertProblem(404, "no-such-member", "no member c9", post("members/c9/remove", "{}"));
     assertProblem(400, "invalid-field", "raft", post("members", member.replace("h:7", "h")));
     String anywhere = member.replace("h:7", "0.0.0.0:7");
-    assertProblem(400, "invalid-field", "as the others reach it", post("members", anywhere));
+    assertProblem(400, "invalid-field", "at which other machines reach", post("members", anywhere));
     assertProblem(404, "no-such-member", "c9", post("leader/transfer", "{\"to\":\"c9\"}"));
     assertProblem(400, "invalid", "no other replica", post("leader/transfer", "{}"));
     assertEquals("c1", post("leader/transfer", "{\"to\":\"c1\"}").json().path("leader").asText());

@@ -47,7 +47,7 @@ class RankedAlarmsTest {
     }
     List<Alarm> told = RankedAlarms.of(all).alarms();
     assertEquals(List.of("300 jobs"), told.stream().map(Alarm::subject).toList());
-    assertTrue(told.get(0).why().startsWith("for one: cause "), told.get(0).why());
+    assertTrue(told.get(0).why().startsWith("for example: cause "), told.get(0).why());
   }
 
   @Test

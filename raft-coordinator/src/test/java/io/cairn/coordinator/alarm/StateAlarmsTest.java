@@ -60,11 +60,13 @@ class StateAlarmsTest {
   void noCheckpointForThreeIntervalsAndTenSecondsIsCritical() {
     Scenario idle = Scenario.running(JOB).completed(1, 1);
     assertEquals("", after(10, idle));
-    assertEquals("critical orders: no checkpoint completes; none is in progress", after(11, idle));
+    assertEquals(
+        "critical orders: no checkpoint completes; no checkpoint is in progress", after(11, idle));
     Scenario slow =
         Scenario.running(Samples.spec("slow", JOB.graph(), policy(60_000))).completed(1, 1);
     assertEquals("", after(180, slow));
-    assertEquals("critical slow: no checkpoint completes; none is in progress", after(181, slow));
+    assertEquals(
+        "critical slow: no checkpoint completes; no checkpoint is in progress", after(181, slow));
   }
 
   private static CheckpointPolicy policy(long interval) {
@@ -77,7 +79,8 @@ class StateAlarmsTest {
     scenario.passing(8_000).allAcked(1, 1).then(Samples.durable(1, 1));
     assertEquals("", after(24, scenario));
     assertEquals(
-        "critical orders: no checkpoint completes; none is in progress", after(25, scenario));
+        "critical orders: no checkpoint completes; no checkpoint is in progress",
+        after(25, scenario));
   }
 
   @Test
@@ -85,7 +88,8 @@ class StateAlarmsTest {
     long hour = 3_600_000;
     Scenario ahead = Scenario.running(JOB).at(1_000_000 + hour).completed(1, 1).at(1_000_000);
     assertEquals("", after(9, ahead.completed(1, 2)));
-    assertEquals("critical orders: no checkpoint completes; none is in progress", after(11, ahead));
+    assertEquals(
+        "critical orders: no checkpoint completes; no checkpoint is in progress", after(11, ahead));
     Scenario restarts = ahead.then(Samples.status(1, 1, 0, TaskPhase.FAILED, 0)).at(hour * 9);
     assertEquals("warning orders: is RESTARTING", after(1, restarts).replaceAll(";.*", ""));
   }
@@ -131,7 +135,7 @@ class StateAlarmsTest {
     running.then(Samples.settings(1, "s", Setting.PAUSED, 0L));
     assertEquals("", after(10, running, paused));
     assertEquals(
-        "critical orders: no checkpoint completes; none is in progress",
+        "critical orders: no checkpoint completes; no checkpoint is in progress",
         after(11, running, paused));
   }
 
@@ -287,7 +291,7 @@ class StateAlarmsTest {
     scenario.then(new Event.AgentLost(lost, new Incarnation(1), SalvageWait.NONE, false));
     scenario.then(new Event.AgentDraining("r", new AgentId("a2"), true, "ada", 1_000_000));
     assertEquals(
-        "warning a1: agent is lost; last at "
+        "warning a1: agent is lost; last seen at "
             + scenario.state().agent(lost).dataHost()
             + ":"
             + scenario.state().agent(lost).dataPort()

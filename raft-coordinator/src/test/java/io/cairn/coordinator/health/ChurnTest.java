@@ -64,11 +64,11 @@ class ChurnTest {
     assertEquals(1_840, churn.latestMillis());
     assertEquals(
         "5 leaders in the last minute: the processors or disks are too busy, or the network between"
-            + " coordinators is bad (they hear each other up to 1.8 s late); give them more of the"
-            + " processors and a disk of their own",
+            + " coordinators is bad (their messages arrive up to 1.8 s late); give the"
+            + " coordinators more CPU and dedicated disks",
         churn.what());
     assertEquals(
-        "busy processors or disks, or a bad network: they are heard 1.8 s late", churn.cause());
+        "busy processors or disks, or a bad network: messages arrive 1.8 s late", churn.cause());
     assertNull(afterLeadersAt(1, 60, 70, 80, 90, 100, 170));
   }
 }

@@ -29,7 +29,7 @@ class FoundingTest {
     assertEquals("", obstacle(Map.of()));
     assertEquals("", obstacle(Map.of("c2", empty)));
     String silent = obstacle(Map.of("c2", empty, "c3", Optional.empty()));
-    assertTrue(silent.contains("silent: [c3]"), silent);
+    assertTrue(silent.contains("no answer from [c3]"), silent);
   }
 
   private static ReplicaComparison.Answer answer(String id, int port, String json)
@@ -58,13 +58,14 @@ class FoundingTest {
     assertTrue(why.contains("c2 belongs to the cluster k1"), why);
     String odd = obstacle(Map.of("c2", says("{\"id\":\"c2\"}")));
     assertTrue(
-        odd.contains("none is founded"), "what does not say that it is empty is not: " + odd);
+        odd.contains("no new cluster is bootstrapped"),
+        "what does not say that it is empty is not: " + odd);
   }
 
   @Test
   void anotherMemberAtTheAddressIsAMistakeInTheLists() throws Exception {
     String why = obstacle(Map.of("c2", says("{\"id\":\"c3\",\"empty\":true}")));
-    assertTrue(why.contains("at the address of c2 answers c3"), why);
+    assertTrue(why.contains("at the address of c2 calls itself c3"), why);
   }
 
   @Test

@@ -53,10 +53,10 @@ class MemberAlarmsTest {
     Verdict gone = Verdict.UNREACHABLE;
     assertEquals("", told(members(Verdict.OK, Verdict.OK, Verdict.NOT_COMPARED)));
     assertEquals(
-        "warning c3: does not answer; the cluster bears no further loss",
+        "warning c3: does not answer; the cluster survives no further loss",
         told(members(Verdict.OK, Verdict.OK, gone)));
     assertEquals(
-        "warning c5: does not answer; the cluster bears 1 more",
+        "warning c5: does not answer; the cluster can lose 1 more",
         told(members(Verdict.OK, Verdict.OK, Verdict.OK, Verdict.OK, gone)));
     assertEquals(
         """
@@ -69,7 +69,7 @@ class MemberAlarmsTest {
   @Test
   void anotherStateIsCriticalAndALateOneAWarning() throws Exception {
     assertEquals(
-        "critical c2: holds another state than the others\nwarning c3: does not know the latest",
+        "critical c2: has a different state than the others\nwarning c3: lags behind the leader",
         told(members(Verdict.OK, Verdict.DIFFERS, Verdict.LAGS)));
   }
 

@@ -76,7 +76,7 @@ final class BodyTest {
           `name`:`a`,`parts`:[`p`]|parts[0]: should be an object, is `p`
           `name`:`a`,`labels`:{`k`:1}|labels.k: should be a text that is not blank, is 1
           `spare`:{`id`:`p`,`x`:1}|spare.x: is not a known field; the fields here are id, size
-          `spare`:{`size`:3000000000}|spare.size: should be a number nearer to 0, is 3000000000
+          `spare`:{`size`:3000000000}|spare.size: should be a number within range, is 3000000000
           """)
   void aWrongFieldIsNamedWithItsValue(String fields, String told) {
     ProblemException refused = assertThrows(ProblemException.class, () -> read("{" + fields + "}"));

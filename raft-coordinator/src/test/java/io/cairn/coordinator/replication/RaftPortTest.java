@@ -79,12 +79,12 @@ class RaftPortTest {
       assertRefused(port, frame(REQUEST, "", 'H', 'Z'), "without a type");
       byte[] tooLong = frame(REQUEST, vote);
       tooLong[18] = 0x7f; // the first byte of the body's length
-      assertRefused(port, tooLong, "at most " + RaftFrames.MAX_BODY_BYTES);
+      assertRefused(port, tooLong, "the limit is " + RaftFrames.MAX_BODY_BYTES);
       byte[] negative = frame(REQUEST, vote);
       negative[18] = (byte) 0xff;
-      assertRefused(port, negative, "at most");
+      assertRefused(port, negative, "the limit is");
       byte[] half = frame(REQUEST, AppendEntriesRequest.class.getName(), 1, 2, 3, 4);
-      assertRefused(port, java.util.Arrays.copyOf(half, half.length - 1), "did not become whole");
+      assertRefused(port, java.util.Arrays.copyOf(half, half.length - 1), "was still incomplete");
       writes(replica, "a1");
       assertEquals(List.of(), cluster.faults);
     }

@@ -58,7 +58,7 @@ public final class Complaints {
   }
 
   private static String more(long before) {
-    return before == 0 ? "" : " (and " + before + " more before it, not shown)";
+    return before == 0 ? "" : " (and " + before + " earlier warnings that were suppressed)";
   }
 
   /** Returns how many lines were suppressed since the last one, or -1 to suppress this one too. */

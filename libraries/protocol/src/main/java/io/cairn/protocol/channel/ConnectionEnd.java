@@ -21,7 +21,7 @@ final class ConnectionEnd<I extends MessageLite, O extends MessageLite>
   private final ConnectionHandler<I, O> handler;
   private final Complaints complaints;
   private @Nullable FramedConnection<O> connection;
-  private String reason = "the peer closed it";
+  private String reason = "the peer closed the connection";
   private boolean broken;
 
   ConnectionEnd(ConnectionHandler<I, O> handler, Complaints complaints) {

@@ -21,7 +21,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
     super.decodeLast(context, in, out);
     if (out.isEmpty() && in.isReadable()) {
       in.skipBytes(in.readableBytes());
-      throw new CorruptedFrameException("the peer closed it in the middle of a frame");
+      throw new CorruptedFrameException("the peer disconnected in the middle of a frame");
     }
   }
 }

@@ -58,21 +58,25 @@ public record FramedPreamble(char protocol, int version, @Nullable SecretProof p
   String check(ByteBuf bytes) {
     for (byte expected : MAGIC) {
       if (bytes.readByte() != expected) {
-        return "it does not speak Cairn's protocol";
+        return "the peer does not speak Cairn's protocol";
       }
     }
     char theirProtocol = (char) bytes.readUnsignedByte();
     int theirVersion = bytes.readUnsignedShort();
     if (theirProtocol == ProofGate.PREAMBLE.protocol() && theirProtocol != protocol) {
-      return "it wants a proof of security.agentSecret, which this process does not have";
+      return "the peer wants a proof of security.agentSecret, which this process does not have";
     }
     if (theirProtocol != protocol) {
-      return "it speaks protocol " + shown(theirProtocol) + ", this port is for '" + protocol + "'";
+      return "the peer speaks protocol "
+          + shown(theirProtocol)
+          + ", but this port is for '"
+          + protocol
+          + "'";
     }
     if (theirVersion != version) {
-      return "it speaks version "
+      return "the peer speaks version "
           + theirVersion
-          + " of the protocol, this process version "
+          + " of the protocol, but this process speaks version "
           + version
           + ": run the same release on both";
     }

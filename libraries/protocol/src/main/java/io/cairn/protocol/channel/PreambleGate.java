@@ -24,7 +24,7 @@ final class PreambleGate extends AdmissionGate {
   @Override
   public void channelActive(ChannelHandlerContext context) {
     context.writeAndFlush(preamble.toBytes());
-    startDeadline(context, "it sent no preamble in " + DEADLINE_SECONDS + " s");
+    startDeadline(context, "the peer sent no preamble in " + DEADLINE_SECONDS + " s");
     context.fireChannelActive();
   }
 
@@ -55,12 +55,12 @@ final class PreambleGate extends AdmissionGate {
     }
     if (in.isReadable()) {
       in.skipBytes(in.readableBytes());
-      refuse(context, "it closed in the middle of the preamble");
+      refuse(context, "the peer closed in the middle of the preamble");
     } else if (undecided() && connecting(context) && preamble.proof() == null) {
       refuse(
           context,
-          "it closed without a word: if it wants a proof of security.agentSecret, this process has"
-              + " none");
+          "it closed without a word: "
+              + "if it wants a proof of security.agentSecret, this process has none");
     }
   }
 

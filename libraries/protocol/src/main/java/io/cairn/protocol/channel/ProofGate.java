@@ -75,7 +75,7 @@ public final class ProofGate extends AdmissionGate {
     String wrong = PREAMBLE.check(in.slice(in.readerIndex(), FramedPreamble.BYTES));
     if (!wrong.isEmpty()) {
       in.skipBytes(in.readableBytes());
-      refuse(context, wrong + ": it does not prove that it knows security.agentSecret");
+      refuse(context, wrong + ", so it does not prove that it knows security.agentSecret");
       return;
     }
     if (in.readableBytes() < FramedPreamble.BYTES + SecretProof.BYTES) {
@@ -139,8 +139,10 @@ public final class ProofGate extends AdmissionGate {
     if (undecided() && (!accepting || peers != null)) {
       refuse(
           context,
-          "it closed before both had proved that they know security.agentSecret: "
-              + (accepting || peers == null ? "it may have none" : "it may have another"));
+          "the peer disconnected before both sides had proved that they know security.agentSecret: "
+              + (accepting || peers == null
+                  ? "it may have no secret configured"
+                  : "it may have another"));
     }
   }
 

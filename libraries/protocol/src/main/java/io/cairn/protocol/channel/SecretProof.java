@@ -61,7 +61,7 @@ public final class SecretProof {
 
   private static SecretKeySpec key(byte[] secret) {
     if (secret.length < MIN_KEY_BYTES) {
-      throw new IllegalArgumentException("a secret has at least " + MIN_KEY_BYTES + " bytes");
+      throw new IllegalArgumentException("a secret must have at least " + MIN_KEY_BYTES + " bytes");
     }
     return new SecretKeySpec(secret, ALGORITHM);
   }

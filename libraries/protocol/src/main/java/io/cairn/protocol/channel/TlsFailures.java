@@ -22,10 +22,10 @@ public final class TlsFailures {
         return "no TLS handshake in " + TlsGate.HANDSHAKE_SECONDS + " s";
       }
       if (at instanceof ClosedChannelException) {
-        return "it closed before the TLS handshake was over";
+        return "the peer disconnected during the TLS handshake";
       }
       if (at instanceof CertificateExpiredException) {
-        return "TLS: its certificate has expired (" + at.getMessage() + ")";
+        return "TLS: the peer's certificate has expired (" + at.getMessage() + ")";
       }
       root = at;
     }

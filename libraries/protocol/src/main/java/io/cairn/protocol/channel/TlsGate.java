@@ -138,7 +138,7 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
         SocketAddress local,
         ChannelPromise promise) {
       if (!(remote instanceof InetSocketAddress server)) {
-        promise.setFailure(new IllegalArgumentException(remote + " is no internet address"));
+        promise.setFailure(new IllegalArgumentException(remote + " is not an internet address"));
         return;
       }
       ChannelPipeline pipeline = context.pipeline();

@@ -134,7 +134,8 @@ class ProofGateTest {
     assertRefused(
         FramedPreamble.SESSION,
         "does not prove that it knows security.agentSecret",
-        "closed without a word: if it wants a proof of security.agentSecret");
+        "closed without a word: "
+            + "if it wants a proof of security.agentSecret, this process has none");
   }
 
   @Test
@@ -200,7 +201,7 @@ class ProofGateTest {
       assertEquals("", rest(socket));
     }
     String line = lines.poll(DEADLINE_SECONDS, TimeUnit.SECONDS);
-    assertTrue(line.contains("another"), line);
+    assertTrue(line.contains("its security.agentSecret is another"), line);
     assertNothingServed();
   }
 

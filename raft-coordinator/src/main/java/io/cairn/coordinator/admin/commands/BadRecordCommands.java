@@ -25,7 +25,7 @@ public final class BadRecordCommands {
     Body body = command.body();
     Wanted wanted = body.as(Wanted.class);
     if (wanted.limit() < 0) {
-      throw Body.wrong("limit", "should be 1 or more, is " + wanted.limit());
+      throw Body.wrong("limit", "should be 1 or more, but is " + wanted.limit());
     }
     long limit = wanted.limit() == 0 ? BadRecordOverride.DEFAULT_LIMIT : wanted.limit();
     JobState job = command.job();

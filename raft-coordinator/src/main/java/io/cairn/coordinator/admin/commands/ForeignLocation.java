@@ -68,9 +68,9 @@ record ForeignLocation(URI root, String job, String checkpoint) {
   private static ProblemException wrong(String typed) {
     return Body.wrong(
         "from",
-        "should be a URI such as hdfs://HOST:PORT/ROOT/jobs/JOB, with"
-            + " /checkpoints/ID or /savepoints/DIRECTORY after it if it is not the newest that is"
-            + " meant; is '"
+        "should be a URI such as hdfs://HOST:PORT/ROOT/jobs/JOB for the job's newest "
+            + "checkpoint, optionally followed by /checkpoints/ID or /savepoints/DIRECTORY, "
+            + "but is '"
             + typed
             + "'");
   }

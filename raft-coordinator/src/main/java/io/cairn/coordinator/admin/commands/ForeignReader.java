@@ -91,7 +91,7 @@ final class ForeignReader {
               + named.directory()
               + " would be committed again. Restore the newest by naming "
               + place.job()
-              + " alone, or say that an older one is meant");
+              + " alone, or confirm the older checkpoint with --older");
     }
     return whole(named);
   }
@@ -116,7 +116,7 @@ final class ForeignReader {
       throw ProblemException.of(
           413,
           "too-large",
-          place.job() + " has " + all.size() + " checkpoints; name the one that is meant");
+          place.job() + " has " + all.size() + " checkpoints; name the one to restore");
     }
     return all.stream()
         .filter(info -> info.directory() && id(info) >= 0)
@@ -155,7 +155,7 @@ final class ForeignReader {
           directory
               + ": "
               + e.getMessage()
-              + "; to restore an older one, name it and say that an older one is meant");
+              + "; to restore an older checkpoint, name it and confirm with --older");
     }
   }
 

@@ -92,9 +92,9 @@ final class FormatGate {
           ProblemException.of(
               409,
               "format-level",
-              "%s needs format level %d, the cluster has %d until all its coordinators and agents"
+              "%s needs format level %d, but the cluster stays at %d until all its"
                       .formatted(need.feature(), need.level(), level)
-                  + " are upgraded, and answer"));
+                  + " coordinators and agents are upgraded and reachable"));
     }
     return CompletableFuture.runAsync(
             () -> {}, CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS))

@@ -51,7 +51,8 @@ public final class JarReceiver {
           ProblemException.of(
               429,
               "overloaded",
-              Limits.JARS_COMING + " jars are on their way to this coordinator; try again later"));
+              Limits.JARS_COMING
+                  + " jars are already being uploaded to this coordinator; try again later"));
     }
     Receipt receipt = new Receipt(body);
     receipt.goOn();
@@ -73,7 +74,7 @@ public final class JarReceiver {
       try {
         threads.execute(this);
       } catch (RejectedExecutionException closed) {
-        end(ProblemException.of(503, "no-leader", "this coordinator stops; try again"));
+        end(ProblemException.of(503, "no-leader", "this coordinator is shutting down; try again"));
       }
     }
 
@@ -110,7 +111,7 @@ public final class JarReceiver {
         }
         if (Content.Chunk.isFailure(chunk)) {
           throw ProblemException.of(
-              400, "malformed", "the jar did not come whole: " + chunk.getFailure());
+              400, "malformed", "the jar's upload ended early: " + chunk.getFailure());
         }
         byte[] bytes = new byte[chunk.remaining()];
         chunk.getByteBuffer().get(bytes);
@@ -160,11 +161,11 @@ public final class JarReceiver {
             "too-slow",
             "only "
                 + bytes
-                + " bytes of the jar came within "
+                + " bytes of the jar arrived within "
                 + Limits.JAR_SPEED_OVER.toSeconds()
-                + " s, and it takes at least "
+                + " s, but the minimum is "
                 + Limits.LEAST_JAR_BYTES
-                + "; send it over a better line");
+                + "; upload it over a faster connection");
       }
       nanos = 0;
       bytes = 0;

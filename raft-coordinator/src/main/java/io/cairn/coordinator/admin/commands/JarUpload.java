@@ -65,7 +65,7 @@ final class JarUpload {
 
   static ProblemException tooLarge() {
     return ProblemException.of(
-        413, "too-large", "a jar has at most " + Limits.MAX_JAR_BYTES + " bytes");
+        413, "too-large", "a jar may have at most " + Limits.MAX_JAR_BYTES + " bytes");
   }
 
   /** Publishes the jar, and returns the hash under which it is stored. */

@@ -56,7 +56,7 @@ public final class JobCommands {
     Stop stop = body.as(Stop.class);
     boolean saves = stop.mode() == StopMode.SAVEPOINT;
     if (!saves && !stop.savepoint().isEmpty()) {
-      throw Body.wrong("savepoint", "goes only with the mode SAVEPOINT");
+      throw Body.wrong("savepoint", "is allowed only with the mode SAVEPOINT");
     }
     String who = saves || stop.mode() == StopMode.CONTINUE ? body.who() : "";
     return command.propose(

@@ -169,7 +169,9 @@ public final class MemberCommands {
   private record Member(String id, String raft, String session, String admin) {
     ClusterMember checked() {
       if (!ID.matcher(id).matches()) {
-        throw Body.wrong("id", "should be 1 to 32 of a-z 0-9 -, not beginning with -, is " + id);
+        throw Body.wrong(
+            "id",
+            "should be 1 to 32 characters (a-z, 0-9 or -) and not begin with -, but is " + id);
       }
       return new ClusterMember(
           id, address("raft", raft), address("session", session), address("admin", admin));
@@ -186,6 +188,7 @@ public final class MemberCommands {
       throw Body.wrong(field, String.valueOf(e.getMessage()));
     }
     throw Body.wrong(
-        field, "should be host:port of one machine, as the others reach it, is " + text);
+        field,
+        "should be the host:port at which other machines reach this coordinator, but is " + text);
   }
 }

@@ -31,11 +31,12 @@ final class NewMemberCheck {
           Reason.UNREACHABLE,
           "no coordinator answers at "
               + member.admin()
-              + ", which is to be the admin address of "
+              + ", the admin address given for "
               + member.id()
               + " ("
               + silence
-              + "); a new one is started first, with bootstrap: false and an empty data directory");
+              + "); start the new coordinator first, with bootstrap: false and an empty"
+              + " data directory");
     }
     String id = view.path("id").asText();
     String raft = view.path("raft").asText();

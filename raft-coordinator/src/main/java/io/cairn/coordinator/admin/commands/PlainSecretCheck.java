@@ -116,7 +116,7 @@ public final class PlainSecretCheck {
 
     private void check() throws IOException {
       if (System.nanoTime() - untilNanos > 0) {
-        throw new IOException("it takes too long", new TimeoutException());
+        throw new IOException("reading the jar takes too long", new TimeoutException());
       }
     }
   }

@@ -45,7 +45,9 @@ public final class PlanCommands {
         plans
             .ask(asked.jarSha256(), asked.entryClass(), asked.arguments())
             .orElseThrow(
-                () -> ProblemException.of(429, "overloaded", "too many ask; try again soon"));
+                () ->
+                    ProblemException.of(
+                        429, "overloaded", "too many plan requests are waiting; try again soon"));
     return answer
         .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
         .handle(
@@ -55,8 +57,8 @@ public final class PlanCommands {
                     ? ProblemException.of(
                         503,
                         "timeout",
-                        "no agent has answered; is one registered, of this release?")
-                    : new IllegalStateException("no answer of an agent", failure);
+                        "no agent has answered; is an agent of this release registered?")
+                    : new IllegalStateException("asking an agent for the plan failed", failure);
               }
               return reply(found);
             });

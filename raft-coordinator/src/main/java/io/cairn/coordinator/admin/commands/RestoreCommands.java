@@ -95,9 +95,9 @@ public final class RestoreCommands {
             "too-large",
             "the checkpoint's handles take "
                 + bytes
-                + " bytes, at most "
+                + " bytes, but at most "
                 + MAX_EVENT_BYTES
-                + " can be restored from; a savepoint has fewer segments");
+                + " can be restored; use a savepoint, which has fewer segments");
       }
       return event;
     } catch (ForeignStoreException e) {
@@ -169,7 +169,7 @@ public final class RestoreCommands {
       throw ProblemException.of(
           404,
           "no-such-jar",
-          path + " is missing, below " + place.root() + " and in this cluster's store");
+          path + " is missing both below " + place.root() + " and in this cluster's store");
     }
   }
 }

@@ -36,7 +36,8 @@ record RestoreRequest(
    */
   @Nullable RestoreWish find(ClusterState state) {
     if (fresh && (!savepoint.isEmpty() || !dropState.isEmpty())) {
-      throw Body.wrong("restore.fresh", "goes with neither a savepoint nor state to drop");
+      throw Body.wrong(
+          "restore.fresh", "cannot be combined with restore.savepoint or restore.dropState");
     }
     if (fresh) {
       return null;
@@ -56,7 +57,7 @@ record RestoreRequest(
     throw Body.wrong(
         "restore.savepoint",
         "should be JOB/NAME, or jobs/<id>/savepoints/<directory> below the blob store's root,"
-            + " is '%s'".formatted(savepoint));
+            + " but the value is '%s'".formatted(savepoint));
   }
 
   /**

@@ -34,9 +34,9 @@ final class SessionProbe {
       throw new CompletionException(
           new GroupChangeException(
               Reason.UNREACHABLE,
-              "nobody takes agents at "
+              "no coordinator accepts agent connections at "
                   + member.session()
-                  + ", which is to be the session address of "
+                  + ", the session address given for "
                   + member.id()
                   + " ("
                   + (address.isUnresolved() ? "the host name is not known" : e.getMessage())

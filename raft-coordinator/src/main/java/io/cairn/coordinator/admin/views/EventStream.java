@@ -64,7 +64,9 @@ public final class EventStream implements AutoCloseable {
   public void open(Response response, Callback callback, BooleanSupplier mayListen) {
     if (subscribers.size() >= MAX_SUBSCRIBERS) {
       throw ProblemException.of(
-          429, "overloaded", MAX_SUBSCRIBERS + " streams are open here; close one");
+          429,
+          "overloaded",
+          MAX_SUBSCRIBERS + " event streams are already open on this coordinator; close one");
     }
     response.setStatus(200);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");

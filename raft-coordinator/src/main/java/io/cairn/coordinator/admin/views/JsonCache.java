@@ -109,7 +109,7 @@ final class JsonCache {
         try {
           add(component.invoke(input), all);
         } catch (ReflectiveOperationException e) {
-          throw new IllegalStateException(input.getClass() + " is no record of this package", e);
+          throw new IllegalStateException(input.getClass() + " is not a record of this package", e);
         }
       }
     } else if (input instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Inputs) {

@@ -65,7 +65,8 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
   private void load(Vote vote) throws DamageException {
     PeerId peer = new PeerId();
     if (!vote.votedFor().isEmpty() && !peer.parse(vote.votedFor())) {
-      throw new DamageException(files.vote() + " holds the vote for '" + vote.votedFor() + "'");
+      throw new DamageException(
+          files.vote() + " holds a vote for the invalid address '" + vote.votedFor() + "'");
     }
     if (vote.term() < lastLogTerm.getAsLong()) {
       throw new DamageException(

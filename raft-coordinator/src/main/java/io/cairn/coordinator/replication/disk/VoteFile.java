@@ -63,15 +63,15 @@ final class VoteFile {
     byte[] peer = new byte[end - in.position()];
     in.get(peer);
     if (in.getInt() != AtomicFiles.crc(bytes, 0, end)) {
-      throw damaged(file, "has another checksum than its content");
+      throw damaged(file, "does not match its checksum");
     }
     if (!Arrays.equals(magic, MAGIC)) {
       NewerFormat.refuse("the file " + file + " (term and vote)", MAGIC_TEXT, magic);
-      throw damaged(file, "is of another format");
+      throw damaged(file, "has an unknown format");
     }
     String votedFor = new String(peer, StandardCharsets.US_ASCII);
     if (term < 0 || !Arrays.equals(peer, votedFor.getBytes(StandardCharsets.US_ASCII))) {
-      throw damaged(file, "has term " + term + ", or a vote that is no address");
+      throw damaged(file, "has an invalid term (" + term + ") or an invalid address as its vote");
     }
     return new Vote(term, votedFor);
   }

@@ -75,8 +75,8 @@ class FormatGateTest {
     Problem problem = Failures.problemOf(refused);
     assertEquals("format-level", problem.code());
     assertEquals(
-        "recoveryGoalMillis needs format level 5, the cluster has 1 until all its coordinators and"
-            + " agents are upgraded, and answer",
+        "recoveryGoalMillis needs format level 5, but the cluster stays at 1 until all its"
+            + " coordinators and agents are upgraded and reachable",
         problem.detail());
   }
 
