@@ -212,7 +212,9 @@ class AccessEndToEndIT {
     assertEquals(ExitCode.OK, cairn(viewer, "", "job", "list"));
     for (String asks : List.of("job list", "status", "health", "checkpoint watch " + job)) {
       assertEquals(
-          ExitCode.NOT_PERMITTED, cairn("", "asks who you are", asks.split(" ", -1)), () -> asks);
+          ExitCode.NOT_PERMITTED,
+          cairn("", "authentication is required", asks.split(" ", -1)),
+          () -> asks);
     }
     assertEquals(ExitCode.NOT_PERMITTED, cairn("cairn_no", "is not known here", "job", "list"));
     String why = "viewer is a viewer, and this needs the role operator";
@@ -270,10 +272,11 @@ class AccessEndToEndIT {
     try (LoneProcess wrong =
             LoneProcess.start("agent", "a8", agent("a8", other.toString()), directory);
         LoneProcess none = LoneProcess.start("agent", "a9", agent("a9", ""), directory)) {
-      awaitLine(wrong, "security.agentSecret: it may have another");
-      awaitLine(none, "if it wants a proof of security.agentSecret, this process has none");
+      awaitLine(wrong, "security.agentSecret: it may have a different secret");
+      awaitLine(none, "it may require security.agentSecret, which this process does not have");
       for (String why :
-          List.of("security.agentSecret is another", "does not prove that it knows")) {
+          List.of(
+              "security.agentSecret differs from the local one", "does not prove that it knows")) {
         Await.until(
             FlightDelaysRun.BOUND,
             () -> coordinatorLines().anyMatch(line -> line.contains(why)),
@@ -297,7 +300,7 @@ class AccessEndToEndIT {
     long attempt = run.job().path("attempt").asLong();
     try (LoneProcess early =
         LoneProcess.start("agent", "a6", agent("a6", made.toString()), directory)) {
-      awaitLine(early, "security.agentSecret: it may have another");
+      awaitLine(early, "security.agentSecret: it may have a different secret");
       Files.writeString(access.agentSecret(), old + next);
       Await.until(FlightDelaysRun.BOUND, () -> registered().contains("a6"), () -> "a6 is taken");
     }
@@ -306,7 +309,7 @@ class AccessEndToEndIT {
     Files.writeString(access.agentSecret(), next);
     try (LoneProcess late =
         LoneProcess.start("agent", "a5", agent("a5", kept.toString()), directory)) {
-      awaitLine(late, "security.agentSecret: it may have another");
+      awaitLine(late, "security.agentSecret: it may have a different secret");
     }
     // All agents come to the next leader with new connections.
     Await.until(

@@ -45,7 +45,7 @@ final class GuardFaults {
     all.add("a3");
     var unused = network.reset(Partition.isolate("a3", all));
     return new Injected(
-        "agent-lost a3: .*; its certificate ended at .*; give it a new one.*",
+        "agent-lost a3: .*; its certificate expired at .*; give it a new one.*",
         () -> certify(Instant.now().plus(A_MONTH)));
   }
 

@@ -41,7 +41,7 @@ final class OutputProgress {
       }
       Violation.unless(
           stopsReading || world.micros() - since <= load.outputWithin(),
-          "%s stands still: region %d has input, and no output since %d ms",
+          "%s stands still: region %d has input, but no output since %d ms",
           job,
           any.region(),
           since / World.MILLI);

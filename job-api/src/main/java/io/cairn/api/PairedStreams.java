@@ -86,7 +86,7 @@ public final class PairedStreams<K, L, R> {
     KeyBy<R, K> other = second.keyBy();
     if (!one.serializer().schema().equals(other.serializer().schema())) {
       throw new JobDefinitionException(
-          "operator '%s': the keys are %s in one stream and %s in the other; make them alike"
+          "operator '%s': the keys are %s in one stream and %s in the other; use the same key type"
               .formatted(id, one.serializer().schema(), other.serializer().schema()));
     }
     KeyBy<Sided<L, R>, K> both =

@@ -81,6 +81,6 @@ final class ConnectorOutputs implements IntFunction<String>, CommittedRecords {
     throw new JobDefinitionException(
         "the argument '%s' does not name the destination of a sink that can be read back"
                 .formatted(argument)
-            + "; let it name the topic or table");
+            + "; the argument must name the topic or table");
   }
 }

@@ -173,7 +173,7 @@ class TwoStreamsTest {
                                 only(event, true).keyBy(Event::about, other),
                                 (one, two) -> "",
                                 string())));
-    assertTrue(refused.getMessage().contains("make them alike"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("use the same key type"), refused.getMessage());
   }
 
   @Test

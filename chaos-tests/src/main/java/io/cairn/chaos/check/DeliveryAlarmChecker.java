@@ -131,7 +131,7 @@ public final class DeliveryAlarmChecker {
     } else if (nowMillis - pause.alarmMissingSinceMillis >= PATIENCE_MILLIS && !pause.reported) {
       pause.reported = true;
       violations.add(
-          "%s has got nothing since %d ms, and at %d ms no alarm named %s: %s"
+          "%s has received nothing since %d ms, and at %d ms no alarm named %s: %s"
               .formatted(
                   store,
                   pause.sinceMillis,

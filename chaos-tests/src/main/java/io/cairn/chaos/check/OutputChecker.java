@@ -77,7 +77,7 @@ public final class OutputChecker {
       Optional<Long> since = stalledSince(nowMillis, flow);
       if (since.isPresent()) {
         add(
-            "%s has input, and no output since %d ms; at %d ms the status was:%n%s"
+            "%s has input, but no output since %d ms; at %d ms the status was:%n%s"
                 .formatted(flow.name(), since.get(), nowMillis, fetchStatus(status)));
       }
     }

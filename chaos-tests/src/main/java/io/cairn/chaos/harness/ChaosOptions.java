@@ -132,7 +132,7 @@ public record ChaosOptions(
     int rounds = (int) given.number("--rounds", minutes > 0 ? 0 : nemeses.size());
     int coordinators = (int) given.number("--coordinators", 3);
     if (coordinators != 3 && coordinators != 5) {
-      throw new IllegalArgumentException("--coordinators is 3 or 5, not " + coordinators);
+      throw new IllegalArgumentException("--coordinators must be 3 or 5, not " + coordinators);
     }
     ChaosOptions options =
         new ChaosOptions(

@@ -16,7 +16,7 @@ interface NetworkNemesis extends Nemesis {
     FaultNetwork network =
         cluster
             .network()
-            .orElseThrow(() -> new InjectionFailed("the processes share a whole network"));
+            .orElseThrow(() -> new InjectionFailed("the cluster has no proxy for network faults"));
     return inject(cluster, network, random);
   }
 

@@ -75,7 +75,7 @@ class DeliveryAlarmCheckerTest {
   @Test
   void aLongPauseWithoutAnAlarmIsFound() {
     pass(40, Phase.POSTGRES_DOWN, NO_ALARM);
-    assertFinds("postgres has got nothing since 1000 ms");
+    assertFinds("postgres has received nothing since 1000 ms");
   }
 
   @Test

@@ -120,7 +120,7 @@ class RoundCheckersTest {
     Verdict stuck = flowing(new OutputChecker(), false, Set.of(2));
     assertEquals(1, stuck.violations().size());
     String found = stuck.violations().get(0);
-    assertTrue(found.startsWith("slow has input, and no output since 2000 ms"), found);
+    assertTrue(found.startsWith("slow has input, but no output since 2000 ms"), found);
     assertTrue(found.endsWith("nothing needs attention"), found);
   }
 

@@ -102,7 +102,7 @@ class ChaosOptionsTest {
     assertWrong("--seed many", "--seed needs a number, not 'many'");
     assertWrong("--seed", "--seed needs a value");
     assertWrong("--sede 5", "'--sede' is no option");
-    assertWrong("--coordinators 4", "--coordinators is 3 or 5, not 4");
+    assertWrong("--coordinators 4", "--coordinators must be 3 or 5, not 4");
     assertWrong("--store tape", "--store is file or hdfs, not 'tape'");
     assertWrong("--backend cloud", "--backend is processes or containers, not 'cloud'");
   }

@@ -132,6 +132,6 @@ class PartitionShapeTest {
     Nemesis isolate = Nemeses.all().named("isolate-leader");
     InjectionFailed missed =
         assertThrows(InjectionFailed.class, () -> isolate.inject(THREE, new Random(7)));
-    assertEquals("the processes share a whole network", missed.getMessage());
+    assertEquals("the cluster has no proxy for network faults", missed.getMessage());
   }
 }

@@ -156,7 +156,7 @@ class DatabaseTest {
 
     assertEquals(10, JobTrial.of(job).outputLike("table", "words").runs(1).check().records());
     assertFailsWith(
-        "let it name the topic or table",
+        "the argument must name the topic or table",
         () -> JobTrial.of(job).set("table", "words").outputLike("other", "words").check());
 
     assertEquals(List.of("mine=1"), rows(url, "select * from words"));

@@ -121,7 +121,7 @@ final class BrokenRecords {
     if (refusal.isPresent()) {
       throw new IOException(why + refusal.get(), unreadable.getCause());
     }
-    log.warn("{}; it is left out from byte {} on", why, offset);
+    log.warn("{}; the file is skipped from byte {} on", why, offset);
     if (isDeadLetter(files)) {
       emitDeadLetter(new Position(file, offset, 0), "", why, out);
     }

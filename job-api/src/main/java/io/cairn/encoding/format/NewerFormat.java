@@ -69,7 +69,7 @@ public final class NewerFormat {
   private static String say(String found, String known) {
     return "was written by a newer release of Cairn, in "
         + found
-        + "; this one reads "
+        + "; this release reads "
         + known
         + ": run the newer release here";
   }

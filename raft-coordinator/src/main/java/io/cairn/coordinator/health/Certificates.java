@@ -47,7 +47,7 @@ public final class Certificates {
     return end == null || kind.isEmpty()
         ? alarm
         : alarm
-            .because("its certificate ended at " + end)
+            .because("its certificate expired at " + end)
             .next("give it a new one: 'cairn tls issue'");
   }
 }

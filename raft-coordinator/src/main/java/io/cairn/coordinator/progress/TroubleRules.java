@@ -106,7 +106,7 @@ public final class TroubleRules {
       why = "a call has not returned, and there is no error";
       cure = "check that store for locks, and check the network";
     } else if (why.isEmpty()) {
-      why = "it takes output more slowly than the job makes it";
+      why = "the store accepts output more slowly than the job produces it";
       cure = "look at the load and quotas of that store";
     }
     found.add(

@@ -256,7 +256,7 @@ final class LogStateMachine extends StateMachineAdapter {
               + what
               + "): the disk failed or is full ("
               + disk
-              + "); cure it, then start again",
+              + "); fix the disk, then start again",
           error);
     } else {
       faults.halt("the Raft node failed: " + error.getStatus(), error);

@@ -55,10 +55,10 @@ final class LinksTest {
         """;
     assertEquals(
         List.of(
-            "a1: its certificate ended at 2026-01-01T00:00:00Z; give it a new one:"
+            "a1: its certificate expired at 2026-01-01T00:00:00Z; give it a new one:"
                 + " 'cairn tls issue'",
             "c1: ; ",
-            "c1: its certificate ended at 2026-01-02T00:00:00Z; give it a new one:"
+            "c1: its certificate expired at 2026-01-02T00:00:00Z; give it a new one:"
                 + " 'cairn tls issue'"),
         Certificates.explained(List.of(answer("{}"), answer(ended)), alarms).stream()
             .map(alarm -> alarm.subject() + ": " + alarm.why() + "; " + alarm.next())

@@ -102,7 +102,8 @@ final class TroubleRulesTest {
     assertEquals("", troubleText());
     sinkSays(60, 1, "");
     assertEquals(
-        "!! output waits for db:5432: it takes output more slowly than the job makes it",
+        "!! output waits for db:5432: the store accepts output more slowly than the job"
+            + " produces it",
         troubleText());
   }
 

@@ -171,7 +171,9 @@ public record AgentConfig(
   private static String id(ConfigSection top) {
     String id = top.text("id");
     if (!ID.matcher(id).matches()) {
-      throw top.invalid("id", "'" + id + "' should be 1 to 32 of a-z 0-9 -, not beginning with -");
+      throw top.invalid(
+          "id",
+          "'" + id + "' should be 1 to 32 characters from a-z 0-9 -," + " not beginning with -");
     }
     return id;
   }

@@ -13,7 +13,7 @@ import java.util.Map;
 final class AgentHistory {
 
   /** The transitions of a task on this agent. */
-  enum OperatorStateStore {
+  enum TaskTransition {
     STARTED("started"),
     RESTORED("restored"),
     RUNNING("running"),
@@ -22,7 +22,7 @@ final class AgentHistory {
 
     private final String word;
 
-    OperatorStateStore(String word) {
+    TaskTransition(String word) {
       this.word = word;
     }
   }
@@ -33,18 +33,18 @@ final class AgentHistory {
     this.writer = writer;
   }
 
-  void task(HostedTask task, OperatorStateStore state) {
+  void task(HostedTask task, TaskTransition state) {
     writer.write("task", taskFields(task, state));
   }
 
   void restored(HostedTask task, long checkpointId) {
-    Map<String, Object> fields = taskFields(task, OperatorStateStore.RESTORED);
+    Map<String, Object> fields = taskFields(task, TaskTransition.RESTORED);
     fields.put("checkpoint", checkpointId);
     writer.write("task", fields);
   }
 
   void failed(HostedTask task, String reason) {
-    Map<String, Object> fields = taskFields(task, OperatorStateStore.FAILED);
+    Map<String, Object> fields = taskFields(task, TaskTransition.FAILED);
     fields.put("reason", reason);
     writer.write("task", fields);
   }
@@ -110,7 +110,7 @@ final class AgentHistory {
     writer.write("session", fields);
   }
 
-  private static Map<String, Object> taskFields(HostedTask task, OperatorStateStore state) {
+  private static Map<String, Object> taskFields(HostedTask task, TaskTransition state) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("job", task.jobId());
     fields.put("attempt", task.attempt());

@@ -34,7 +34,7 @@ final class AgentReporter implements SnapshotReports {
   }
 
   void started(HostedTask task) {
-    history.task(task, AgentHistory.OperatorStateStore.STARTED);
+    history.task(task, AgentHistory.TaskTransition.STARTED);
   }
 
   void restored(HostedTask task, long checkpointId) {
@@ -42,12 +42,12 @@ final class AgentReporter implements SnapshotReports {
   }
 
   void running(HostedTask task) {
-    history.task(task, AgentHistory.OperatorStateStore.RUNNING);
+    history.task(task, AgentHistory.TaskTransition.RUNNING);
     report(task, TaskPhase.TASK_PHASE_RUNNING, 0, "");
   }
 
   void stopped(HostedTask task) {
-    history.task(task, AgentHistory.OperatorStateStore.STOPPED);
+    history.task(task, AgentHistory.TaskTransition.STOPPED);
   }
 
   /**

@@ -110,7 +110,7 @@ class BadLinesAndFilesTest {
       run.policy = Optional.of(BadRecordPolicy.skip());
       run.start(1).run(8);
       assertEquals("new".repeat(1_000), String.join("", run.read.subList(kept, run.read.size())));
-      assertEquals(1, run.warned("it is left out from byte " + 4 * kept));
+      assertEquals(1, run.warned("the file is skipped from byte " + 4 * kept));
     }
   }
 
@@ -148,7 +148,7 @@ class BadLinesAndFilesTest {
       assertTrue(failed.getMessage().endsWith(WAY_OUT), failed.getMessage());
       run.policy = Optional.of(BadRecordPolicy.skip());
       assertTrue(run.start(1).run(8).read.contains("good"));
-      assertEquals(1, run.warned("it is left out from byte"));
+      assertEquals(1, run.warned("the file is skipped from byte"));
     }
   }
 

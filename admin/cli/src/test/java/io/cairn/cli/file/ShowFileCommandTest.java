@@ -81,7 +81,7 @@ class ShowFileCommandTest {
         out.toString()
             .endsWith(
                 "Csv.of(B.class)\n\nIn column 'miles', 1.750 is read as 1.75, but it may be 1750."
-                    + " If points group thousands, say Spelling.decimalComma().\n"),
+                    + " If points group thousands, use Spelling.decimalComma().\n"),
         out::toString);
   }
 

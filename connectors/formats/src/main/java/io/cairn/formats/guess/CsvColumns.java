@@ -130,7 +130,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
           .findFirst()
           .map(
               value ->
-                  "%s is read as %s, but it may be %s. If points group thousands, say %s."
+                  "%s is read as %s, but it may be %s. If points group thousands, use %s."
                       .formatted(
                           value,
                           new BigDecimal(value).stripTrailingZeros().toPlainString(),

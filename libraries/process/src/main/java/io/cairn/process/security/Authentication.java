@@ -85,7 +85,7 @@ public final class Authentication {
                   Verdict.refused(
                       "the certificate's subject is not listed in security.certificates; " + HINT));
     }
-    return Verdict.refused("this asks who you are: " + HINT);
+    return Verdict.refused("authentication is required: " + HINT);
   }
 
   private Verdict ofHeader(String authorization) {

@@ -59,8 +59,8 @@ final class PreambleGate extends AdmissionGate {
     } else if (undecided() && connecting(context) && preamble.proof() == null) {
       refuse(
           context,
-          "it closed without a word: "
-              + "if it wants a proof of security.agentSecret, this process has none");
+          "it disconnected without sending anything: "
+              + "it may require security.agentSecret, which this process does not have");
     }
   }
 

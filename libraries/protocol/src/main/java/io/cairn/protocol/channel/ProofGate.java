@@ -95,7 +95,7 @@ public final class ProofGate extends AdmissionGate {
   private void proved(ChannelHandlerContext context, byte[] theirs, byte[] proof) {
     SecretKeySpec used = accepting ? provedBy(theirs, proof) : answeredBy(theirs, proof);
     if (used == null) {
-      refuse(context, "its security.agentSecret is another");
+      refuse(context, "its security.agentSecret differs from the local one");
       return;
     }
     if (accepting) {
@@ -142,7 +142,7 @@ public final class ProofGate extends AdmissionGate {
           "the peer disconnected before both sides had proved that they know security.agentSecret: "
               + (accepting || peers == null
                   ? "it may have no secret configured"
-                  : "it may have another"));
+                  : "it may have a different secret"));
     }
   }
 

@@ -134,16 +134,16 @@ class ProofGateTest {
     assertRefused(
         FramedPreamble.SESSION,
         "does not prove that it knows security.agentSecret",
-        "closed without a word: "
-            + "if it wants a proof of security.agentSecret, this process has none");
+        "disconnected without sending anything: "
+            + "it may require security.agentSecret, which this process does not have");
   }
 
   @Test
   void anAgentWithAnotherSecretGetsNothing() throws Exception {
     assertRefused(
         FramedPreamble.SESSION.provenBy(keys(OTHER)),
-        "its security.agentSecret is another",
-        "security.agentSecret: it may have another");
+        "its security.agentSecret differs from the local one",
+        "security.agentSecret: it may have a different secret");
   }
 
   /** Each side says why in one line, the server first. */
@@ -201,7 +201,7 @@ class ProofGateTest {
       assertEquals("", rest(socket));
     }
     String line = lines.poll(DEADLINE_SECONDS, TimeUnit.SECONDS);
-    assertTrue(line.contains("its security.agentSecret is another"), line);
+    assertTrue(line.contains("its security.agentSecret differs from the local one"), line);
     assertNothingServed();
   }
 
