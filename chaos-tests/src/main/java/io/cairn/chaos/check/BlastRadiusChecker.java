@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks that each fault stays within its {@link BlastRadius}. A fault of the coordinators must not
- * abort a checkpoint or restart a task. A fault of the store must not restart a task.
+ * Checks that each injected fault affects only the parts of the cluster that its {@link
+ * BlastRadius} allows. A fault of the coordinators must not abort a checkpoint or restart a task. A
+ * fault of the blob store must not restart a task.
  */
 public final class BlastRadiusChecker {
   private BlastRadiusChecker() {}

@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that a running job has a critical alarm when it has completed no checkpoint for longer
- * than the manual allows.
+ * Checks that the coordinators raise a critical alarm when a running job goes too long without
+ * completing a checkpoint. The limit is three checkpoint intervals or three times the median
+ * duration of the job's checkpoints, whichever is longer. It is never less than 10 s.
  *
- * <p>The checker times the API's answers with its own clock. It shares no code with the rules by
- * which coordinators raise alarms. This class is not thread-safe.
+ * <p>The checker polls the admin API, and uses its own clock to measure how long a job has gone
+ * without a checkpoint. It shares no code with the rules by which coordinators raise alarms. This
+ * class is not thread-safe.
  */
 public final class CheckpointAlarmChecker {
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
@@ -22,8 +24,9 @@ public final class CheckpointAlarmChecker {
   private static final int INTERVALS = 3;
 
   /**
-   * How long an alarm may be missing. The jobs and the alarms are fetched by separate requests, and
-   * the checkpoint that ends a long outage may complete between the two.
+   * How long a required alarm may be missing before that counts as a violation. The jobs and the
+   * alarms are fetched by separate requests. A checkpoint may complete between the two requests, so
+   * that the job still looks overdue although its alarm has already cleared.
    */
   private static final long PATIENCE_MILLIS = 5_000;
 
@@ -109,10 +112,10 @@ public final class CheckpointAlarmChecker {
   }
 
   /**
-   * Records that no majority of the coordinators answered. No alarm is required then, because the
-   * failed request itself tells the operator that something is wrong. The outage is not counted as
-   * time without a checkpoint, because coordinators that were all down cannot know how long the
-   * outage lasted.
+   * Records that a request failed because no majority of the coordinators answered. No alarm is
+   * required then, because the failed request itself tells the user that something is wrong. The
+   * outage is not counted as time without a checkpoint, because coordinators that were all down
+   * cannot know how long the outage lasted.
    */
   public void unanswered() {
     unanswered = true;

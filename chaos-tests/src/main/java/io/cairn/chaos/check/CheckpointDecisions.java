@@ -8,16 +8,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks the checkpoint events in the coordinators' histories.
+ * Checks the checkpoint events in the coordinators' histories. A history is the file in which a
+ * process records its events. These invariants must hold:
  *
  * <ul>
  *   <li>A checkpoint makes only the transitions that its state machine allows.
  *   <li>A checkpoint is either completed or aborted, and all coordinators agree on which.
- *   <li>Checkpoint ids grow in the order of the log.
+ *   <li>A job's checkpoint ids grow in the order of the Raft log.
  * </ul>
  *
  * <p>A history may have gaps. A killed process may not have written its last lines, and a new
- * process starts from a snapshot.
+ * process skips the log entries that its Raft snapshot covers.
  */
 public final class CheckpointDecisions {
   private static final String INVARIANT = "one decision per checkpoint, the same everywhere";

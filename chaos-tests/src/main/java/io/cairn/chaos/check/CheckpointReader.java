@@ -26,9 +26,10 @@ import java.util.TreeMap;
 /**
  * Reads every completed checkpoint back from the blob store while faults are being injected.
  *
- * <p>The reader verifies the checksum of each block. If a job has an {@link Audit}, the reader also
- * restores each task's files as an agent would, and passes them to the audit. A checkpoint that is
- * subsumed before it can be read counts as missed.
+ * <p>The reader verifies all checksums in the checkpoint's files. If a job has an {@link Audit},
+ * the reader also restores each task's files as an agent would, and passes them to the audit. A
+ * checkpoint may be subsumed by a newer one and deleted before it can be read. Such a checkpoint is
+ * counted in the report, but is not a violation.
  *
  * <p>Any thread may call {@link #watch}. Only one thread at a time may call the other methods.
  */
@@ -118,7 +119,7 @@ public final class CheckpointReader {
     Optional<String> problem;
     try {
       if (!store.exists(directory + "/_metadata") && retained(job, checkpoint)) {
-        return; // The log says COMPLETED, but the next leader has yet to publish the metadata.
+        return; // The checkpoint is COMPLETED, but no leader has published its metadata yet.
       }
       StoredCheckpoint stored = StoredCheckpoint.read(store, jobRoot, directory);
       verify(store, stored);
@@ -131,9 +132,9 @@ public final class CheckpointReader {
         return; // The checkpoint was subsumed and deleted while it was being read.
       }
       if (damagedFiles.stream().anyMatch(problem.get()::contains)) {
-        // A fault damaged this file on purpose, so this is no violation yet. The checkpoint stays
-        // unread. Before the run ends, a later checkpoint that does not need the file must replace
-        // it.
+        // A fault damaged a file of this checkpoint on purpose, so this is not a violation yet. The
+        // checkpoint stays unread. Before the run ends, it must be replaced by a later checkpoint
+        // that does not need the damaged file.
         return;
       }
       violations.add("checkpoint %d of %s: %s".formatted(checkpoint, job.name(), problem.get()));

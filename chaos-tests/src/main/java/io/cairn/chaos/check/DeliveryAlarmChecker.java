@@ -10,14 +10,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Checks that every pause in delivery of more than 30 s raises an alarm that names the faulty
- * server. The checker measures the pauses at the servers and compares them with the answers of
- * {@code GET /health}. This class is thread-safe.
+ * Checks the alarms of a job that delivers its results to two servers, Kafka and PostgreSQL.
+ * Whenever a server receives no result for more than 30 s, Cairn must raise an alarm. The checker
+ * measures these pauses at the servers and compares them with the alarms in the answers of {@code
+ * GET /health}. This class is thread-safe.
  *
  * <p>The alarm must name a server that had a fault during the pause. That need not be the server
- * whose delivery paused: when Kafka is down, PostgreSQL receives nothing either. The alarm must
- * stay while the fault lasts, and must clear when delivery is steady again. If no server had a
- * fault, for example when agents were killed, any alarm about the job is accepted.
+ * whose results paused. For example, the job reads its input from Kafka, so PostgreSQL receives
+ * nothing while Kafka is down. The alarm must stay while the fault lasts, and must clear when
+ * delivery is steady again. A pause can also occur without a server fault, for example because
+ * agents were killed. Any alarm about the job is accepted then.
  */
 public final class DeliveryAlarmChecker {
   private static final long PAUSE_MILLIS = 30_000;
@@ -31,7 +33,7 @@ public final class DeliveryAlarmChecker {
   /** Delivery counts as steady while no pause is longer than this. */
   private static final long GAP_MILLIS = 5_000;
 
-  /** After steady delivery for this long, no alarm may blame a server. */
+  /** Once delivery has been steady for this long, all alarms about a server must have cleared. */
   private static final long STEADY_MILLIS = 30_000;
 
   private static final Set<String> SERVER_ALARMS = Set.of("output-waits", "input-unreachable");
@@ -149,8 +151,8 @@ public final class DeliveryAlarmChecker {
   }
 
   /**
-   * Records that no majority of the coordinators answered. The failed request itself tells the
-   * operator that something is wrong, so it counts as an alarm.
+   * Records that a request failed because no majority of the coordinators answered. The failed
+   * request itself tells the user that something is wrong, so it counts as an alarm.
    */
   public synchronized void unanswered() {
     pauses.values().forEach(pause -> pause.alarmMissingSinceMillis = -1);

@@ -10,7 +10,10 @@ import java.util.TreeMap;
 public final class LeaderTerms {
   private LeaderTerms() {}
 
-  /** Checks the coordinators' histories, which are keyed by coordinator name. */
+  /**
+   * Checks the events that the coordinators have recorded. The map's keys are the coordinators'
+   * names.
+   */
   public static Verdict judge(Map<String, List<HistoryEvent>> coordinators) {
     Map<Long, String> leaders = new TreeMap<>();
     List<String> violations = new ArrayList<>();

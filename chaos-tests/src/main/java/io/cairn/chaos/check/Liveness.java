@@ -9,7 +9,10 @@ import java.util.List;
 public final class Liveness {
   private Liveness() {}
 
-  /** Checks all rounds, including those whose fault did not take effect. */
+  /**
+   * Checks all rounds of a chaos run. Each round injects one fault and heals it. A round is checked
+   * even if its fault did not take effect.
+   */
   public static Verdict judge(List<Round> rounds, long boundMillis) {
     List<String> violations = new ArrayList<>();
     long longest = 0;

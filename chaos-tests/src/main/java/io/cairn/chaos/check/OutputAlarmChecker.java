@@ -27,8 +27,9 @@ public final class OutputAlarmChecker {
   private static final long GAP_MILLIS = 5_000;
 
   /**
-   * After steady output for this long, the alarm must have cleared. This is longer than the period
-   * over which the coordinators look for a stall.
+   * Once the output has been steady for this long, the alarm must have cleared. The coordinators
+   * detect a stall by looking at a job's recent past, and this time is longer than the period that
+   * they look at.
    */
   private static final long STEADY_MILLIS = 30_000;
 
@@ -36,8 +37,8 @@ public final class OutputAlarmChecker {
   private final Map<String, Long> steadySince = new HashMap<>();
 
   /**
-   * For each stalled job, the time of the first answer in the current run of answers that lack the
-   * job's alarm.
+   * For each stalled job whose alarm is missing, the time since which the answers of {@code GET
+   * /health} have continuously lacked that alarm.
    */
   private final Map<String, Long> alarmMissingSince = new HashMap<>();
 
@@ -75,8 +76,8 @@ public final class OutputAlarmChecker {
   }
 
   /**
-   * Records that no majority of the coordinators answered. The failed request itself tells the
-   * operator that something is wrong, so it counts as an alarm.
+   * Records that a request failed because no majority of the coordinators answered. The failed
+   * request itself tells the user that something is wrong, so it counts as an alarm.
    */
   public void unanswered() {
     alarmMissingSince.clear();

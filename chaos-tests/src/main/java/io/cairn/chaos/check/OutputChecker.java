@@ -11,9 +11,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Checks that a job keeps producing output as long as it has input and its operators do not block,
- * whether or not checkpoints complete. The checker measures the output by its own clock and does
- * not rely on what Cairn reports. This class is thread-safe.
+ * Checks that a job keeps producing output as long as it has input and its operators do not block.
+ * Each output is measured repeatedly, and a {@link Flow} is one such measurement. An injected fault
+ * can excuse a gap in the output, as {@link Excuse} describes. Output that needs no commit must
+ * keep appearing even while no checkpoint can complete.
+ *
+ * <p>The checker times the gaps with its own clock and does not rely on what Cairn reports. This
+ * class is thread-safe.
  */
 public final class OutputChecker {
   /** How long a gap in the output may be. It is generous because the machine may be overloaded. */
@@ -30,7 +34,7 @@ public final class OutputChecker {
   public enum Excuse {
     /** There is no fault, so all output must appear. */
     NONE,
-    /** No checkpoint can complete, so committed output may be missing. */
+    /** No checkpoint can complete, so output that needs a commit may be missing. */
     COMMITS,
     /** Tasks may not be running, so any output may be missing. */
     ALL

@@ -4,17 +4,20 @@ import io.cairn.chaos.nemesis.BlastRadius;
 import java.util.List;
 
 /**
- * The record of one round: a fault and the recovery from it. Times are milliseconds since the start
- * of the run.
+ * Describes one round of a chaos run. A round injects a fault, heals it, and waits for the cluster
+ * to recover. Times are milliseconds since the start of the run.
  *
  * @param nemesis the name of the fault
- * @param moment a description of when the fault was injected, such as {@code a2 at before-ack}
- * @param evidence what the fault hit and how that was observed, or empty if it did not take effect
+ * @param moment a description of when the fault was injected. For example, {@code a2 at before-ack}
+ *     means that the agent a2 was about to acknowledge a checkpoint.
+ * @param evidence what the fault hit and how that was observed, or empty if the fault did not take
+ *     effect
  * @param injected when the fault was injected
  * @param healed when the fault was healed
  * @param recovered when every job had completed another checkpoint, or -1 if that never happened
  * @param checkpoints the checkpoints that were in progress when the fault was injected
- * @param attempts each job's attempt number before and after the round
+ * @param attempts each job's attempt number before and after the round; the number grows whenever
+ *     the job restarts
  */
 public record Round(
     int number,

@@ -84,8 +84,9 @@ public final class StoreContents {
       }
     }
     for (String file : found.present) {
-      // A leader that dies while publishing can leave a pending file behind. That is no leak,
-      // because the file is deleted with the checkpoint's directory.
+      // The leader first writes a checkpoint's metadata to a ".pending" file, and then publishes it
+      // under its final name. A leader that dies meanwhile can leave the pending file behind. That
+      // is not a leak, because the file is deleted with the checkpoint's directory.
       boolean published =
           file.endsWith(PENDING) && found.needed.contains(file.replace(PENDING, ""));
       if (!found.needed.contains(file) && !published) {

@@ -11,10 +11,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Computes the results of tumbling windows directly from the events, and compares them with what a
- * job has delivered. Each event must appear exactly once, either in its window or in the late
- * output. An event may be late only if it reached the broker after the allowed delay. This class is
- * immutable.
+ * Computes the results of tumbling windows directly from the input events, and compares them with
+ * the results that a job has delivered to a server (Kafka or PostgreSQL). Each event must appear
+ * exactly once, either in its window or in the job's side output for late events. An event may be
+ * late only if the Kafka broker stored it more than the allowed delay after its event time. This
+ * class is immutable.
  */
 public final class WindowAudit {
   /** One lost checkpoint causes hundreds of differences, so only the first few are reported. */
@@ -62,7 +63,10 @@ public final class WindowAudit {
     return event.storedMillis() - event.atMillis() <= allowedDelay.toMillis();
   }
 
-  /** Returns how many results each server must have, including dead letters. */
+  /**
+   * Returns how many results each server must have. A result that the server refuses becomes a dead
+   * letter, and is included in this number.
+   */
   public int windows() {
     return expected.size();
   }

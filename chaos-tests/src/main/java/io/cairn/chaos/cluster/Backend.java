@@ -27,10 +27,11 @@ public interface Backend extends Surroundings, AutoCloseable {
   }
 
   /**
-   * Returns the current or last known id of a Cairn process on this machine.
+   * Returns the operating system's process id for a coordinator or agent. If that process has
+   * exited, returns its last known process id.
    *
-   * @param child the id of the child process that the harness started; for a container, this is
-   *     only the Docker client
+   * @param child the process id of the child process that the harness started. If Cairn runs in a
+   *     container, this child is the Docker client and not the Cairn process.
    */
   default long pid(String id, long child) {
     return child;

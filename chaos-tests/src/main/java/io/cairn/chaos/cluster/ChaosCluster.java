@@ -73,7 +73,8 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
   /**
    * Starts the cluster and the servers that the plan needs.
    *
-   * @param directory a new directory for the gates and the servers' data
+   * @param directory a new directory, which will hold the servers' data and the files of the {@link
+   *     Gates}
    * @throws IllegalArgumentException if this machine cannot provide what the plan needs
    */
   public static ChaosCluster start(
@@ -140,12 +141,12 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
     admin = AdminClient.of(adminAddresses());
   }
 
-  /** Returns the gates that hold the cluster's processes at failpoints. */
+  /** Returns the gates, with which the harness makes a process wait at a failpoint. */
   public Gates gates() {
     return gates;
   }
 
-  /** Returns the directory that holds the processes' logs, data and histories. */
+  /** Returns the directory that holds each process's log, data and history of events. */
   public Path home() {
     return processes.directory();
   }
@@ -344,7 +345,8 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
     members.put(added, addresses);
     everStarted.add(added);
     admin = AdminClient.of(adminAddresses());
-    processes.kill(removed); // The removed member keeps running if it never learns of its removal.
+    // Kill the removed member, which would keep running if it never learned of its removal.
+    processes.kill(removed);
     awaitServing(added);
     return added;
   }

@@ -10,11 +10,12 @@ import java.util.Set;
  *
  * @param coordinators the initial number of coordinators
  * @param agents the number of agents
- * @param inContainers true if the processes run in containers, false if they use the loopback
- *     address
+ * @param inContainers true if the processes run in containers, false if they run directly on this
+ *     machine
  * @param onHdfs true if the blob store is HDFS, false if it is a local directory
  * @param needs the optional features that the run needs
- * @param seed the seed for the random choices of the network proxy and the event writer
+ * @param seed the seed for random choices. It is used by the proxy that injects network faults, and
+ *     by the writer that sends test events to Kafka.
  */
 public record ChaosClusterPlan(
     int coordinators,

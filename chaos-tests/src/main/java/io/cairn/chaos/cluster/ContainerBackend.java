@@ -15,12 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Runs each process in a container of Cairn's Docker image. Each container has its own address in a
- * Docker network that is created for the run.
+ * Docker network that is created for the chaos run.
  *
- * <p>The run's directories are mounted under the same paths as on the host. Thus gates, histories
- * and a file-based blob store work as they do for local processes. If network faults are requested,
- * the containers reach each other through a {@link FaultNetwork}, which listens at the host's
- * address in their network.
+ * <p>The run's directories are mounted under the same paths as on the host. Everything that relies
+ * on shared files therefore works as it does for local processes: the {@link Gates}, the processes'
+ * event histories, and a file-based blob store.
+ *
+ * <p>If network faults are requested, the containers reach each other through a proxy, the {@link
+ * FaultNetwork}. The proxy listens at the address that the host has in the Docker network.
  */
 final class ContainerBackend implements Backend {
   private static final String SUBNET = "172.30.79.";
@@ -28,7 +30,8 @@ final class ContainerBackend implements Backend {
   private static final int FIRST_AGENT = 100;
 
   /**
-   * The base ports for Raft, sessions and the admin API. Each coordinator adds its number to them.
+   * The base ports for Raft, agent sessions and the admin API. A coordinator adds the number in its
+   * name to each base port, so {@code c2} uses 7102 for Raft.
    */
   private static final int[] PORTS = {7100, 7200, 7300};
 

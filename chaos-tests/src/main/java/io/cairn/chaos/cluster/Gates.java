@@ -15,14 +15,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Holds real processes at failpoints. A gate is a file that belongs to one failpoint. While the
- * file is missing, the gate is closed, and a thread that reaches the failpoint waits. Each agent
- * has its own gates. The coordinators share theirs, because only the leader reaches those
- * failpoints. This class is not thread-safe.
+ * Makes coordinators and agents wait at failpoints, which are named places in Cairn's code. A gate
+ * is a file that belongs to one failpoint. While the file is missing, the gate is closed, and a
+ * thread that reaches the failpoint is held there. Each agent has its own gates. All coordinators
+ * share one set of gates, because only the leader reaches the coordinators' failpoints. This class
+ * is not thread-safe.
  *
- * <p>A kill at a random time rarely hits a checkpoint that has only some of its acks, and the test
- * cannot tell whether it did. With a gate, every kill hits the intended moment. If that moment
- * never comes, the run fails.
+ * <p>Gates let a test kill a process at an exact moment, such as when a checkpoint has only some of
+ * its acks. A kill at a random time would rarely hit that moment, and the test could not tell
+ * whether it did. If the intended moment never comes, the chaos run fails.
  */
 public final class Gates {
   /** The failpoints at which an agent can be held. */

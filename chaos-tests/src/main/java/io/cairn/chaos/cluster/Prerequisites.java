@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks whether this machine can provide the optional features of a test cluster. This record is
- * immutable.
+ * Checks whether this machine can provide the optional features of a test cluster, such as
+ * adjustable clocks or disks that can fail. This record is immutable.
  *
  * @param inContainers whether the cluster's processes run in containers
  * @param onHdfs true if the blob store is HDFS, false if it is a local directory

@@ -14,7 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ProcessDisks implements AutoCloseable {
   /**
-   * A disk has room for several hours of Raft log, plus the old directories of rebuilt replicas.
+   * A disk has room for several hours of Raft log. It also has room for the old Raft directories
+   * that a coordinator leaves behind when it is rebuilt from the others.
    */
   private static final int MEGABYTES = 512;
 

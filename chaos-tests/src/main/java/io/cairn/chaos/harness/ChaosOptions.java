@@ -15,9 +15,12 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The options of a chaos run, as parsed from the command line. This record is immutable.
+ * The options of a chaos run, as parsed from the command line. A run consists of rounds, each of
+ * which injects a fault and waits for the cluster to recover. A suite is a predefined selection of
+ * faults and workloads. This record is immutable.
  *
- * @param nemeses the names of the faults, each optionally followed by {@code @MOMENT}
+ * @param nemeses the names of the faults. A name may be followed by {@code @MOMENT}, which says
+ *     when to inject the fault.
  * @param minutes the time after which no further round starts, or 0 for no limit
  * @param rounds the number of rounds, or 0 for no limit
  * @param inContainers whether the cluster's processes run in containers
@@ -25,8 +28,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param onHdfs true if the blob store is HDFS, false if it is a local directory
  * @param json the file for the JSON summary, or empty for none
  * @param report the file for the HTML report, or empty for none
- * @param keep the directory for logs and histories
- * @param leftOut the faults that the full suite skips here, with the reasons
+ * @param keep the directory for the processes' logs and event histories
+ * @param leftOut the faults that the suite {@code full} skips in this run, with the reasons
  */
 public record ChaosOptions(
     List<String> nemeses,
@@ -155,8 +158,8 @@ public record ChaosOptions(
   }
 
   /**
-   * Returns a suite's faults. For the full suite it returns an empty list, because those faults
-   * depend on the machine.
+   * Returns a suite's faults. For the suite {@code full} it returns an empty list, because the
+   * faults of that suite depend on what the machine supports.
    */
   private static List<String> nemesesOf(String suite) {
     if (!suite.equals("servers")) {
@@ -196,8 +199,8 @@ public record ChaosOptions(
   }
 
   /**
-   * Returns every cluster fault that this machine supports, plus some combinations. Adds the
-   * skipped faults to {@code leftOut}.
+   * Returns every fault that this machine supports, except those of Kafka and PostgreSQL. The
+   * result also has some combinations of two faults. Adds the skipped faults to {@code leftOut}.
    */
   private static List<String> everything(Prerequisites prerequisites, List<String> leftOut) {
     List<String> all = new ArrayList<>(Nemeses.all().names());

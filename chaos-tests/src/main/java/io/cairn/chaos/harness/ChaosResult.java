@@ -12,7 +12,7 @@ import java.util.Map;
  * runHistory} after the run has ended.
  *
  * @param faultsHit how often each fault took effect; 0 for a requested fault that never did
- * @param histories each coordinator's history by the coordinator's name
+ * @param histories the events that each coordinator recorded, keyed by the coordinator's name
  * @param millis the duration of the run
  */
 public record ChaosResult(

@@ -38,8 +38,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One chaos run. It starts a cluster and the workloads, injects faults round by round, and then
- * checks all invariants. This class is not thread-safe.
+ * One chaos run. It starts a cluster and the workloads, runs a series of rounds, and then checks
+ * all invariants. Each round waits for a chosen moment, injects a fault, heals it, and waits for
+ * the cluster to recover. This class is not thread-safe.
  */
 public final class ChaosRun {
   /**
@@ -150,10 +151,12 @@ public final class ChaosRun {
   }
 
   /**
-   * Runs rounds until the time or the number of rounds is used up, and then runs the last round.
+   * Runs rounds until the time limit or the requested number of rounds is reached. Then runs one
+   * last round, which kills a minority of the coordinators.
    *
-   * <p>A fault that did not take effect gets one more round. A fault can miss because its moment
-   * never came, for example when a job ended before its checkpoint had the awaited acks.
+   * <p>A fault that did not take effect gets one more round. This can happen when the chosen moment
+   * never comes. For example, a fault may wait for a checkpoint to have some of its acks, and the
+   * job may end before then.
    *
    * @return false if the cluster did not recover from a fault
    */
@@ -237,8 +240,8 @@ public final class ChaosRun {
   }
 
   /**
-   * Checks the agents' histories one at a time. After a run of half an hour, they would not all fit
-   * into memory together.
+   * Checks the checkpoint acks in the agents' event histories. The histories are read one at a
+   * time, because after a run of half an hour they would not all fit into memory together.
    */
   private static Verdict acks(ChaosCluster cluster) throws IOException {
     AckChecker acks = new AckChecker();

@@ -33,11 +33,11 @@ final class EndState {
   }
 
   /**
-   * Checks the cluster's health, reads the remaining retained checkpoints, and checks the contents
-   * of the blob store.
+   * Checks the cluster's health, reads back the retained checkpoints that have not been read yet,
+   * and checks the contents of the blob store.
    *
-   * @param recovered whether the cluster has recovered; if not, only the checkpoints that were
-   *     already read are judged
+   * @param recovered whether the cluster has recovered from the last fault. If it has not, the only
+   *     verdict is about the checkpoints that were read back during the run.
    */
   List<Verdict> verdicts(boolean recovered) throws Exception {
     if (!recovered) {

@@ -21,14 +21,15 @@ import java.util.concurrent.locks.LockSupport;
  * moment:
  *
  * <ul>
- *   <li>{@code time} is the end of a random delay.
- *   <li>{@code acks} is when a checkpoint has some of its acks, and an agent is about to send the
- *       rest.
- *   <li>The name of a failpoint is when an agent or the leader reaches that failpoint.
+ *   <li>The moment {@code time} comes after a random delay.
+ *   <li>The moment {@code acks} comes when a checkpoint has only some of its acks, and an agent is
+ *       about to send another one.
+ *   <li>Every other moment is named after a failpoint, which is a marked place in Cairn's code. The
+ *       moment comes when an agent or the leader reaches that place.
  * </ul>
  *
- * <p>A process that has reached the moment waits there until the {@link Gates} are opened. This
- * class is not thread-safe.
+ * <p>For the last two kinds, the process stops at that place and waits until the caller opens the
+ * {@link Gates}. This class is not thread-safe.
  */
 final class Moments {
   static final String TIME = "time";
@@ -52,8 +53,8 @@ final class Moments {
   }
 
   /**
-   * Picks a random moment that suits a fault with this blast radius. Half of the picks are {@code
-   * acks}.
+   * Picks a random moment for a fault. Half of the picks are {@code acks}. The leader's failpoints
+   * are picked only for a fault that affects nothing but coordinators.
    */
   static String drawn(BlastRadius blastRadius, Random random) {
     if (random.nextInt(2) == 0) {
@@ -120,8 +121,8 @@ final class Moments {
   }
 
   /**
-   * Holds one of the job's agents just before it sends an ack. Then waits until a random number of
-   * the other agents' tasks have acknowledged.
+   * Makes one of the job's agents wait just before it sends an ack. Then waits until the checkpoint
+   * has a randomly chosen number of acks from the tasks on the other agents.
    */
   private String someAcks(ChaosJob job, Random random) throws Exception {
     List<String> agents = agentsOf(job);

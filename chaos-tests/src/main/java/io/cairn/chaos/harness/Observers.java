@@ -27,10 +27,12 @@ import java.util.concurrent.TimeUnit;
  * thread:
  *
  * <ul>
- *   <li>a linearizable read, four times a second;
+ *   <li>a linearizable read through the admin API, four times a second, to measure availability and
+ *       latency;
  *   <li>a sample of each workload's progress, once a second;
- *   <li>a check of the alarms, once a second;
- *   <li>the {@link CheckpointReader}, which reads back each completed checkpoint.
+ *   <li>a check of the cluster's alarms, once a second;
+ *   <li>the {@link CheckpointReader}, which reads each completed checkpoint back from the blob
+ *       store.
  * </ul>
  */
 final class Observers implements AutoCloseable {

@@ -84,8 +84,10 @@ final class Rounds {
   }
 
   /**
-   * Returns which output may be missing during a fault. Tasks must keep processing when
-   * coordinators or the store fail, unless an agent is held at a gate.
+   * Returns which output may be missing during a fault. When coordinators or the blob store fail,
+   * tasks must keep processing, so only output that needs a commit may be missing. Any output may
+   * be missing if the fault affects agents. The same is true if the harness makes an agent wait at
+   * a failpoint in order to inject the fault at that moment.
    */
   private static OutputChecker.Excuse excuse(BlastRadius blastRadius, String moment) {
     boolean held = Gates.OF_AGENTS.stream().anyMatch(gate -> gate.kebab().equals(moment));
@@ -155,8 +157,8 @@ final class Rounds {
   }
 
   /**
-   * Waits until every output has grown. Otherwise the next fault could wake up a stalled job, and
-   * hide the stall from the checker.
+   * Waits until every job has produced new output. Otherwise the next fault could wake up a stalled
+   * job, and so hide the stall from the {@link OutputChecker}.
    */
   private void awaitOutput() {
     output.excuse(OutputChecker.Excuse.NONE);
@@ -224,7 +226,10 @@ final class Rounds {
         outcome[0]);
   }
 
-  /** A job's attempt number, and how many of its checkpoints have been aborted so far. */
+  /**
+   * Two counters of a job: its attempt number, which grows with each restart, and the number of its
+   * checkpoints that have been aborted so far.
+   */
   private record JobCounts(long attempt, long aborted) {}
 
   private static List<JobCounts> jobCounts(List<ChaosJob> jobs) {

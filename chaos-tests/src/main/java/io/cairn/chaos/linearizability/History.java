@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Collects the operations that clients have performed, grouped by the name of the object. This
- * class is thread-safe.
+ * Collects the operations that clients have performed on shared objects, such as registers, for a
+ * linearizability check. The operations are grouped by the name of their object. This class is
+ * thread-safe.
  */
 public final class History<I, O> {
   private final Map<String, List<Operation<I, O>>> objects = new LinkedHashMap<>();

@@ -14,14 +14,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a history is linearizable. It searches for a sequential order of the operations
- * in which the model gives the recorded answers. In that order, each operation must take effect
- * between its call and its answer.
+ * Decides whether a history of concurrent operations on one object is linearizable. The checker
+ * searches for a sequential order of the operations that meets two conditions. The {@link Model} of
+ * the object must give the recorded answers, and each operation must take effect between its call
+ * and its answer.
  *
  * <p>The algorithm is the search of Wing and Gong ("Testing and Verifying Concurrent Objects",
- * 1993) with the memoization of Lowe ("Testing for Linearizability", 2017). The search never tries
- * the same set of linearized operations with the same resulting state twice. Its cost is
- * exponential in the number of concurrent operations, so it has a time limit.
+ * 1993) with the memoization of Lowe ("Testing for Linearizability", 2017). The search remembers
+ * each set of operations that it has linearized, together with the resulting state, and never
+ * explores such a combination twice. Its cost is exponential in the number of concurrent
+ * operations, so it has a time limit.
  *
  * <p>An instance checks one history on one thread.
  */
@@ -88,9 +90,10 @@ public final class LinearizabilityChecker<S, I, O> {
   /**
    * A set of linearized operations and the state that they lead to.
    *
-   * <p>Operations are numbered in the order of their calls, so the set contains nearly all numbers
-   * up to {@code last}. The record stores only the {@code missing} numbers. Storing the whole set
-   * would need memory that is quadratic in the length of the history.
+   * <p>Operations are numbered in the order of their calls, and {@code last} is the highest number
+   * in the set. The set contains nearly all lower numbers too, so only the {@code missing} ones are
+   * stored. Storing every set in full would need memory that is quadratic in the length of the
+   * history.
    */
   private record Tried<T>(int last, IntBuffer missing, T state) {}
 

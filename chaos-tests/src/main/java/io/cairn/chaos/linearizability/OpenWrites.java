@@ -9,17 +9,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Simplifies a register's history by resolving the writes that got no answer.
+ * Simplifies a register's history before it is checked for linearizability, by resolving its open
+ * writes. An open write is one that got no answer, so it may take effect at any later time.
  *
- * <p>Such a write stays open until the end of the history, and the checker's search is exponential
- * in the number of open operations. The reads resolve nearly all of these writes without changing
- * the verdict:
+ * <p>The linearizability check takes time that is exponential in the number of open writes. The
+ * values that the reads returned resolve nearly all of these writes, without changing the result of
+ * the check:
  *
  * <ul>
- *   <li>If no read returned the value, the write is removed. In any valid order, no read lies
- *       between this write and the next one, so the order is also valid without it.
- *   <li>If a read returned the value and no other write wrote it, the write must have taken effect
- *       by the time the first such read returned.
+ *   <li>If no read returned the value of an open write, that write is removed. In any valid order,
+ *       no read lies between this write and the next write, so the order is also valid without it.
+ *   <li>If a read returned the value and no other write wrote the same value, the open write has
+ *       taken effect. It is treated as if it had been answered when the first such read returned.
  * </ul>
  */
 public final class OpenWrites {

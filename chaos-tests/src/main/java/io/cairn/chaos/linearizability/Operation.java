@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * One call and its answer, as the client observed them. This record is immutable.
  *
  * @param input the request
- * @param output the answer, or null if there was none or if it leaves the outcome unknown
+ * @param output the answer, or null if the client does not know whether the call took effect
  * @param invoked when the request was sent; all operations of a history must use the same clock
  * @param returned when the answer arrived, or {@link #NEVER} if the operation may still take effect
  *     at any time

@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Faults that fill an agent's disk or make it fail. A fault counts as hit when the admin API
- * reports the disk error as the reason for an aborted checkpoint or a restart.
+ * Faults that fill an agent's disk or make it fail. A fault has taken effect once the admin API
+ * reports the disk error as the reason why a checkpoint was aborted or a job restarted.
  */
 enum AgentDisks implements Nemesis {
   /** Fills the disk. Healing frees the space again. */
@@ -69,7 +69,8 @@ enum AgentDisks implements Nemesis {
     SmallDisk disk = CoordinatorDisks.disk(cluster, victim);
     Set<String> before = reasons(cluster);
     begin(disk);
-    cluster.openGates(); // An agent that is held at a gate would write nothing.
+    // Release any agent that waits at a failpoint, because it would write nothing.
+    cluster.openGates();
     String[] reported = {""};
     try {
       Await.until(

@@ -24,8 +24,9 @@ enum BadLinks implements NetworkNemesis {
   },
 
   /**
-   * Delays all data by 20 to 50 ms. An election needs two round trips, which must finish within the
-   * election timeout of 300 ms. With 80 ms in each direction, no leader could be elected.
+   * Delays all data by 20 to 50 ms. The delay is kept this short because an election needs two
+   * round trips, which must finish within the election timeout of 300 ms. With a delay of 80 ms in
+   * each direction, no leader could be elected.
    */
   DELAY {
     @Override

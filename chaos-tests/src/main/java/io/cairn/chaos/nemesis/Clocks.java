@@ -12,8 +12,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Faults that make the leader's wall clock wrong. Its monotonic clock stays correct. A process
- * reads its clock's offset once a second, so injecting and healing each take up to a second.
+ * Faults that make the leader's wall clock wrong by adding an offset to it. The leader's monotonic
+ * clock stays correct. The process reads the offset from a file once a second, so injecting and
+ * healing each take up to a second.
  */
 enum Clocks implements Nemesis {
   /** Sets the clock several hours ahead or behind. Healing corrects it. */
@@ -41,8 +42,8 @@ enum Clocks implements Nemesis {
   },
 
   /**
-   * Makes the clock jump back and forth. Each jump follows as soon as the leader has used the
-   * previous time.
+   * Makes the clock jump back and forth. After each jump, the fault waits until the leader has used
+   * the new time, and then makes the next jump.
    */
   CLOCK_STROBE {
     @Override
@@ -102,7 +103,8 @@ enum Clocks implements Nemesis {
   }
 
   /**
-   * The coordinator whose clock is changed. The timestamps in its history show which time it uses.
+   * The coordinator whose clock is changed. It records its events in a history file, and the
+   * timestamps of these events show which time it uses.
    */
   private static final class Victim {
     /**

@@ -15,11 +15,14 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * A running cluster, as a {@link Nemesis} sees it. Processes are addressed by name, such as {@code
- * c1}, {@code a2} or {@code namenode}.
+ * The operations on a running test cluster that a {@link Nemesis} uses to inject faults. Processes
+ * are addressed by name, such as {@code c1}, {@code a2} or {@code namenode}.
  *
- * <p>Any thread may call {@link #admin()}. Only the thread that runs the rounds may call the other
- * methods.
+ * <p>To time a fault exactly, the harness can hold a process at a <em>gate</em>. The process then
+ * waits at a certain place in its code until the gate is opened.
+ *
+ * <p>Any thread may call {@link #admin()}. Only the thread that injects the faults may call the
+ * other methods.
  */
 public interface Cluster {
   /** The process name of the HDFS NameNode. */
@@ -39,7 +42,7 @@ public interface Cluster {
   /** Returns the name of the leader. If there is none, waits for an election, up to a timeout. */
   String leader();
 
-  /** Returns a process's id on this machine. */
+  /** Returns the operating system's process id for the named process. */
   long pid(String name);
 
   /** Returns the path of a process's data directory on this machine. */
@@ -63,7 +66,7 @@ public interface Cluster {
   /** Resumes a suspended process with SIGCONT. */
   void resume(String name) throws Exception;
 
-  /** Waits until a process serves, up to a timeout. */
+  /** Waits until a process is ready to serve, up to a timeout. */
   void awaitServing(String name) throws Exception;
 
   /** Returns whether a process is running and ready to serve. */
@@ -132,6 +135,6 @@ public interface Cluster {
     return Set.of();
   }
 
-  /** Returns the file to which a coordinator or agent writes its history. */
+  /** Returns the file in which a coordinator or agent records its events for the checkers. */
   Path history(String name);
 }

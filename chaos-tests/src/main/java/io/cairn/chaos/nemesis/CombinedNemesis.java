@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Combines several faults in one round. They are injected in list order, and healed in the same
- * order.
+ * Combines several faults so that they are in effect at the same time. They are injected in list
+ * order, and healed in the same order.
  */
 record CombinedNemesis(List<Nemesis> parts) implements Nemesis {
   @Override

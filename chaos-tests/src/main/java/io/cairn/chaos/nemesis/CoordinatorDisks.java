@@ -26,8 +26,8 @@ enum CoordinatorDisks implements Nemesis {
       SmallDisk disk = disk(cluster, victim);
       String how = "%d kB filled the disk".formatted(disk.fill() / 1_000);
       cluster.openGates();
-      // The log file is preallocated, so appends may still succeed on the full disk. A transfer of
-      // leadership forces the coordinator to store a new term, and that write fails.
+      // The Raft log's file is preallocated, so appends may still succeed on the full disk. A
+      // transfer of leadership forces the coordinator to store a new term, and that write fails.
       List<String> others = new ArrayList<>(cluster.coordinators());
       others.removeAll(List.of(victim, cluster.leader()));
       boolean unused = MaintenanceOperations.transferred(cluster, others.get(0));
@@ -107,7 +107,8 @@ enum CoordinatorDisks implements Nemesis {
    */
   private static Fault halted(
       Cluster cluster, String victim, String how, InjectedFault.Healing healing) throws Exception {
-    cluster.openGates(); // A process that is held at a gate would write nothing.
+    // Release any process that waits at a failpoint, because it would write nothing.
+    cluster.openGates();
     OptionalInt[] code = {OptionalInt.empty()};
     try {
       Await.until(

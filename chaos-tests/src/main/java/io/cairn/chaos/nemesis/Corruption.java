@@ -13,11 +13,14 @@ import java.util.Random;
 
 /**
  * Kills a coordinator, damages one of its Raft files, and restarts it. The coordinator must refuse
- * to start. Healing rebuilds it from the other coordinators. Half of the time the target is the
- * leader.
+ * to start. Healing rebuilds its Raft files from the other coordinators. Half of the time, the
+ * chosen coordinator is the leader.
  */
 record Corruption(String name, Damage damage, Damage.Target target) implements Nemesis {
-  /** How long to wait for a file to damage. Coordinators take a snapshot once a minute. */
+  /**
+   * How long to wait until the coordinator has a file of the kind that is to be damaged. A Raft
+   * snapshot takes longest to appear, because one is written only once a minute.
+   */
   private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(90);
 
   private static final Duration DECIDED_WITHIN = Duration.ofSeconds(60);
@@ -122,7 +125,7 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
     List<String> lines = cluster.log(victim);
     return lines.isEmpty()
         ? "its log is empty"
-        // Omit the advice that follows the semicolon. The full line remains in the log.
+        // The log line has advice for the user after a semicolon. Omit that advice here.
         : lines.get(lines.size() - 1).replaceFirst(";.*", "");
   }
 }

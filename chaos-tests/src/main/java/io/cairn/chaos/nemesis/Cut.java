@@ -8,8 +8,9 @@ import java.util.Set;
  * A network partition and the effects that it must have. This record is immutable.
  *
  * @param description a description of which processes are separated
- * @param pairs the links to cut
- * @param busy the cut links that always have traffic, so each of them must hold back some data
+ * @param pairs the links to cut, as directed pairs of processes
+ * @param busy those cut links that always have traffic. Each of them must be seen to block some
+ *     data, which proves that the partition has taken effect.
  * @param serving the coordinators that must elect a leader and answer reads; empty if none can
  * @param cutOff the coordinators that must stop answering reads
  * @param lost the agents that the leader must declare lost

@@ -14,23 +14,25 @@ public interface Fault {
   String evidence();
 
   /**
-   * Returns whether a quorum and all agents remain. If so, the checkpoints in progress must be
-   * decided before the fault is healed.
+   * Returns whether a quorum of coordinators and all agents keep working during the fault. If so,
+   * the checkpoints in progress must complete or be aborted before the harness heals the fault.
    */
   default boolean keepsClusterAvailable() {
     return false;
   }
 
   /**
-   * Returns how long the harness keeps the fault in place, once the interrupted work has resumed.
+   * Returns the minimum time for which the harness keeps the fault in place. To time the injection,
+   * the harness may have made processes wait at failpoints. The time counts from when it has
+   * released them.
    */
   default Duration minDuration() {
     return Duration.ZERO;
   }
 
   /**
-   * Ends the fault and restarts the processes that it stopped. Does not wait for them to serve. A
-   * second call does nothing.
+   * Ends the fault and restarts the processes that it stopped. Does not wait until they are ready.
+   * A second call does nothing.
    */
   void heal() throws Exception;
 }

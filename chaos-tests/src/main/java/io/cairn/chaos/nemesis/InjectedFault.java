@@ -3,8 +3,9 @@ package io.cairn.chaos.nemesis;
 import java.time.Duration;
 
 /**
- * The standard implementation of {@link Fault}. It holds the evidence that was observed at
- * injection, and runs a healing action at most once.
+ * The standard implementation of {@link Fault}. It holds the evidence, which is a text that
+ * describes how the fault was seen to take effect. It also holds the action that heals the fault,
+ * and runs that action at most once.
  */
 public final class InjectedFault implements Fault {
   private final String evidence;

@@ -13,8 +13,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The links that a network fault has changed. This class counts how much traffic they have affected
- * since the change. It is not thread-safe.
+ * The network links whose state a fault has changed, for example by cutting or delaying them. A
+ * link is one direction of the traffic between two processes. This class counts how many chunks of
+ * data and connection attempts the links have affected since the change. It is not thread-safe.
  */
 final class Links {
   private static final Duration HIT_WITHIN = Duration.ofSeconds(60);
@@ -61,8 +62,8 @@ final class Links {
   }
 
   /**
-   * Waits until each link in {@code busy} has affected some traffic, and the total count is {@code
-   * atLeast} or more.
+   * Waits until each link in {@code busy} has affected some traffic, and {@link #affected()} has
+   * reached {@code atLeast}.
    *
    * @throws InjectionFailed if that does not happen within a minute
    */

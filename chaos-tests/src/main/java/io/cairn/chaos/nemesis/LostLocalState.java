@@ -50,9 +50,9 @@ record LostLocalState(String name, Damage damage) implements Nemesis {
   }
 
   /**
-   * Picks an agent that has local snapshots. Not every agent has some, because a restart may have
-   * placed all tasks on one agent. Half of the time, the agent that is held at a gate is tried
-   * first.
+   * Picks an agent that has local snapshots. An agent may have none, because a restart may have
+   * placed all tasks on another agent. If the harness is making an agent wait at a failpoint, that
+   * agent is tried first half of the time.
    */
   private static String withState(Cluster cluster, Random random)
       throws IOException, InjectionFailed {

@@ -3,7 +3,10 @@ package io.cairn.chaos.nemesis;
 import java.util.Random;
 import java.util.Set;
 
-/** Gives another nemesis a different name, and delegates everything else to it. */
+/**
+ * Wraps a fault injector (a {@link Nemesis}) to give it a different name. All other methods
+ * delegate to the wrapped injector.
+ */
 public record NamedNemesis(String name, Nemesis delegate) implements Nemesis {
   @Override
   public BlastRadius blastRadius() {

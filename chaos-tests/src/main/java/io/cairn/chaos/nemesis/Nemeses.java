@@ -9,7 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 
-/** The registry of all nemeses by name. This class is immutable. */
+/**
+ * The registry of all nemeses by name. A {@link Nemesis} injects one kind of fault. This class is
+ * immutable.
+ */
 public final class Nemeses {
   private final Map<String, Nemesis> byName = new LinkedHashMap<>();
 
@@ -18,8 +21,8 @@ public final class Nemeses {
   }
 
   /**
-   * Returns the built-in nemeses, plus those that jars on the class path provide as services of
-   * {@link Nemesis}.
+   * Returns a registry of the built-in nemeses and of those that {@link ServiceLoader} finds on the
+   * class path.
    */
   public static Nemeses all() {
     List<Nemesis> all = new ArrayList<>();

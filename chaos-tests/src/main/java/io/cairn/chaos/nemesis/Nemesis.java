@@ -4,10 +4,10 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Injects one kind of fault into a cluster. The term comes from Jepsen.
+ * Injects one kind of fault into a cluster. The term "nemesis" comes from Jepsen.
  *
- * <p>A nemesis is stateless. Each injection returns a {@link Fault}, which holds what is needed to
- * heal it. Only the thread that runs the rounds calls a nemesis.
+ * <p>A nemesis is stateless. Each injection returns a {@link Fault}, which holds everything that is
+ * needed to heal that fault. Only the main thread of a chaos run calls a nemesis.
  */
 public interface Nemesis {
   /** Returns the name that the command line and the reports use, such as {@code kill-leader}. */

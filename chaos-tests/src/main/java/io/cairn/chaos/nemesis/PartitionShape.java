@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The shapes of network partition among coordinators and agents. Each injection picks the affected
- * processes again.
+ * The shapes of network partition among coordinators and agents. Each time a partition is injected,
+ * its shape picks anew which processes to separate.
  */
 enum PartitionShape {
   /** Separates the leader from all other coordinators and all agents. */
@@ -56,8 +56,8 @@ enum PartitionShape {
   },
 
   /**
-   * Separates the agents from each other, but not from the coordinators. The data connections time
-   * out after ten seconds, which fails the jobs' attempts.
+   * Separates the agents from each other, but not from the coordinators. The connections between
+   * the agents time out after ten seconds, so the jobs fail and restart.
    */
   CUT_AGENTS(BlastRadius.AGENTS) {
     @Override
@@ -79,8 +79,8 @@ enum PartitionShape {
   },
 
   /**
-   * Separates a minority from the rest. The minority has the leader, less than half of the
-   * coordinators, and at most half of the agents.
+   * Splits the cluster into a smaller and a larger side. The smaller side has a minority of the
+   * coordinators, including the leader, and at most half of the agents.
    */
   HALVES(BlastRadius.AGENTS) {
     @Override
@@ -106,7 +106,10 @@ enum PartitionShape {
     }
   },
 
-  /** Splits the coordinators into two halves, except for one follower that reaches both. */
+  /**
+   * Picks one follower as a bridge, and splits the other coordinators into two halves. The halves
+   * cannot reach each other, but both reach the bridge.
+   */
   BRIDGE(BlastRadius.COORDINATORS) {
     @Override
     Cut drawn(Cluster cluster, Random random) {
@@ -125,9 +128,10 @@ enum PartitionShape {
   },
 
   /**
-   * Arranges the coordinators in a ring in which each one reaches a different majority. A two-way
-   * ring of three coordinators would be fully connected, so that ring is one-way instead: each
-   * coordinator receives only from the next one, and none can be leader.
+   * Arranges the coordinators in a ring in which each one reaches a different majority. With five
+   * coordinators, each is connected to its two neighbours. With three, such a ring would cut no
+   * link, so the ring is one-way instead. Each coordinator then receives only from the next one,
+   * and none can be leader.
    */
   MAJORITY_RING(BlastRadius.COORDINATORS) {
     @Override
@@ -200,8 +204,9 @@ enum PartitionShape {
   }
 
   /**
-   * Returns the cut links that carry the leader's heartbeats to {@code those}. If none of these is
-   * cut, returns the cut links that carry the answers.
+   * Returns the cut links that carry the leader's heartbeats to the coordinators in {@code those}.
+   * If no such link is cut, returns the cut links in the opposite direction, which carry the
+   * answers to the heartbeats.
    */
   private static Set<Pair> from(String leader, List<String> those, Set<Pair> cut) {
     Set<Pair> sent =

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Partitions the network, waits for the expected effects, and keeps the partition for a while.
- * After healing, the data that was held back arrives. The processes that were cut off then rejoin
- * with an outdated view of the cluster.
+ * Partitions the network, waits for the expected effects, and keeps the partition for a while. The
+ * partition holds data back instead of dropping it, so that data arrives after healing. The
+ * processes that were cut off then rejoin with an outdated view of the cluster.
  */
 record Partitions(String name, PartitionShape shape) implements NetworkNemesis {
   private static final Duration SEEN_WITHIN = Duration.ofSeconds(60);

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Suspends a process with SIGSTOP until the others have noticed: another coordinator has become
- * leader, or the agent's lease has expired. Healing sends SIGCONT, so the process resumes with an
- * outdated view of the cluster.
+ * Suspends the leader or an agent with SIGSTOP, and waits until the cluster has noticed. For the
+ * leader, this means that another coordinator has been elected. For an agent, it means that the
+ * agent's lease has expired. Healing sends SIGCONT, so the process resumes with an outdated view of
+ * the cluster.
  */
 record Pause(String name, Victims victims) implements Nemesis {
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(60);

@@ -13,8 +13,8 @@ final class Processes {
   }
 
   /**
-   * Returns whether SIGSTOP has taken effect. In the {@code stat} file, the state T then follows
-   * the process's name, which is in parentheses.
+   * Returns whether SIGSTOP has taken effect. The {@code stat} file has the process's name in
+   * parentheses, followed by a letter for its state. The letter of a stopped process is T.
    */
   static boolean stopped(long pid) throws IOException {
     String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));

@@ -11,21 +11,24 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Injects a fault into Kafka or PostgreSQL. The fault counts as hit only when the servers or the
- * proxy show that the job has run into it. No task may restart, because all of these errors are
- * transient.
+ * Injects a fault into Kafka or PostgreSQL. The job under test reads its input from Kafka and
+ * writes the same results to both servers. It reaches them through a proxy.
+ *
+ * <p>A fault has taken effect only when the servers or the proxy show that the job has run into it.
+ * No task may restart, because all of these faults are transient.
  */
 record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kind)
     implements Nemesis {
 
   /**
-   * The fault lasts long enough that the pause in delivery must raise an alarm and keep it raised.
+   * How long a fault lasts. In this time, Cairn must raise an alarm about the missing results and
+   * keep it raised.
    */
   private static final Duration LASTING = Duration.ofSeconds(42);
 
   private static final Duration REACHED_WITHIN = Duration.ofSeconds(90);
 
-  /** A server has fallen behind when it lacks five seconds' worth of results. */
+  /** A server has fallen behind the other server when it lacks five seconds' worth of results. */
   private static final long BEHIND_RESULTS = 5L * EventWriter.KEYS;
 
   /** The kinds of server fault. */
@@ -65,7 +68,8 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
         };
     try {
       set(servers, server, true);
-      cluster.openGates(); // A process that is held at a gate would not run into the fault.
+      // Release any process that waits at a failpoint, so that it runs into the fault.
+      cluster.openGates();
       return new InjectedFault(awaitReached(servers, server, affected), false, LASTING, healing);
     } catch (Exception e) {
       healing.run();
@@ -91,9 +95,10 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
   }
 
   /**
-   * Waits until the job has run into the fault, and returns the evidence. Usually the evidence is
-   * that the server falls behind the other one. When Kafka is down or unreachable, neither server
-   * gets results, so the evidence has to come from the proxy.
+   * Waits until the job has run into the fault, and returns a description of the evidence. Usually
+   * the evidence is that the faulty server has received fewer results than the other one. That does
+   * not work when Kafka is down, because the job then has no input and neither server gets results.
+   * In that case, and whenever a server is unreachable, the evidence comes from the proxy.
    */
   private String awaitReached(Servers servers, FaultyServer server, long affectedBefore)
       throws InjectionFailed {

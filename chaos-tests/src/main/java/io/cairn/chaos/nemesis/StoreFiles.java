@@ -19,11 +19,13 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Faults that delete checkpoint segments from the blob store, as a careless cleanup job might, or
- * flip a bit in them, as a bad disk might.
+ * Faults that damage segments, which are the files in the blob store that hold the data of
+ * checkpoints. One fault deletes segments, as a careless cleanup job might. The other flips a bit
+ * in them, as a bad disk might.
  *
- * <p>The agents still have the state. The search for orphaned files must notice the missing
- * segments, and the next checkpoint must not depend on them.
+ * <p>The leader's search for orphaned files has a second purpose: it detects files that checkpoints
+ * need but that are missing or damaged. That search must notice the fault. The agents still have
+ * the state on their own disks, so the next checkpoint must be taken without the affected segments.
  */
 enum StoreFiles implements Nemesis {
   STORE_DELETION {
@@ -51,8 +53,9 @@ enum StoreFiles implements Nemesis {
   private static final int MOST = 4;
 
   /**
-   * The alarms that count as reporting the fault. A job with a more serious problem, such as a lost
-   * agent, shows only the alarm for that problem.
+   * The kinds of alarm that count as a report of the fault. Several kinds are accepted because a
+   * job shows only the alarm for its most serious problem, which may be another one, such as a lost
+   * agent.
    */
   private static final Set<String> REPORTING_ALARMS =
       Set.of("files-missing", "job-held", "job-not-running", "job-keeps-failing");

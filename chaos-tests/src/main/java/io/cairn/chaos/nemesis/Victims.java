@@ -55,7 +55,10 @@ enum Victims {
     }
   },
 
-  /** One agent. If an agent is held at a gate, it is preferred half of the time. */
+  /**
+   * One agent. If the harness is making an agent wait at a failpoint, that agent is chosen half of
+   * the time. Otherwise the choice is random.
+   */
   AGENT(BlastRadius.AGENTS) {
     @Override
     List<String> choose(Cluster cluster, Random random) {

@@ -14,10 +14,11 @@ import java.util.TreeMap;
  * @param injectionsMidway how many injections hit at least one checkpoint that had some of its
  *     acks, but not all
  * @param underWay how many checkpoints were in progress
- * @param midway how many of these had some of their acks, but not all
- * @param completed how many completed
- * @param salvaged how many completed although their attempt had ended
- * @param aborted how many were aborted, by reason
+ * @param midway how many of these checkpoints had some of their acks, but not all
+ * @param completed how many of the checkpoints in progress completed
+ * @param salvaged how many of them completed even though the execution of the job that took them
+ *     had already ended
+ * @param aborted how many of them were aborted, by reason
  */
 record CheckpointOutcomes(
     int injectionsMidway,

@@ -136,7 +136,10 @@ final class Timeline {
     }
   }
 
-  /** Returns the duration of each completed checkpoint by its start time, both in milliseconds. */
+  /**
+   * Returns a map from the start time of each completed checkpoint to its duration. Both are in
+   * milliseconds.
+   */
   Map<Long, Long> durations() {
     Map<Long, Long> durations = new TreeMap<>();
     checkpoints

@@ -30,7 +30,10 @@ public final class Bank implements Job {
   static final long TOTAL = ACCOUNTS * INITIAL;
   static final int PARALLELISM = 2;
 
-  /** The ids of the two operators, followed by the names of their states. */
+  /**
+   * The id of the debiting operator. The next three constants are the id of the crediting operator
+   * and the names of the two operators' states.
+   */
   static final String GIVE = "give";
 
   static final String TAKE = "take";

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Adds up all accounts of a {@link Bank} in a restored checkpoint, and checks the total. This class
- * is not thread-safe.
+ * Adds up all accounts of the {@link Bank} job in a restored checkpoint. The job only transfers
+ * money between accounts, so the total must never change. One operator of the job debits the
+ * accounts, and another credits them. This class is not thread-safe.
  */
 final class BankAudit implements CheckpointReader.Audit {
   /** The default number of key groups. The bank job does not change it. */
@@ -75,7 +76,8 @@ final class BankAudit implements CheckpointReader.Audit {
       store.declareKeys(Serializers.longs().schema());
       ValueState<Long> money = store.value(name, Serializers.longs());
       long[] found = {0, 0};
-      // The in-flight records of an unaligned checkpoint have been debited but not yet credited.
+      // An unaligned checkpoint also holds transfers that were in flight between the two operators.
+      // Their amounts have been debited but not yet credited, so add them here.
       for (Bank.Transfer transfer :
           name.equals(Bank.TAKEN)
               ? InFlightRecords.records(store.operatorState(), Bank.TRANSFERS)

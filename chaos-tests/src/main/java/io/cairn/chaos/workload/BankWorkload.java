@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The workload {@code bank}, which runs the {@link Bank} job. It checks that the total is right in
- * every checkpoint, and that each transfer has exactly one receipt.
+ * The workload {@code bank}, which runs the {@link Bank} job. That job transfers money between
+ * accounts, and writes one line of output, a receipt, for each transfer. The workload checks that
+ * the total of all accounts is the same in every checkpoint, and that each transfer has exactly one
+ * receipt.
  */
 final class BankWorkload implements Workload {
   private static final long RATE = 400;
@@ -89,8 +91,9 @@ final class BankWorkload implements Workload {
   }
 
   /**
-   * Returns the problems in the receipts. Each receipt must match the transfer with its number, and
-   * each source instance's numbers must have no gap.
+   * Returns the problems in the receipts. Transfers are numbered, and each receipt must match the
+   * transfer that has its number. No number may be missing from the sequence that a source instance
+   * has emitted.
    */
   static List<String> wrongReceipts(Map<Long, String> receipts) {
     List<String> wrong = new ArrayList<>();

@@ -18,8 +18,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A handle for a job in the cluster under test. It submits, queries and controls the job through
- * the admin API, and retries commands that a fault interrupts. This class is thread-safe.
+ * Represents a job in the cluster under test. This class submits, queries and controls the job
+ * through the admin API. It retries a command if an injected fault interrupts it. This class is
+ * thread-safe.
  */
 public final class ChaosJob {
   /**
@@ -164,7 +165,10 @@ public final class ChaosJob {
         () -> name + " runs; it is " + last[0]);
   }
 
-  /** Waits until a checkpoint with a higher id has completed, or until the job has finished. */
+  /**
+   * Waits until a checkpoint with an id above the given one has completed, or until the job has
+   * finished.
+   */
   public void awaitCompletedAbove(long checkpoint) {
     String[] last = {""};
     Await.until(

@@ -16,9 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The workload {@code flight-delays}, which runs the demo job on real input. Whenever the job
- * finishes, the workload submits it again, until the run is over. The committed output of each job
- * is compared with a direct computation.
+ * The workload {@code flight-delays}, which runs the demo job on a file of real flight data.
+ * Whenever the job finishes, the workload submits it again, until the chaos run is over. The
+ * committed output of each job is compared with results that are computed directly from the input,
+ * without Cairn.
  */
 final class FlightDelaysWorkload implements Workload {
   private static final long FLIGHTS_PER_SECOND = 600;
@@ -76,8 +77,9 @@ final class FlightDelaysWorkload implements Workload {
   }
 
   /**
-   * Waits until the current job has finished. Faults may delay a job for a long time, so a timeout
-   * is an error only if the wait began after the last fault.
+   * Waits until the current job has finished. Faults may delay a job for a long time, so the wait
+   * is repeated after a timeout. A timeout is an error only if that wait began after the run's last
+   * fault.
    */
   private void awaitTurn() {
     while (true) {

@@ -25,11 +25,14 @@ import org.postgresql.Driver;
 
 /**
  * The workload {@code kafka-windows}, which runs the {@link WindowTotals} job against real Kafka
- * and PostgreSQL servers. Apart from the alarms, everything that it checks is read from these
- * servers.
+ * and PostgreSQL servers. The workload checks the job's results, which it reads directly from these
+ * servers. It also checks that Cairn raises an alarm when results stop arriving.
  */
 final class KafkaWindowsWorkload implements Workload {
-  /** After a server has recovered, its client may back off or stay throttled for this long. */
+  /**
+   * After a server has recovered, the job's client for that server may keep backing off or stay
+   * throttled for this long.
+   */
   private static final Duration BACK_OFF = Duration.ofSeconds(60);
 
   private final DeliveryAlarmChecker pauses = new DeliveryAlarmChecker(Workloads.KAFKA_WINDOWS);
@@ -121,8 +124,9 @@ final class KafkaWindowsWorkload implements Workload {
   }
 
   /**
-   * Stops the events and checks the results. The last windows must close because the input is idle,
-   * before the job is drained.
+   * Stops writing input events, and checks the results. The last windows must close merely because
+   * the input has become idle. Draining the job would close them too, so the job is drained only
+   * afterwards.
    */
   @Override
   public List<Verdict> finish() throws Exception {

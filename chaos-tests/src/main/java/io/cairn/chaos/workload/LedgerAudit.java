@@ -13,12 +13,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks the output of a {@link RecordLedger} job. The audit reads the committed lines and the
- * witness files without using any of Cairn's code.
+ * Checks the output of a {@link RecordLedger} job, without using any of Cairn's code.
+ *
+ * <p>Each record of that job is a unique number. The job counts the records of each key, and
+ * commits one line {@code number key count} for each record. It also appends each processed number
+ * to a <em>witness file</em>, outside any transaction, so the witness files show replays too. Each
+ * attempt has its own witness files. An attempt is one execution of the job, and each restart
+ * begins a new one.
  *
  * @param lines how often each number was committed
  * @param counts for each key, the counts in its lines, in no particular order
- * @param order for each key, a map from each count to the number that was given that count
+ * @param order for each key, a map from the count in each line to the number in that line
  * @param processed how often each number was processed, including replays
  * @param processedLast the numbers that the last attempt processed
  */
@@ -101,8 +106,8 @@ public record LedgerAudit(
    *   <li>The counts of each key start at 1 and have no gap.
    * </ul>
    *
-   * <p>Higher numbers that only a failed attempt processed may be missing. The job may have been
-   * drained before its sources reached them again.
+   * <p>A number that only a failed attempt processed may be missing from the output. The failed
+   * attempt may have got further than the last attempt did before the job was stopped.
    */
   public void assertExact() {
     expect(true, !lines.isEmpty(), "there is output at all");
@@ -131,7 +136,8 @@ public record LedgerAudit(
   }
 
   /**
-   * Asserts that each key counted the records of a source instance in the order of their emission.
+   * Asserts that, within each key, the records from one source instance were counted in the order
+   * in which that instance emitted them.
    */
   public void assertInOrder() {
     order.forEach(

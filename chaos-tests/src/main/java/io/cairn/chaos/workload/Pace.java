@@ -19,7 +19,9 @@ record Pace(long perSecond, Duration work, Duration pause, boolean skewed, boole
 
   private static final int[] WORK_MILLIS = {10, 25, 50};
 
-  /** A pause is long enough for the job to process all in-flight records. */
+  /**
+   * How long the sources pause. This is long enough for the job to process all in-flight records.
+   */
   private static final Duration PAUSE = Duration.ofSeconds(12);
 
   /**

@@ -22,11 +22,12 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A job whose output shows whether any record was lost or duplicated. The kill tests and several
- * workloads use it.
+ * A job whose output shows whether any record was lost or duplicated. Several chaos workloads use
+ * it, and so do the tests that kill processes.
  *
- * <p>Each record is a unique number. An operator counts the records of each key and writes the line
- * {@code number key count} to a transactional sink. The job runs until it is drained.
+ * <p>Each record is a unique number, from which its key is derived. An operator counts the records
+ * of each key. For each record, it writes the line {@code number key count} to a transactional
+ * sink. The job runs until it is drained.
  *
  * <p>The operator also appends each number to its task's <em>witness file</em>, outside any
  * transaction. The write is unbuffered, so it survives a kill of the process. A number that appears
@@ -60,10 +61,16 @@ public final class RecordLedger implements Job {
   /** The argument that sets the number of copies of the pipeline. */
   public static final String COPIES = "copies";
 
-  /** With skew, phases with and without a hot key alternate. Each phase has this many records. */
+  /**
+   * If {@link #SKEWED} is set, phases with and without a hot key alternate. Each phase has this
+   * many records.
+   */
   private static final int HOT_RECORDS = 512;
 
-  /** The size of each key's incompressible state, which makes an upload several megabytes large. */
+  /**
+   * The number of random bytes in each key's state. They cannot be compressed, so a checkpoint
+   * uploads several megabytes.
+   */
   private static final int PAGE_BYTES = 2_048;
 
   @Override
@@ -93,8 +100,9 @@ public final class RecordLedger implements Job {
   }
 
   /**
-   * Returns the file that triggers a failure in the copy with this witness directory. When a task
-   * sees the file, it deletes the file and throws an exception.
+   * Returns the path of a file that a test can create to make one copy of the pipeline fail. The
+   * copy is identified by the directory of its witness files. When a task of that copy sees the
+   * file, it deletes the file and throws an exception.
    */
   public static Path failure(Path witness) {
     return witness.resolveSibling(witness.getFileName() + ".fail");

@@ -37,8 +37,8 @@ import java.util.function.Supplier;
 
 /**
  * Tests that a job's settings behave as linearizable registers. Several clients write and read the
- * settings through randomly chosen coordinators. They record each request, its answer and the times
- * of both. This class is thread-safe.
+ * settings through randomly chosen coordinators. They record each request and its answer, with the
+ * time of each. This class is thread-safe.
  */
 public final class RegisterClients implements AutoCloseable {
   /** The settings that serve as registers, with their initial values. */

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The workload {@code registers}, which checks linearizability. {@link RegisterClients} write and
- * read the settings of a nearly idle job through all coordinators.
+ * The workload {@code registers}, which checks that a job's settings behave as linearizable
+ * registers. {@link RegisterClients} write and read the settings of a nearly idle job, and spread
+ * their requests over all coordinators.
  */
 final class RegistersWorkload implements Workload {
   /**
-   * The pause between requests keeps the history small enough to check, even after many minutes.
+   * The pause between two requests of a client. It keeps the number of operations small enough for
+   * the linearizability check, even after many minutes.
    */
   private static final long PAUSE_MILLIS = 60;
 
@@ -50,14 +52,17 @@ final class RegistersWorkload implements Workload {
                 RecordLedger.RATE, "1"),
             NO_CHECKPOINTS);
     job.set(RegisterClients.REGISTERS);
-    // Allow many restarts. This job takes no checkpoints, so no completed checkpoint resets its
-    // count of restarts.
+    // Allow many restarts. Normally each completed checkpoint resets a job's count of restarts, but
+    // this job takes no checkpoints.
     job.set(Map.of("maxRestarts", 1_000L));
     clients = new RegisterClients(context.cluster()::adminAddresses, job.id(), PAUSE_MILLIS);
     clients.start(context.seed());
   }
 
-  /** Returns no jobs, because this workload's job takes no periodic checkpoints. */
+  /**
+   * Returns an empty list. The harness expects each returned job to complete a checkpoint after
+   * every fault, and this workload's job takes no periodic checkpoints.
+   */
   @Override
   public List<ChaosJob> jobs() {
     return List.of();
@@ -92,8 +97,8 @@ final class RegistersWorkload implements Workload {
   }
 
   /**
-   * Adds an operation to the run's history. Its times come from {@link System#nanoTime}, so only
-   * their differences have a meaning.
+   * Adds an operation to the history of the chaos run. The operation's times come from {@link
+   * System#nanoTime}, so only their differences have a meaning.
    */
   private void note(String name, Operation<?, Long> operation) {
     boolean answered = operation.returned() != Operation.NEVER;

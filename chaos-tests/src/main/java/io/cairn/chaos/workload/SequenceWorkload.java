@@ -97,7 +97,11 @@ final class SequenceWorkload implements Workload {
     return SinkFiles.bytes(output());
   }
 
-  /** Measures the witness files, which must keep growing even while all coordinators are down. */
+  /**
+   * Measures the size of the job's witness files. The job appends every processed record to these
+   * files without waiting for a checkpoint, so they must keep growing even while all coordinators
+   * are down.
+   */
   @Override
   public List<Flow> flows() {
     List<Flow> flows = new ArrayList<>();

@@ -23,8 +23,8 @@ public final class SinkFiles {
   }
 
   /**
-   * Returns the files of a directory in sorted order, except for hidden files, which are still
-   * being written. A missing directory counts as empty.
+   * Returns the finished files of a directory in sorted order. A file whose name begins with a dot
+   * is still being written, and is left out. A missing directory counts as empty.
    */
   public static List<Path> finishedFiles(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {

@@ -21,8 +21,8 @@ import java.time.Instant;
 
 /**
  * A job that counts the events of a Kafka topic by key in tumbling event-time windows. It writes
- * the results to both a table and a topic. Late events go to another topic, and refused results
- * become dead letters.
+ * each result to both a PostgreSQL table and a Kafka topic. Late events go to another topic. A
+ * result that the table or the topic refuses becomes a dead letter.
  */
 public final class WindowTotals implements Job {
   static final Duration WINDOW = Duration.ofSeconds(1);
@@ -34,12 +34,12 @@ public final class WindowTotals implements Job {
   /** An input event; {@code at} is its event time in milliseconds. */
   public record Event(long number, String item, long at) {}
 
-  /** The number of events in a window, and the sum of their numbers. */
+  /** The count of the events in a window, and the sum of their {@code number} fields. */
   public record Tally(long events, long total) {}
 
   /**
-   * The result of a window. The job fills {@code padding} when a result should be too large for the
-   * topic.
+   * The result of a window. To test dead letters, the job fills {@code padding} for certain keys,
+   * which makes the result too large for the Kafka topic.
    */
   public record Total(String item, long start, long events, long total, String padding) {}
 

@@ -10,8 +10,8 @@ import java.util.Optional;
  * Jobs or clients that run on the cluster while faults are being injected. A workload checks its
  * own results.
  *
- * <p>The thread that runs the rounds starts and finishes a workload. In between, the observer
- * threads read its jobs, progress and output.
+ * <p>The main thread of the chaos run starts and finishes a workload. In between, observer threads
+ * poll the workload for its jobs, its progress and the amount of its output.
  */
 public interface Workload {
   /** Returns the name that the command line uses, such as {@code bank}. */

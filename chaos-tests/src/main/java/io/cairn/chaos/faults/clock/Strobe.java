@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Makes a clock jump back and forth on a background thread. After each jump, the strobe waits until
- * a process has been observed to use the new time. Closing the strobe restores the correct time.
- * Only one thread may use this class.
+ * Makes a process's fake wall clock jump back and forth. A background thread performs the jumps.
+ * After each jump, it waits until the process has been observed to use the new time. Closing the
+ * strobe restores the correct time. Only one thread may call the methods of this class.
  */
 public final class Strobe implements AutoCloseable {
   /** Tests whether a process's clock is ahead by a given offset. The strobe's thread calls it. */

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A TCP connection from one process to another that passes through the proxy. This class is
+ * A TCP connection between two processes, relayed by the proxy that injects network faults. Each
+ * direction passes through a {@link Link}, which can delay the data or hold it back. This class is
  * thread-safe.
  */
 final class Connection {

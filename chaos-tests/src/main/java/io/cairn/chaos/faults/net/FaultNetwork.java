@@ -18,16 +18,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * root. This class is thread-safe.
  *
  * <p>Each process listens at a private address. The other processes know it by a second address,
- * its <em>front</em>, where the proxy listens and forwards to the private address. The proxy asks
- * the kernel which process has connected to a front. Thus each directed pair of processes has its
- * own {@link Link}. A separate address for each pair is not possible, because the Raft log gives
- * all processes the same address for a coordinator.
+ * its <em>front</em>. The proxy listens at the front and forwards to the private address.
  *
- * <p>Faults between attached processes never affect the connections of other processes, such as the
- * test itself.
+ * <p>Each directed pair of processes has its own {@link Link}, so that a fault can affect a single
+ * pair. To choose the link for a new connection, the proxy asks the kernel which process has
+ * connected. It cannot tell the processes apart by giving each of them a different front, because
+ * they all read the same address for a coordinator from the Raft log.
  *
- * <p>The faults act on TCP streams, not on packets. Data that a cut link holds back arrives when
- * the link is healed. A lost packet appears as a delay. A connection attempt through a cut link
+ * <p>The proxy recognizes only the processes that were registered with {@code attach}. Faults
+ * between attached processes never affect the connections of other processes, such as the test
+ * itself.
+ *
+ * <p>The faults act on TCP streams, not on packets. The proxy forwards a stream in chunks, each of
+ * which is the result of one read from a socket. A cut link holds its chunks back until it is
+ * healed. A lost packet is simulated by delaying a chunk. A connection attempt through a cut link
  * waits, and is not refused.
  */
 public final class FaultNetwork implements AutoCloseable {
@@ -81,8 +85,8 @@ public final class FaultNetwork implements AutoCloseable {
     while (!listening.isClosed()) {
       try {
         Socket client = listening.accept();
-        // Identify the client right after accepting. A client that has already closed its socket
-        // cannot be identified, which does no harm.
+        // Identify the client right after accepting, because that is impossible once the client has
+        // closed its socket. If it has already done so, it counts as OUTSIDE, which does no harm.
         String from = ownerOf(client);
         Link there = link(from, to);
         Link back = link(to, from);

@@ -8,7 +8,8 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The two addresses of a process behind the proxy. Both have the same port.
+ * The two addresses of a process behind the proxy that injects network faults. Both addresses have
+ * the same port.
  *
  * @param bind the address at which the process listens
  * @param front the address at which the proxy listens, and which other processes use
@@ -19,10 +20,13 @@ public record FrontedAddress(HostPort bind, HostPort front) {
 
   private static final int HIGHEST_PORT = 32_000;
 
-  /** A process's number becomes the last byte of its IP addresses. */
+  /** Each process has a number, which becomes the last byte of both its IP addresses. */
   private static final int HIGHEST_NUMBER = 254;
 
-  /** Finds a port that is free on both loopback addresses of the process with this number. */
+  /**
+   * Returns the two loopback addresses of the process with this number, with a port that is free on
+   * both.
+   */
   public static FrontedAddress free(int number) throws IOException {
     if (number < 1 || number > HIGHEST_NUMBER) {
       throw new IllegalArgumentException("the process number is out of range: " + number);

@@ -5,14 +5,21 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One direction of the traffic between two processes. A link has a {@link LinkState}, which applies
- * to all its connections, and counts the data that it has affected. This class is thread-safe.
+ * One direction of the traffic between two processes, inside the proxy that injects network faults.
+ * The proxy forwards data in chunks, each of which is the result of one read from a socket.
+ *
+ * <p>A link's {@link LinkState} determines whether chunks are held back, delayed, lost or
+ * throttled. The state applies to all connections between the two processes. The link counts how
+ * often it has affected their traffic. This class is thread-safe.
  */
 public final class Link {
   /** The delay before a lost packet is sent again. This is Linux's minimum. */
   static final Duration RETRANSMISSION = Duration.ofMillis(200);
 
-  /** A chunk is lost at most this many times in a row, which delays it by three seconds. */
+  /**
+   * The maximum number of times in a row that a chunk is lost. That many losses delay the chunk by
+   * three seconds.
+   */
   private static final int MOST_LOSSES = 4;
 
   private final Random random;

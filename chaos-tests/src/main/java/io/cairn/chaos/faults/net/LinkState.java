@@ -3,13 +3,15 @@ package io.cairn.chaos.faults.net;
 import java.time.Duration;
 
 /**
- * Describes how a {@link Link} treats the data that passes through it.
+ * Describes how a {@link Link} treats the data that passes through it. The data passes in chunks,
+ * each of which is the result of one read from a socket.
  *
  * @param open whether data passes. A closed link holds data back and delivers it when the link
  *     opens again, just as TCP retransmits dropped packets.
  * @param delay the delay that is added to each chunk; chunks always keep their order
- * @param loss the probability that a chunk is lost, at least 0 and less than 1. A lost chunk is
- *     delayed by {@link Link#RETRANSMISSION}, and each further loss adds twice the previous delay.
+ * @param loss the probability that a chunk is lost, at least 0 and less than 1. A loss is simulated
+ *     by delaying the chunk by {@link Link#RETRANSMISSION}. Each further loss of the same chunk
+ *     adds twice the previous delay.
  * @param bytesPerSecond the bandwidth of each connection, or 0 for no limit
  */
 public record LinkState(boolean open, Duration delay, double loss, long bytesPerSecond) {

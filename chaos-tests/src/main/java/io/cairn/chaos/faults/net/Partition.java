@@ -28,17 +28,20 @@ public final class Partition {
     return cut(all, (from, to) -> side.contains(from) != side.contains(to));
   }
 
-  /** Separates two halves from each other, but leaves {@code bridge} connected to both. */
+  /**
+   * Splits all processes except {@code bridge} into two halves, and separates the halves. The
+   * bridge stays connected to both.
+   */
   public static Set<Pair> bridge(String bridge, List<String> all) {
     List<String> others = all.stream().filter(name -> !name.equals(bridge)).toList();
     return halves(others);
   }
 
   /**
-   * Arranges the processes in a ring in which each one receives only from the half of the ring that
-   * follows it. Each process thus receives from a different majority, counting itself. With an odd
-   * number of processes, no two can exchange messages in both directions, so they cannot agree on
-   * anything.
+   * Arranges the processes in a one-way ring. Of n processes, each receives only from the n/2
+   * processes (rounded down) that follow it in the ring. Together with the receiver, these form a
+   * majority, which is different for each receiver. If n is odd, no two processes can exchange
+   * messages in both directions, so they cannot agree on anything.
    */
   public static Set<Pair> majorityRing(List<String> all) {
     int others = all.size() / 2;

@@ -8,10 +8,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Forwards the bytes of one direction of one connection, using two threads. The first thread reads
- * chunks from the sender and notes when each is due. The second thread delivers them. The queue
- * between the threads is bounded. When it is full, the sender blocks, as it would on a full TCP
- * window.
+ * Forwards the bytes of one direction of a proxied TCP connection, using two threads. The first
+ * thread reads chunks from the sender, and asks the {@link Link} when each chunk is due to arrive.
+ * The second thread delivers each chunk at that time. The queue between the threads is bounded.
+ * When it is full, the sender blocks, as it would on a full TCP window.
  */
 final class Pump {
   private static final int CHUNK_BYTES = 16 * 1024;

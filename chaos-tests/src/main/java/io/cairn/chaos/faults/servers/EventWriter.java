@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes events to Kafka in real time, slightly out of order, and records when the broker
- * acknowledged each one. Of the topic's four partitions, two are busy, one is idle most of the
- * time, and one stays empty. The writer has its own thread, and any thread may call its methods.
+ * acknowledged each one. The writer sends one batch of events in each tick, about five times a
+ * second. Of the topic's four partitions, two are busy, one is idle most of the time, and one stays
+ * empty. The writer has its own thread, and any thread may call its methods.
  */
 public final class EventWriter implements AutoCloseable {
   /**
-   * The number of keys. Each key gets an event in every tick, and thus a result in every one-second
-   * window. The job therefore emits this many results per second.
+   * The number of keys. Each key gets an event in every tick. The job under test aggregates the
+   * events by key in one-second windows, so it emits this many results per second.
    */
   public static final int KEYS = 20;
 
@@ -37,7 +38,10 @@ public final class EventWriter implements AutoCloseable {
   /** The mostly idle partition gets an event in one out of this many ticks, or about every 30 s. */
   private static final int RARE_ONE_IN = 150;
 
-  /** The timeout is longer than any fault, because the producer must not give up on an event. */
+  /**
+   * The timeout is longer than any injected fault lasts, because the producer must not give up on
+   * an event.
+   */
   private static final String DELIVERY_TIMEOUT_MILLIS = "900000";
 
   /**

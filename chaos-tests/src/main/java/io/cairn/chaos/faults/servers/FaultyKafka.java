@@ -25,12 +25,14 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Kafka broker that can be made to fail. It holds the topics for events and results. The broker
- * has two listeners: jobs use the one behind the proxy, and the harness uses the other.
+ * A Kafka broker that can be made to fail. It holds the topics for a job's input events and for its
+ * results. The broker has two listeners. Jobs connect to one of them through a proxy that injects
+ * network faults. The test harness connects directly to the other.
  *
- * <p>The results topic is made read-only by requiring two in-sync replicas. Kafka never requires
- * more in-sync replicas than a topic has replicas. Therefore the topic has a second replica on a
- * broker that has been shut down permanently.
+ * <p>To make the results topic read-only, this class sets {@code min.insync.replicas} to 2 while
+ * only one replica is in sync. That would not work with a single replica, because Kafka caps the
+ * setting at the topic's number of replicas. Therefore the topic has a second replica, on a broker
+ * that has been shut down permanently.
  */
 public final class FaultyKafka implements FaultyServer {
   /** The topic from which the job reads its events. */
@@ -52,7 +54,10 @@ public final class FaultyKafka implements FaultyServer {
 
   private static final int RESULT_PARTITIONS = 2;
 
-  /** The quota of each throttled producer. It is about half of what a sink instance sends. */
+  /**
+   * The quota of each throttled producer. It is about half the rate at which one instance of the
+   * job's sink normally sends.
+   */
   private static final double THROTTLED_BYTES_PER_SECOND = 500;
 
   private static final Duration BOUND = Duration.ofMinutes(2);

@@ -18,15 +18,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A PostgreSQL server that can be made to fail. It holds the results table. The table has no unique
- * index, so that duplicate results are stored and can be detected.
+ * A PostgreSQL server that can be made to fail. It holds the table to which a job writes its
+ * results. Jobs connect through a proxy that injects network faults. The table has no unique index,
+ * so that duplicate results are stored and can be detected.
  */
 public final class FaultyPostgres implements FaultyServer {
   /** The name of the results table. */
   public static final String TABLE = "results";
 
   /**
-   * The bandwidth of each throttled connection. It is about a third of what a sink instance sends.
+   * The bandwidth of each throttled connection. It is about a third of the rate at which one
+   * instance of the job's sink normally sends.
    */
   private static final long THROTTLED_BYTES_PER_SECOND = 400;
 

@@ -11,8 +11,8 @@ import java.util.List;
  */
 public interface FaultyServer extends Closeable {
   /**
-   * The result for one key and one window: how many events there were, and the sum of their
-   * numbers.
+   * The result for one key and one window. Each input event has a serial number. The result holds
+   * the count of the window's events and the sum of their serial numbers.
    */
   record Result(String key, long startMillis, long count, long sum) {}
 
@@ -44,7 +44,10 @@ public interface FaultyServer extends Closeable {
   /** Returns all visible results, including duplicates. */
   List<Result> results() throws Exception;
 
-  /** Returns the results that became dead letters, including duplicates. */
+  /**
+   * Returns the results that this server refused and that the job therefore wrote as dead letters.
+   * The list includes duplicates.
+   */
   List<Result> deadLetters() throws Exception;
 
   /** Returns the key prefix of the results that this server always refuses. */

@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Holds a Kafka broker, a PostgreSQL server, the proxy in front of them, and the {@link
- * EventWriter}. This class is thread-safe.
+ * Holds the external servers of a chaos run: a Kafka broker and a PostgreSQL server. It also holds
+ * the proxy through which jobs reach them, and the {@link EventWriter} that writes the jobs' input
+ * to Kafka. This class is thread-safe.
  */
 public final class Servers implements Closeable {
   private final FaultNetwork network;
@@ -41,7 +42,7 @@ public final class Servers implements Closeable {
   /**
    * Starts both servers, but not the event writer.
    *
-   * @param directory the directory for the servers' data. It is made searchable for other users,
+   * @param directory the directory for the servers' data. Other users get permission to enter it,
    *     because PostgreSQL runs under its own account.
    */
   public static Servers start(Path directory, long seed) throws Exception {
@@ -92,8 +93,8 @@ public final class Servers implements Closeable {
   }
 
   /**
-   * Returns the mutable set of servers that have a fault now. A nemesis updates the set when it
-   * injects or heals a fault.
+   * Returns the mutable set of servers that have a fault now. The code that injects or heals a
+   * fault updates this set.
    */
   public Set<FaultyServer> faulty() {
     return faulty;
