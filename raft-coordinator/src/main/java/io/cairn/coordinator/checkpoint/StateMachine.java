@@ -19,8 +19,9 @@ public final class StateMachine {
   private StateMachine() {}
 
   /**
-   * Advances the clock by the batch's elapsed time, and then applies its events in order. It never
-   * throws.
+   * Applies a batch, which is the content of one log entry. It first advances the state's clock by
+   * the time that has elapsed since the previous batch, and then applies the batch's events in
+   * order. It never throws.
    */
   public static Step apply(ClusterState state, Batch batch) {
     ClusterState current = Clocks.advance(state, batch.elapsedMillis(), batch.wallMillis());

@@ -6,7 +6,7 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.List;
 
 /**
- * The result of applying a batch.
+ * The result of applying a batch, which is the list of events in one Raft log entry.
  *
  * @param next the state after the batch
  * @param outcomes the outcome of each event, in order

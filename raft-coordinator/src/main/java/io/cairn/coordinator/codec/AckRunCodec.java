@@ -22,13 +22,16 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Encodes many acks of one checkpoint as the columns of an {@link AckRun} message. A checkpoint of
- * 10,000 tasks has 10,000 acks that are nearly equal: they have the same job, attempt and id, and
- * one or two segments per agent. An ack takes about 25 bytes in columns, but about 250 bytes as a
- * separate message.
+ * Encodes a run of acks, which is many acks for the same checkpoint, as the columns of one {@link
+ * AckRun} message. Each ack names the segments, which are files in the blob store, that hold one
+ * task's snapshot.
  *
- * <p>Decoded acks share their paths and lists of paths. A state with 100,000 handles therefore
- * holds each path once per run, and not once per task.
+ * <p>A checkpoint of 10,000 tasks has 10,000 acks that are nearly equal. They have the same job,
+ * attempt number and checkpoint id. All the tasks of one agent share the same one or two segments.
+ * So an ack takes about 25 bytes in columns, but about 250 bytes as a separate message.
+ *
+ * <p>The decoded acks of a run share the objects for their segment paths and lists of paths. A
+ * state with 100,000 acks therefore holds each path once per run, and not once per task.
  */
 public final class AckRunCodec {
   private final AckRun.Builder out = AckRun.newBuilder();

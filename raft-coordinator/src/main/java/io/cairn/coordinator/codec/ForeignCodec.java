@@ -11,9 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Converts a checkpoint of another cluster to and from the form in which events and snapshots store
- * it. The checkpoint's snapshot handles are stored as an {@code AckRun}, because that encoding
- * names each segment only once.
+ * Converts a checkpoint that another cluster took to and from its stored form, which the Raft log
+ * and Raft snapshots use. The checkpoint has one handle per task, and each handle lists the files
+ * that hold the task's snapshot. The handles are stored as an {@code AckRun}, because that encoding
+ * writes each file's path only once.
  */
 final class ForeignCodec {
   private ForeignCodec() {}

@@ -17,7 +17,10 @@ import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles one job from its records in a snapshot. An instance is used once, by one thread. */
+/**
+ * Assembles one job's state while a Raft snapshot is read. The snapshot is a sequence of records,
+ * and stores each job as several of them. An instance is used once, by one thread.
+ */
 final class JobAssembly {
   private final JobState job;
   private @Nullable AttemptState attempt;
@@ -29,8 +32,8 @@ final class JobAssembly {
   private SegmentSet missing = SegmentSet.EMPTY;
 
   /**
-   * Starts with the job's main record. That record lacks the attempt, the checkpoints and the
-   * segments, which follow in separate records.
+   * Starts with the job's main record. Separate records follow for the job's newest deployment (its
+   * attempt), for its checkpoints, and for its snapshot files (its segments).
    */
   JobAssembly(JobState job) {
     this.job = job;

@@ -107,8 +107,8 @@ public final class MetadataCodec {
    * Decodes a file.
    *
    * @throws io.cairn.encoding.format.NewerFormatException if a newer release has written the file
-   * @throws IOException if the file is damaged. After either exception, the caller knows nothing
-   *     about the file's content
+   * @throws IOException if the file is damaged. After either exception, the caller must assume
+   *     nothing about which other files the checkpoint refers to
    */
   public static StoredMetadata decode(byte[] file) throws IOException {
     int end = file.length - Integer.BYTES;

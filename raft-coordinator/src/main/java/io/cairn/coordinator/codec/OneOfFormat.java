@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of a protobuf {@code oneof}. The value is one of several record types, and each type's
- * {@link Field} annotation gives its field number.
+ * The format of a protobuf {@code oneof}. The value is an instance of one of several Java record
+ * types, and each type's {@link Field} annotation gives its field number.
  */
 final class OneOfFormat implements ValueFormat {
   private final Map<Class<?>, Integer> fields = new HashMap<>();

@@ -8,8 +8,8 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import java.io.IOException;
 
 /**
- * Converts records to and from protobuf messages. Messages to agents use the same encoding as the
- * log. This class has no side effects, and any thread may call it.
+ * Converts Java records to and from protobuf messages. Messages to agents use the same encoding as
+ * the Raft log. This class has no side effects, and any thread may call it.
  */
 public final class RecordCodec {
   private static final int EXPECTED_BYTES = 256;
@@ -23,7 +23,10 @@ public final class RecordCodec {
     return out.toArray();
   }
 
-  /** Converts a record into the generated message class that is sent to agents. */
+  /**
+   * Converts a record into an instance of a class that protobuf has generated, so that it can be
+   * sent to agents.
+   */
   public static <M extends MessageLite> M encode(Object record, Parser<M> as) {
     try {
       return as.parseFrom(encode(record));
@@ -56,7 +59,10 @@ public final class RecordCodec {
     }
   }
 
-  /** Returns field 1 of a message, which holds the version in every version of a format. */
+  /**
+   * Returns the version number of a stored message. Every version of a format keeps that number in
+   * field 1.
+   */
   static int version(byte[] message) {
     return decode(Version.class, message).version();
   }

@@ -16,9 +16,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads a record as a protobuf message, with the field numbers from the {@link Field}
- * annotations of its components. The bytes are the same as those that the protobuf library would
- * write. The format of each type is derived once, by reflection. This class is immutable.
+ * Writes and reads a Java record as a protobuf message. The field numbers come from the {@link
+ * Field} annotations of the record's components. The bytes are the same as those that the protobuf
+ * library would write. The format of each type is derived once, by reflection. This class is
+ * immutable.
+ *
+ * <p>A component that is itself a record may be flattened. Its components then become fields of the
+ * outer message, instead of forming a nested message. "The message's record" always means the
+ * outermost record.
  */
 final class RecordFormat {
   private static final ClassValue<RecordFormat> ALL =
@@ -38,8 +43,8 @@ final class RecordFormat {
   record Leaf(
       int field, int slot, Getter getter, ValueFormat format, List<RecordComponent> components) {
     /**
-     * Returns whether the field may be written even before the cluster has reached the field's
-     * format level.
+     * Returns whether older releases may safely skip the field. Such a field may be written even
+     * before the whole cluster has switched to the format version that introduced it.
      */
     boolean isIgnorable() {
       return components.stream()
@@ -192,8 +197,8 @@ final class RecordFormat {
     }
 
     /**
-     * Returns a component's field number. If the list has fewer numbers than there are components,
-     * the remaining components are numbered consecutively after the list's last number.
+     * Returns a component's field number. If fewer numbers are given than there are components, the
+     * remaining components are numbered consecutively after the last given number.
      */
     private static int numberOf(int[] numbers, int component) {
       int last = numbers.length - 1;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the components of records and creates records, by reflection. */
+/** Uses reflection to create Java records and to read their components. */
 public final class Reflected {
   private Reflected() {}
 

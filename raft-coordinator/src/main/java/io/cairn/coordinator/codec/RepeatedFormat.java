@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of lists, sets and maps. Each element is written as its own field, except that numbers
- * use protobuf's packed encoding and share one field.
+ * The protobuf encoding of lists, sets and maps. Each element is written as its own field, except
+ * that numbers use protobuf's packed encoding and share one field.
  *
  * @param elements returns the elements of a collection
  * @param of builds the collection from its elements
@@ -72,7 +72,7 @@ record RepeatedFormat(
   }
 
   @Override
-  @SuppressWarnings("unchecked") // the method read created the list
+  @SuppressWarnings("unchecked") // the list was created by read()
   public Object finish(@Nullable Object read) {
     return of.apply(read == null ? List.of() : (List<Object>) read);
   }

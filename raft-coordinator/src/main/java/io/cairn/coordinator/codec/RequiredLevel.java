@@ -14,12 +14,15 @@ import java.lang.reflect.RecordComponent;
 import java.util.Map;
 
 /**
- * The format level that a cluster must have before an event may be written. It is the highest
- * {@link Field#level} among the event's type and all the fields, enum constants and settings that
- * would be written. A field that is absent or {@link Field#ignorable} requires no level.
+ * The format level that a cluster must have before an event may be written to the Raft log. The
+ * format level is the version of the stored formats that the whole cluster has agreed to use.
  *
- * <p>The level is computed by reflection for each event, which is fast enough for commands but not
- * for acks. This class has no side effects.
+ * <p>The event's type requires a {@link Field#level}, and so does each field, enum constant and
+ * setting that would be written. The event requires the highest of these levels. A field that is
+ * absent or {@link Field#ignorable} requires no level.
+ *
+ * <p>The level is computed by reflection for each event, which is fast enough for users' commands,
+ * but too slow for the many acks of checkpoints. This class has no side effects.
  *
  * @param feature the feature that requires the level, described for users; empty if the level is 1
  */
@@ -32,7 +35,10 @@ public record RequiredLevel(int level, String feature) {
     return ofKind(event.getClass()).max(ofValue(TypeFormats.of(event.getClass(), null), event));
   }
 
-  /** Returns the level that every record of this type requires, whatever its fields hold. */
+  /**
+   * Returns the level that every instance of this Java record type requires, whatever its fields
+   * hold.
+   */
   public static RequiredLevel ofKind(Class<?> kind) {
     return declared(kind, kind.getSimpleName());
   }
@@ -71,7 +77,8 @@ public record RequiredLevel(int level, String feature) {
         highest = highest.max(ofValue(repeated.element(), element));
       }
     } else if (value instanceof Event.AckRun run) {
-      for (Ack ack : run.acks()) { // a run's columns hold the fields of the two records below
+      // an AckRun has no annotated fields, so the two records in each ack are checked instead
+      for (Ack ack : run.acks()) {
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotHandle.class), ack.handle()));
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotStats.class), ack.stats()));
       }

@@ -21,13 +21,15 @@ import io.cairn.protocol.FormatLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a state from the records of a snapshot. An instance is used once, by one thread. It throws
- * IllegalArgumentException for invalid records.
+ * Builds the replicated state from a Raft snapshot, which is a sequence of records. An instance is
+ * used once, by one thread. It throws IllegalArgumentException for invalid records.
  */
 final class SnapshotReader {
   /**
-   * The version that snapshots have from format level 2 on. Releases from before format levels
-   * existed do not know this version, and therefore refuse such snapshots.
+   * The version in a snapshot's header once the cluster has format level 2 or higher. The format
+   * level is the version of the stored formats that the whole cluster has agreed to use. Releases
+   * that are older than format levels do not know this header version, and therefore refuse such
+   * snapshots.
    */
   static final int VERSION = 2;
 

@@ -22,17 +22,20 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Writes and reads the records of a snapshot. Each record is a message that is preceded by its
- * length as a varint. The message has a single field, whose number tells the record's type.
+ * Writes and reads the records of a Raft snapshot. Each record is a protobuf message that is
+ * preceded by its length as a varint. The message has a single field, whose number tells the
+ * record's type.
  *
- * <p>The first record is a header, and the last is an end marker. Each job is followed by its
- * attempt, the attempt's tasks, its checkpoints with their task rows, and its segments.
+ * <p>The first record is a header, and the last is an end marker. The record of a job is followed
+ * by the records of its parts. First comes the job's attempt, which is its newest deployment, with
+ * one record per task. Then come the job's checkpoints, each with one record per task. Last come
+ * the job's segments, which are its snapshot files in the blob store.
  */
 @Reserved("12 to 16, 20 to 29")
 final class SnapshotRecords {
   /**
-   * The maximum size of a record. The limit is many times the size of the largest attempt, which
-   * has 10,000 placements of up to 60 bytes each.
+   * The maximum size of a record. The limit is many times the size of the largest record of an
+   * attempt, which names the agent of each of 10,000 tasks in up to 60 bytes.
    */
   static final int MAX_BYTES = 16 << 20;
 
@@ -59,7 +62,10 @@ final class SnapshotRecords {
 
   private SnapshotRecords() {}
 
-  /** The fields that exist once per cluster. Format level 1 is stored as 0. */
+  /**
+   * The fields that exist once per cluster. The format level is the version of the stored formats
+   * that the cluster uses. Level 1 is stored as 0.
+   */
   @Field(1)
   record Header(
       @Field(1) int version,
@@ -73,8 +79,8 @@ final class SnapshotRecords {
       @Field(value = 9, level = 2) int formatLevel) {}
 
   /**
-   * A job's condemned segments, which are waiting to be deleted, and its segments that are missing
-   * from the blob store.
+   * Two lists of a job's segments. The condemned segments are waiting to be deleted. The missing
+   * segments are needed, but are lost from the blob store.
    */
   @Field(9)
   record Segments(

@@ -12,9 +12,12 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes a state as the records of a snapshot. An instance is used once, by one thread. */
+/**
+ * Writes the replicated state as the sequence of records that makes up a Raft snapshot. An instance
+ * is used once, by one thread.
+ */
 final class SnapshotWriter {
-  /** The maximum number of paths in one record. A path has about 100 bytes. */
+  /** The maximum number of file paths in one record. A path has about 100 bytes. */
   private static final int PATHS_PER_RECORD = 1_000;
 
   private final OutputStream out;
@@ -26,8 +29,8 @@ final class SnapshotWriter {
 
   /** Writes all records except the end marker, and returns their number. */
   long write(ClusterState state) throws IOException {
-    // Format level 1 is not written, so that releases from before format levels existed can still
-    // read the snapshot.
+    // The format level is the version of the stored formats that the cluster uses. Level 1 is not
+    // written, so that releases that are older than format levels can still read the snapshot.
     int format = state.members().format();
     int level = format == FormatLevel.FIRST ? 0 : format;
     put(

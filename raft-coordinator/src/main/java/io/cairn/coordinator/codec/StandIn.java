@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Maps a type to a substitute record that is stored in its place. A substitute is needed if the
- * type's components differ from its stored fields.
+ * Maps a type to a Java record that is stored in its place, called its substitute. A substitute is
+ * needed if the fields that the type has in memory differ from the fields that must be stored.
  *
  * @param type the substitute's type
  * @param to converts a value to its substitute
@@ -39,10 +39,11 @@ record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Obje
   }
 
   /**
-   * The stored form of the attempts of a job's failover regions.
+   * The substitute for {@link RegionAttempts}, which records the deployment (the attempt) in which
+   * each failover region of a job last started.
    *
-   * @param whole the attempt of the regions that are not listed, or NONE if all regions started
-   *     with the current attempt
+   * @param whole the attempt of the regions that are not listed in {@code apart}, or NONE if all
+   *     regions started with the current attempt
    */
   record Regions(@Field(11) Attempt whole, @Field(12) List<Region> apart) {
     record Region(@Field(1) int region, @Field(2) Attempt attempt, @Field(3) boolean down) {}

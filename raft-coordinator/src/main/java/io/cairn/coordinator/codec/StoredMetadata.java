@@ -17,15 +17,16 @@ import java.util.List;
  * @param job the job's id in that cluster
  * @param spec the job's specification
  * @param checkpoint the checkpoint's id
- * @param attempt the attempt that took it
- * @param kind why it was requested
+ * @param attempt the number of the job's deployment that took the checkpoint
+ * @param kind why the checkpoint was requested
  * @param requestedWallMillis the time of the request, for display
- * @param handles one handle per task, in task order
- * @param floors the values of the id counters. Another cluster that restores the checkpoint must
- *     allocate its ids above these values
+ * @param handles one handle per task, in task order. A handle says where the task's snapshot is
+ *     stored
+ * @param floors the newest ids that the cluster had allocated. Another cluster that restores the
+ *     checkpoint must allocate its ids above these values
  * @param savepoint the savepoint's name; empty for other checkpoints. In a savepoint, the paths in
- *     the handles are relative to this file's directory. In other checkpoints, they are relative to
- *     the job's root
+ *     the handles are relative to the directory of the metadata file. In other checkpoints, they
+ *     are relative to the job's root directory
  */
 public record StoredMetadata(
     @Field(1) int version,

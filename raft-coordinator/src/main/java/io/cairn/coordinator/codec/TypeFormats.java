@@ -20,7 +20,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the {@link ValueFormat} for the type of a record component. */
+/**
+ * Chooses how a component of a Java record is encoded in protobuf. The component's type determines
+ * its {@link ValueFormat}.
+ */
 final class TypeFormats {
   private static final ValueFormat.Texts PATHS =
       new ValueFormat.Texts(path -> ((SegmentPath) path).bytes(), SegmentPath::new);
@@ -92,8 +95,8 @@ final class TypeFormats {
 
   /**
    * Returns the format of a record, which is normally stored as a message. The exception is a
-   * record with a single component that has no annotation, such as an id. Such a record is stored
-   * as the value of that component.
+   * record that only wraps one value, as an id does, and whose single component has no {@link
+   * Field} annotation. Such a record is stored as the value of that component.
    */
   private static ValueFormat ofRecord(Class<?> type, @Nullable Field field) {
     StandIn other = StandIn.of(type);

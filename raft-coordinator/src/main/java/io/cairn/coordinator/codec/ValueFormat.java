@@ -20,8 +20,8 @@ interface ValueFormat {
   /**
    * Reads the value that follows the tag.
    *
-   * @param before this method's result for the previous occurrence of a repeated field, or null for
-   *     the first occurrence
+   * @param before what this method returned when the same field last occurred in the message, or
+   *     null if this is the field's first occurrence
    * @throws IllegalArgumentException when the value is out of bounds
    */
   Object read(CodedInputStream in, int tag, @Nullable Object before) throws IOException;

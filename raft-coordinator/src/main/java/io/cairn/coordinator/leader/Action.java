@@ -17,18 +17,28 @@ public sealed interface Action {
   /** Proposes an event to the log. */
   record Propose(ActionKey key, Event event) implements Action {}
 
-  /** Advances the state's elapsed time with a log entry that has no events. */
+  /**
+   * Writes a log entry without events. Its only effect is to advance the clock in the replicated
+   * state, which measures timeouts.
+   */
   record Tick(ActionKey key) implements Action {}
 
-  /** Writes the pending metadata of a COMMITTING checkpoint, and then records that in the log. */
+  /**
+   * Writes the metadata file of a fully acknowledged checkpoint under a temporary name, the pending
+   * name. It then records in the log that the file is durable.
+   */
   record WritePending(ActionKey key, JobId job, CheckpointId checkpoint) implements Action {}
 
-  /** Publishes a COMPLETED checkpoint by renaming its pending metadata file. */
+  /**
+   * Publishes a COMPLETED checkpoint by renaming its metadata file from the pending name to the
+   * final name.
+   */
   record Publish(ActionKey key, JobId job, CheckpointId checkpoint) implements Action {}
 
   /**
-   * Deletes condemned files, which are files that no checkpoint needs any more. It deletes the
-   * metadata before the segments, and then records the deletion in the log.
+   * Deletes files that no checkpoint needs any more. It deletes the metadata files first, and then
+   * the segments, which are the files with snapshot data. Finally it records the deletion in the
+   * log.
    */
   record Delete(
       ActionKey key, JobId job, List<CheckpointId> checkpoints, List<SegmentPath> segments)

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Identifies an action. At most one action per key runs at a time, and failures are counted per
- * key.
+ * Identifies an action of the leader, such as requesting a checkpoint or deleting files. At most
+ * one action per key runs at a time, and failures are counted per key.
  *
  * @param kind the kind of action
  * @param subject the job, checkpoint or agent that the action concerns, as text

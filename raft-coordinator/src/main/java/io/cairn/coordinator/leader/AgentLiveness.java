@@ -16,7 +16,10 @@ import java.util.function.LongSupplier;
  * local to the process and never replicated. The session server writes it, and the leader's loop
  * reads it.
  *
- * <p>This class is thread-safe. It holds one row per agent id.
+ * <p>This class is thread-safe. It holds one entry per agent id.
+ *
+ * <p>An incarnation is one run of an agent's process. A format level is a version of the stored
+ * formats.
  */
 public final class AgentLiveness {
   /**
@@ -31,8 +34,8 @@ public final class AgentLiveness {
   /**
    * The status of an agent according to its last heartbeat.
    *
-   * @param stuckTasks the number of slots held by user code that keeps running although its attempt
-   *     is over
+   * @param stuckTasks the number of slots that are still occupied by the user code of tasks that
+   *     should have stopped
    * @param diskFull whether its disk is full or was full recently
    * @param kept the snapshots on its disk
    */
@@ -61,9 +64,9 @@ public final class AgentLiveness {
   }
 
   /**
-   * Reports that this process started {@code times} slower than it would on an idle machine. Until
-   * the gaps between the agents' messages have been measured, the agents are assumed to be equally
-   * slow.
+   * Reports that this process took {@code times} times as long to start as it would on an idle
+   * machine. Until the gaps between the agents' messages have been measured, the agents are assumed
+   * to be slowed down by the same factor.
    */
   public void startedSlower(double times) {
     pauses.startedSlower(times, nanoClock.getAsLong());
@@ -83,8 +86,8 @@ public final class AgentLiveness {
   }
 
   /**
-   * Returns how long a healthy agent may go without a message, judging by the recent gaps between
-   * messages. The result is at least one second.
+   * Returns how long a healthy agent may stay silent, judging by the recent gaps between messages.
+   * The result is at least one second.
    */
   public long silenceMillis() {
     return TimeUnit.NANOSECONDS.toMillis(pauses.nanos(nanoClock.getAsLong()));

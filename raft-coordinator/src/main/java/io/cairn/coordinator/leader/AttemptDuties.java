@@ -20,15 +20,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the start of attempts. A job without a live attempt gets one when its restart delay is
- * over, none of its checkpoints is COMMITTING, no agent is in doubt, and there are enough slots.
+ * Plans the start of attempts. An attempt is one deployment of a job, and each restart begins a new
+ * one. A waiting job gets a new attempt when four conditions hold: its restart delay is over, none
+ * of its checkpoints is COMMITTING, no agent is in doubt, and there are enough slots.
  *
  * <p>An agent is in doubt if it is REGISTERED but this leader gets no messages from it. Waiting for
- * it is worthwhile: within one lease, it either reconnects with its tasks' local state or is
- * declared lost.
+ * such an agent is worthwhile, because it may reconnect with its tasks' local state. The wait is
+ * short, because otherwise the agent is declared lost when its lease expires.
  *
- * <p>A job may be HELD because files of its checkpoint are lost. Such a job is restarted when an
- * agent that has a local copy of the state comes back.
+ * <p>A job has the status HELD if it cannot restart, for example because files of its checkpoint
+ * are lost. Such a job is restarted when an agent that has a local copy of the state comes back.
  */
 final class AttemptDuties {
   /**
@@ -74,8 +75,9 @@ final class AttemptDuties {
 
   /**
    * Places the job's tasks. It avoids agents with a full disk and agents that cannot reach each
-   * other, because the job would keep failing there. It uses such agents anyway if the others have
-   * too few slots, or if agents have local copies of the job's state.
+   * other, because the job would keep failing there. There are two exceptions. Such agents are used
+   * if the other agents have too few slots. They are also used if any agent has a local copy of the
+   * job's state.
    */
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, List<AgentState> present, boolean kept) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Checks the file that says which cluster owns a blob store's root.
  *
  * <p>Two clusters with the same root would delete each other's checkpoints. So the owner is checked
- * before metadata is written and before files are deleted. An operator who gives a root to another
- * cluster must stop the old cluster first.
+ * before metadata is written and before files are deleted. An administrator who gives a root to
+ * another cluster must stop the old cluster first.
  *
  * <p>This class is thread-safe, and its methods block on the store.
  */
@@ -24,9 +24,9 @@ public final class BlobOwnership {
   public static final String PATH = StoreOwner.PATH;
 
   /**
-   * How long the owner is cached. Caching adds little risk. Even without it, a slow file system can
-   * delay a write for longer than this after the check. Also, the owner changes only if a person
-   * changes it.
+   * How long the owner is cached. Caching adds little risk, for two reasons. First, even without a
+   * cache, a slow file system can put more time than this between the check and the write. Second,
+   * the owner changes only if a person changes it.
    */
   static final Duration REMEMBERED = Duration.ofSeconds(5);
 
@@ -61,7 +61,8 @@ public final class BlobOwnership {
   }
 
   /**
-   * Claims the root if it has no owner, and checks that it belongs to this cluster.
+   * Makes this cluster the owner if the root has none, and then checks that the root belongs to
+   * this cluster.
    *
    * @throws ForeignStoreException if it belongs to another cluster
    * @throws IOException if the owner cannot be determined now

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans the checkpoints of one job. It requests them when they are due, has their metadata written,
  * and aborts them when they time out.
+ *
+ * <p>An attempt is one deployment of a job, and each restart begins a new one.
  */
 final class CheckpointDuties {
   /**
@@ -57,7 +59,8 @@ final class CheckpointDuties {
   }
 
   /**
-   * Aborts a checkpoint that is being salvaged, once the time to wait for its uploads has run out.
+   * Aborts a checkpoint whose attempt has failed, once the job has waited long enough for the
+   * checkpoint's remaining uploads.
    */
   private static void endSalvage(Plan.Builder plan, JobState job, CheckpointState open) {
     if (plan.isDue(job.budget().notBeforeElapsedMillis())) {
@@ -105,9 +108,9 @@ final class CheckpointDuties {
   }
 
   /**
-   * Requests the checkpoint that is due, if any. A checkpoint that ends the attempt is requested
-   * only when no other checkpoint is in progress, because ending the attempt would abort those
-   * checkpoints.
+   * Requests the checkpoint that is due, if any. Some kinds of checkpoint end the attempt, for
+   * example the one for a rescale. Such a checkpoint is requested only when no other checkpoint is
+   * in progress, because ending the attempt would abort the others.
    */
   private static void request(Plan.Builder plan, JobState job) {
     if (job.status() == JobStatus.RUNNING && job.scale().wish() != null) {
@@ -141,8 +144,8 @@ final class CheckpointDuties {
   }
 
   /**
-   * Returns whether it is time to retry stopping the job, after the savepoint for the stop was
-   * aborted.
+   * Returns whether it is time to try again to stop the job with a savepoint, after an earlier
+   * savepoint for this stop was aborted.
    */
   private static boolean stopsAgain(Plan.Builder plan, JobState job) {
     JobSavepoints.Stop stop = job.savepoints().stop();

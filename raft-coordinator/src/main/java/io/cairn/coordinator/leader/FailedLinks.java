@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Records which agents cannot connect to which other agents, according to their heartbeats. This
- * class is thread-safe, and holds one row per agent.
+ * class is thread-safe, and holds one entry per agent.
  */
 public final class FailedLinks {
   /**

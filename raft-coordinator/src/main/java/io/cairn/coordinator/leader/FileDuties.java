@@ -8,9 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Plans the work on one job's files: publishing completed checkpoints and deleting condemned files.
- * Each job has at most one publication and one deletion at a time, so that no job takes all threads
- * of the blob store's pools.
+ * Plans the work on one job's files. It publishes each completed checkpoint, which means renaming
+ * its metadata file to the final name. It also deletes the metadata files and segments that no
+ * checkpoint needs any more. A segment is a file in the blob store that holds snapshot data of
+ * tasks.
+ *
+ * <p>Each job has at most one publication and one deletion at a time, so that no job takes all the
+ * threads that work on the blob store.
  */
 final class FileDuties {
   /**

@@ -18,12 +18,15 @@ public final class JobLog {
   private static final int LINES_OF_JOB = 500;
 
   /**
-   * The size limit for all jobs together. The jobs whose logs were used least recently lose their
-   * lines first.
+   * The size limit for the logs of all jobs together. It is enforced by dropping lines. The jobs
+   * whose logs were used least recently lose their lines first.
    */
   private static final int MAX_CHARACTERS = 16 << 20;
 
-  /** The overhead that is counted for each line in addition to its text. */
+  /**
+   * The number of characters that is added to the size of each line, to account for its memory
+   * overhead.
+   */
   private static final int LINE_COSTS = 100;
 
   private final Map<JobId, Deque<Line>> jobs = new LinkedHashMap<>(16, 0.75f, true);

@@ -14,10 +14,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the unanswered requests of users who want to know which job a jar defines. Such a request
- * is called a question. An agent answers each question by loading the jar, because user code never
- * runs in a coordinator. A question is sent to one agent at a time, and to another agent if no
- * answer comes. The questions exist only in the leader's memory. This class is thread-safe.
+ * Holds the unanswered questions of users. A question is a request to describe the job that a jar
+ * defines. Answering it means loading the jar, and user code never runs in a coordinator. So an
+ * agent, which is a worker process, answers instead. A question is sent to one agent at a time, and
+ * to another agent if no answer comes. The questions exist only in the leader's memory. This class
+ * is thread-safe.
  */
 public final class JobPlans {
   /**

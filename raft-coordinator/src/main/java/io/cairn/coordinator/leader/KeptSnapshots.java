@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Lists the tasks for which an agent has a local copy of the newest completed snapshot, according
- * to the agent's heartbeat. The list covers only jobs that are not running. This class is
- * immutable.
+ * Lists the task snapshots that an agent has on its local disk, as reported in its heartbeat. For
+ * each job, only snapshots from the newest completed checkpoint are listed. The list covers only
+ * jobs that are not running. This class is immutable.
  */
 public record KeptSnapshots(Map<JobId, Of> jobs) {
   /** The value for an agent that has reported no snapshots. */

@@ -12,13 +12,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's main loop. It runs one iteration, called a {@link #turn}, whenever an entry was
- * applied, an action has ended or a timer is due. In each turn it asks the {@link Reconciler} what
- * to do. The loop runs on every coordinator, but is idle unless that coordinator is the leader.
+ * The leader's main loop. It runs one iteration, called a {@link #turn}, whenever a log entry has
+ * been applied, a timer is due, or a piece of work that the loop started has ended. In each turn it
+ * asks the {@link Reconciler} what to do. The loop runs on every coordinator, but is idle unless
+ * that coordinator is the leader.
  *
  * <p>One thread runs all turns. That is the loop's own thread after {@link #start}, or the caller's
- * thread in a simulation. Other threads only post to its mailbox. The loop never blocks on the log
- * or the blob store, so timeouts still fire while the store hangs.
+ * thread in a simulation. Other threads only post tasks to the loop's mailbox. The loop never
+ * blocks on the log or the blob store, so timeouts still fire while the store hangs.
  */
 public final class LeaderLoop implements AutoCloseable {
   private static final long STOP_MILLIS = 2_000;
@@ -40,7 +41,8 @@ public final class LeaderLoop implements AutoCloseable {
   record Latest(ClusterState state, long nanos) {}
 
   /**
-   * Creates a loop that is not subscribed or running yet.
+   * Creates the loop. It does not run, and hears of no changes to the replicated state, until
+   * {@link #start} is called.
    *
    * @param store the blob store, which the caller must close after this loop
    * @param threads the threads for work on the store; they are closed with this loop
@@ -63,15 +65,16 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   /**
-   * Sets the source of upload errors and connection failures. It must be called before {@link
-   * #start}.
+   * Sets the object that the loop asks for the agents' upload errors and connection failures. This
+   * method must be called before {@link #start}.
    */
   public void ask(AgentTroubles known) {
     troubles = known;
   }
 
   /**
-   * Subscribes to the replica and starts the loop's thread. It may be called only once.
+   * Subscribes to changes of the replicated state and of the leadership, and starts the loop's
+   * thread. It may be called only once.
    *
    * @param faults the handler that halts the coordinator if a turn throws, because a leader whose
    *     loop has stopped would do no work
@@ -84,7 +87,7 @@ public final class LeaderLoop implements AutoCloseable {
     listenToLeadership();
   }
 
-  /** Subscribes to the state. It may be called only once. */
+  /** Subscribes to changes of the replicated state. It may be called only once. */
   public void listenToState() {
     replicated.subscribe(
         new AppliedListener() {
@@ -123,8 +126,8 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   /**
-   * Waits up to {@code waitMillis} for a signal or a task in the mailbox, and then starts the
-   * actions that are due.
+   * Waits up to {@code waitMillis} until the state changes or a task is posted to the mailbox, and
+   * then starts the work that is due.
    *
    * @return the milliseconds after which the next turn is due even if nothing happens
    */

@@ -12,7 +12,8 @@ import org.pcollections.PSet;
  * What a leader remembers in addition to the replicated state. It is forgotten when the leadership
  * ends. Losing it only causes repeated work, and never a wrong result. This class is immutable.
  *
- * @param underWay the actions that have begun and not ended
+ * @param underWay the leader's actions, such as writing or deleting a file, that have begun and not
+ *     ended
  * @param failures the actions that failed and will be retried
  * @param published the completed checkpoints whose {@code _metadata} file is known to exist
  */
@@ -78,7 +79,10 @@ record LeaderMemory(
     return new LeaderMemory(underWay, failures, kept);
   }
 
-  /** Forgets failures whose retry was due long ago, because those actions are no longer needed. */
+  /**
+   * Forgets the failures whose retry was due long ago. If such an action has not been retried by
+   * now, it is no longer needed.
+   */
   LeaderMemory withoutOldFailures(long nowMillis) {
     PMap<ActionKey, Retry> kept = failures;
     for (var failure : failures.entrySet()) {

@@ -3,10 +3,11 @@ package io.cairn.coordinator.leader;
 /**
  * The part of the configuration that the leader uses.
  *
- * @param leaseMillis the minimum time without a message before an agent is declared lost. It must
- *     be longer than an election and a reconnection take together
- * @param longestLeaseMillis the upper limit of the lease, which is extended when messages arrive
- *     late; see {@link io.cairn.process.Patience}
+ * @param leaseMillis the normal length of an agent's lease, which is the time that the agent may
+ *     stay silent before it is declared lost. It must be longer than a Raft election plus the
+ *     agent's reconnection
+ * @param longestLeaseMillis the length up to which the lease is extended when messages arrive late;
+ *     see {@link io.cairn.process.Patience}
  */
 public record LeaderSettings(long leaseMillis, long longestLeaseMillis) {
   /** Checks that the lease is at least 100 ms. */

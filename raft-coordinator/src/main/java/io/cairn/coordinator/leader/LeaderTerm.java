@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One term of leadership, with its {@link LeaderMemory} and its running actions. Only the leader's
+ * Runs the leader's actions during one Raft term, and holds the {@link LeaderMemory} of that term.
+ * An action is one piece of work, such as proposing an event or deleting files. Only the leader's
  * thread may use this class. Results from other threads are posted to that thread, and are ignored
  * once the term is over.
  */

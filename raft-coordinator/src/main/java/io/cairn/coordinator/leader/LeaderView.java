@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of everything that the leader's decisions depend on.
  *
  * @param state the replicated state
- * @param sinceBatchMillis the monotonic time since the last batch was applied here, or since this
- *     leader became ready
+ * @param sinceBatchMillis the monotonic time since this coordinator last applied a log entry, or
+ *     since it became the leader if that is later
  * @param nowMillis this leader's monotonic clock, which times its retries
  * @param agents the status of this leader's contact with each REGISTERED agent
- * @param leaseMillis how long an agent may go without a message
+ * @param leaseMillis how long an agent may stay silent before it is declared lost
  * @param graceMillis the remaining grace period, during which a new leader declares no agent lost
  * @param mayHandOver whether the leadership may be transferred; false if that was tried recently
  * @param troubles the upload errors and connection failures that agents report
@@ -55,7 +55,10 @@ record LeaderView(
     agents = Map.copyOf(agents);
   }
 
-  /** Returns the leader's estimate of the cluster's current elapsed time. */
+  /**
+   * Returns the leader's estimate of the cluster's current elapsed time. That is the clock in the
+   * replicated state, plus the time since a log entry last advanced that clock.
+   */
   long elapsedMillis() {
     return state.elapsedMillis() + sinceBatchMillis;
   }
@@ -65,8 +68,9 @@ record LeaderView(
   }
 
   /**
-   * Returns the number of occupied slots per agent, excluding the slots of the given job. Slots
-   * held by stuck user code count as occupied, even if that code belongs to the given job.
+   * Returns the number of occupied slots per agent, excluding the slots of the given job. A slot
+   * also counts as occupied if the user code of a stopped task is stuck in it, even if that task
+   * belongs to the given job.
    */
   Map<AgentId, Integer> takenExcept(JobId job) {
     SortedMap<AgentId, Integer> taken = new TreeMap<>(Slots.usedExcept(state, job));

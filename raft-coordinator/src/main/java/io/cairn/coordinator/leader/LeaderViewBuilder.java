@@ -18,21 +18,23 @@ import java.util.function.Supplier;
  * Builds a {@link LeaderView} from the clocks and the agents' heartbeats. An instance is created
  * when the leader becomes ready.
  *
- * <p>An agent's lease runs only while this leader could have received its messages. It does not run
- * before the leader was ready, while this process was paused, or before the agent registered. Only
- * the leader's thread may use this class.
+ * <p>An agent is declared lost if it stays silent for longer than its lease. Silence counts only
+ * while this leader could have received the agent's messages. So the time before the leader was
+ * ready does not count, and neither does the time before the agent registered. The count also
+ * restarts after this process has been paused. Only the leader's thread may use this class.
  */
 final class LeaderViewBuilder {
   /**
-   * If the gap between two turns of the leader's loop is longer than this, the process was paused,
-   * because turns normally come at least every {@link Plan#MAX_WAKE_MILLIS}. The messages that
-   * agents sent during the pause are then still unread in the sockets.
+   * If the gap between two iterations of the leader's loop is longer than this, the process must
+   * have been paused. The loop normally runs at least every {@link Plan#MAX_WAKE_MILLIS}. The
+   * messages that agents sent during the pause are then still unread in the sockets.
    */
   private static final long STOOD_STILL_MILLIS = 2 * Plan.MAX_WAKE_MILLIS;
 
   /**
-   * An agent that looks for a new leader waits three times: for the connection, the hello and the
-   * welcome.
+   * How many times an agent waits for the network while it opens a session with a new leader. It
+   * waits for the connection to open, for its first message to be delivered, and for the leader's
+   * reply.
    */
   private static final int WAITS_PER_SESSION = 3;
 
@@ -131,9 +133,9 @@ final class LeaderViewBuilder {
   }
 
   /**
-   * Returns the lease, which is extended if machines are so busy that messages arrive late. A new
-   * leader has not yet measured the delays of the agents' messages, so the delays between the
-   * coordinators are taken into account too.
+   * Returns the length of the lease. The configured length is extended if machines are so busy that
+   * messages arrive late. A new leader has not yet measured the delays of the agents' messages, so
+   * the delays between the coordinators are taken into account too.
    */
   private long leaseMillis() {
     long extraMillis = WAITS_PER_SESSION * lateness.get().extra().toMillis();
@@ -156,7 +158,8 @@ final class LeaderViewBuilder {
 
   /**
    * Returns when this leader first saw the agent's registration. The lease starts no earlier than
-   * this, because the registration appears in the log before the agent's session begins.
+   * this. Otherwise a new agent could look silent, because its registration appears in the log
+   * before its session begins.
    */
   private long registeredNanos(AgentState agent) {
     Registered known = registered.get(agent.id());

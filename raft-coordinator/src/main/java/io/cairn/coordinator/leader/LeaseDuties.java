@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Declares agents lost when their leases have expired.
+ * Declares agents lost when their leases have expired, which means that they have been silent for
+ * too long.
  *
  * <p>If fewer than half of the agents are in contact, the leader suspects its own network. It then
  * transfers the leadership before it declares any agent lost. A new leader that has not heard from
@@ -17,8 +18,8 @@ import java.util.List;
  */
 final class LeaseDuties {
   /**
-   * With this many agents or fewer, missing agents do not suggest that the leader's own network has
-   * failed.
+   * If the cluster has this many agents or fewer, the leader never suspects its own network when
+   * agents fall silent.
    */
   private static final int FEW_AGENTS = 2;
 

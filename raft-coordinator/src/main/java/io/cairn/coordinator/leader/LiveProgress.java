@@ -24,8 +24,8 @@ import java.util.function.BiPredicate;
  */
 public final class LiveProgress implements AgentTroubles {
   /**
-   * The maximum number of tasks whose progress is stored. 65,536 rows of about 100 bytes take 6.5
-   * MB.
+   * The maximum number of tasks whose progress is stored. Each task takes about 100 bytes, so the
+   * total is at most 6.5 MB.
    */
   public static final int MAX_ROWS = 1 << 16;
 
@@ -103,12 +103,15 @@ public final class LiveProgress implements AgentTroubles {
     return tasks;
   }
 
-  /** Returns the users' unanswered questions about which job a jar defines. */
+  /** Returns the users' unanswered requests to describe the job that a jar defines. */
   public JobPlans plans() {
     return plans;
   }
 
-  /** Returns the recent history of each job's progress. It is kept when the leader changes. */
+  /**
+   * Returns the recent history of each job's progress. Unlike the other information here, it is not
+   * cleared when the leader changes.
+   */
   public RecentPaces paces() {
     return paces;
   }

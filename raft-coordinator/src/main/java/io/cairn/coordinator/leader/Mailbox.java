@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The queue through which other threads reach the leader's thread. It holds at most one task per
- * running action and per change of leadership, so it is bounded. Repeated signals count as one.
+ * The queue through which other threads reach the leader's thread. They can post a task for that
+ * thread to run, or send a signal that only wakes it. Repeated signals count as one.
+ *
+ * <p>The queue is bounded, because a task is posted only when one of the leader's actions ends or
+ * the leadership changes.
  */
 final class Mailbox {
   private final ArrayDeque<Runnable> letters = new ArrayDeque<>();

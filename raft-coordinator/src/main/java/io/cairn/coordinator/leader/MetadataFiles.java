@@ -12,23 +12,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Writes, publishes and deletes the metadata files of checkpoints in the blob store.
+ * Writes, publishes and deletes the metadata files of checkpoints in the blob store. A file is
+ * first written as {@code _metadata.pending}. Publishing renames it to {@code _metadata}, which is
+ * the name that a restore reads.
  *
- * <p>Any leader may repeat any method at any time with the same arguments. Repeating a write is
- * safe because the bytes depend only on the replicated state. Repeating a deletion is safe because
- * the log has already marked the files as no longer needed. This class is thread-safe, and its
- * methods block on the store.
+ * <p>The current leader or a former one may repeat any method at any time with the same arguments.
+ * Repeating a write is safe because the bytes depend only on the replicated state. Repeating a
+ * deletion is safe because the log has already marked the files as no longer needed. This class is
+ * thread-safe, and its methods block on the store.
  */
 public final class MetadataFiles {
   /**
    * How many times a write is tried without a pause. If it keeps failing, another leader is writing
-   * the same file, and the whole action is retried later.
+   * the same file, and the caller tries again later.
    */
   private static final int WRITE_ATTEMPTS = 3;
 
   /**
-   * The size limit of {@link #written}. When it is reached, the map is cleared, and the forgotten
-   * files are read back before they are published.
+   * The size limit of {@link #written}. When it is reached, the map is cleared, and each file that
+   * was in it must then be read back and verified before it is published.
    */
   private static final int MAX_WRITTEN = 1_000;
 
@@ -45,8 +47,8 @@ public final class MetadataFiles {
    * Writes these bytes durably to {@code _metadata.pending}.
    *
    * <p>If the file already exists with different content, a crashed writer has left it behind, and
-   * it is replaced. Replacing it is safe because nothing reads the file before the log has its
-   * length and checksum.
+   * it is replaced. Replacing it is safe because nothing reads the file until the Raft log has
+   * recorded the file's length and checksum.
    */
   public void writePending(String checkpointDirectory, byte[] bytes) throws IOException {
     String path = StorePaths.pending(checkpointDirectory);
@@ -69,8 +71,8 @@ public final class MetadataFiles {
   }
 
   /**
-   * Renames the pending file to {@code _metadata}, which must have the length and checksum that the
-   * log records. If the pending file was lost or damaged, it is written again first.
+   * Renames the pending file to {@code _metadata}. The file must have the length and checksum that
+   * the Raft log records. If the pending file was lost or damaged, it is written again first.
    *
    * @param again supplies the bytes if the pending file must be written again
    * @throws IOException if the store fails, or if {@code _metadata} exists with other content; such

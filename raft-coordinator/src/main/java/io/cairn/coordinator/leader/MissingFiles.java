@@ -20,17 +20,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the segments that checkpoints need with the files in the blob store, so that a loss is
- * noticed before a restore needs the file. In each round it also reads a few existing segments
- * completely and verifies their checksums. These segments are chosen at random, and none is read
- * twice until all have been read.
+ * Finds segments that checkpoints need but that are missing or damaged, so that a loss is noticed
+ * before a restore needs the file. A segment is a file in the blob store that holds snapshot data
+ * of tasks.
  *
- * <p>The state is read both before and after the store is listed. A segment that is live in both
- * states must have existed the whole time. So if the listing lacks such a segment, the segment is
- * lost.
+ * <p>Each call compares the needed segments with a listing of the store. It also reads a few
+ * existing segments completely and verifies their checksums. These segments are chosen at random,
+ * and none is read twice until all have been read.
+ *
+ * <p>The replicated state is read both before and after the store is listed. A segment that is
+ * needed at both times must have existed the whole time. So if the listing lacks such a segment,
+ * the segment is lost.
  */
 final class MissingFiles {
-  /** The number of segments that are verified in each round. A segment has at most 127 MiB. */
+  /**
+   * The number of segments that are verified in each call of {@link #find}. A segment has at most
+   * 127 MiB.
+   */
   private static final int SAMPLES = 2;
 
   private static final Logger log = LoggerFactory.getLogger(MissingFiles.class);

@@ -7,6 +7,9 @@ import java.util.List;
  * needed. It also lists the files that are kept although no checkpoint is known to need them.
  * Creating a plan deletes nothing.
  *
+ * <p>A checkpoint consists of a metadata file and of segments, which are the files with the tasks'
+ * snapshot data.
+ *
  * @param delete the orphans in the order of deletion, with metadata before segments
  * @param keep the files that are kept although the Raft log does not account for them, each with
  *     the reason
@@ -23,13 +26,13 @@ public record OrphanPlan(List<Orphan> delete, List<Kept> keep, List<JobSpace> sp
   /** Why a file is an orphan. */
   public enum Why {
     /**
-     * The segment's checkpoint has ended, and no checkpoint refers to the segment. Such a segment
-     * is left behind by an abandoned upload or a late ack.
+     * The checkpoint for which the segment was written has ended, and no checkpoint refers to the
+     * segment. This happens if an upload was abandoned, or if its ack came too late.
      */
     DEAD_UPLOAD,
     /**
-     * The metadata belongs to a discarded checkpoint. It was left behind by a leader that crashed,
-     * or that wrote it after the checkpoint was discarded.
+     * The metadata belongs to a discarded checkpoint. This happens if a leader crashed, or if a
+     * leader wrote the file after the checkpoint had been discarded.
      */
     DEAD_METADATA
   }

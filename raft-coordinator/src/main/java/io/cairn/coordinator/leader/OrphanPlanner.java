@@ -21,10 +21,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which of the listed files are orphans. This class has no side effects.
+ * Decides which files in a listing of the blob store are orphans. An orphan is a file that will
+ * never be needed. It is either a checkpoint's metadata or a segment, which is a file with snapshot
+ * data. A segment is live while a checkpoint in the replicated state refers to it. This class has
+ * no side effects.
  *
  * <p>The result is correct only if the state was read linearizably <em>after</em> the listing was
- * made. Only then does the state know the job and checkpoint ids of all listed files.
+ * made. Only then is it certain that the state is recent enough to know the job and the checkpoint
+ * of each listed file.
  *
  * <p>The decisions rest on facts that never change. An ended checkpoint stays ended. A segment that
  * is not live and does not belong to a running checkpoint never becomes live. So any coordinator
@@ -96,7 +100,8 @@ final class OrphanPlanner {
     }
     CheckpointState checkpoint = job.checkpoint(id);
     if (checkpoint != null && checkpoint.status() != CheckpointStatus.DISCARDED) {
-      // the checkpoint is needed, or the reconciler will delete it and log the deletion
+      // the checkpoint is needed, or the leader's regular cleanup will delete it and log the
+      // deletion
       return false;
     }
     metadata.add(
@@ -132,7 +137,7 @@ final class OrphanPlanner {
     CheckpointState checkpoint = job.checkpoint(id);
     boolean running = checkpoint != null && checkpoint.status().isUnfinished();
     if (running || job.files().condemned().contains(path)) {
-      return 0; // an ack may still name the segment, or the reconciler is deleting it
+      return 0; // an ack may still name the segment, or the leader's regular cleanup is deleting it
     }
     if (!unreadable.isEmpty()) {
       keep(file, unreadable.get(0) + " cannot be read and could refer to it");

@@ -25,10 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds and deletes orphaned files in the blob store. It runs on the leader at a fixed interval,
- * and whenever a user asks. It first lists the store, then reads the state linearizably, and then
- * executes the {@link OrphanPlanner}'s plan. The leader uses the same listing to find {@linkplain
- * MissingFiles missing files}.
+ * Finds and deletes orphans, which are files in the blob store that no checkpoint will ever need.
+ * The sweep runs on the leader at a fixed interval, and whenever a user asks. It first lists the
+ * store, then reads the replicated state linearizably, and then executes the {@link
+ * OrphanPlanner}'s plan. On the leader, the sweep has a second purpose: it uses the same listing to
+ * find {@linkplain MissingFiles files that are needed but missing}.
  *
  * <p>Any thread may call this class. All work is done on one dedicated thread, because the store
  * may hang.
@@ -48,7 +49,7 @@ public final class OrphanSweep implements AutoCloseable {
 
   private static final long READ_SECONDS = 10;
 
-  /** The format level that introduced the event for missing files. */
+  /** The first version of the log's format in which missing files can be recorded. */
   private static final int MISSING_LEVEL = RequiredLevel.ofKind(Event.FilesMissing.class).level();
 
   private static final Logger LOG = LoggerFactory.getLogger(OrphanSweep.class);
@@ -60,7 +61,7 @@ public final class OrphanSweep implements AutoCloseable {
   private final MissingFiles missing;
   private final ScheduledThreadPoolExecutor thread;
 
-  /** Creates a sweep that runs only on request, until {@link #startEvery} is called. */
+  /** Creates the sweep. Until {@link #startEvery} is called, it runs only on request. */
   public OrphanSweep(ReplicatedState replicated, BlobStore store) {
     this.replicated = replicated;
     this.store = store;
@@ -157,7 +158,8 @@ public final class OrphanSweep implements AutoCloseable {
   }
 
   private OrphanPlan makePlan() throws IOException {
-    // The order matters: every listed id must have been allocated before the state is read.
+    // The store must be listed first, so that the state knows the job and checkpoint of every
+    // listed file.
     StoreListing listing = StoreListing.read(store);
     return OrphanPlanner.plan(listing, readState());
   }

@@ -57,8 +57,8 @@ record Plan(List<Action> actions, long wakeInMillis) {
     }
 
     /**
-     * Returns whether the cluster's elapsed time has reached this value. If not, it schedules a new
-     * plan for that time.
+     * Returns whether the clock in the replicated state, called the elapsed time, has reached this
+     * value. If not, this method makes the leader plan again at that time.
      */
     boolean isDue(long elapsedMillis) {
       long left = elapsedMillis - view.elapsedMillis();

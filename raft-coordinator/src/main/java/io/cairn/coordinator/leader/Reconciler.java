@@ -3,9 +3,9 @@ package io.cairn.coordinator.leader;
 import io.cairn.coordinator.checkpoint.state.JobState;
 
 /**
- * Decides what the leader should do. It compares the work that the state calls for with the work
- * that is already running. It has no side effects, so the same view and memory always give the same
- * plan.
+ * Decides what the leader should do. It compares the work that the replicated state calls for with
+ * the work that is already running. It has no side effects, so the same arguments always give the
+ * same plan.
  *
  * <p>There is no separate recovery code. A new leader starts with an empty {@link LeaderMemory},
  * and plans in the same way as at any other time.

@@ -13,15 +13,15 @@ import java.util.function.LongSupplier;
 
 /**
  * Remembers the agents whose registration was refused, so that an alarm can say why they are
- * missing. Such an agent exits or keeps retrying, and an operator would otherwise see only that it
- * is absent. The list exists only in the leader's memory. This class is thread-safe.
+ * missing. Such an agent exits or keeps retrying, and an administrator would otherwise see only
+ * that it is absent. The list exists only in the leader's memory. This class is thread-safe.
  */
 public final class RefusedAgents {
   private static final int MOST = 100;
 
   /**
-   * How long the refusal of an agent that has never been registered is reported. The time is
-   * limited because such an agent may never try again.
+   * How long a refusal stays in the alarm if the agent has never been registered before. The time
+   * is limited because such an agent may never try again.
    */
   private static final long STRANGER_NANOS = TimeUnit.MINUTES.toNanos(10);
 

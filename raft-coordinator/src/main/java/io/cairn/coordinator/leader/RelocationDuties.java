@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides when a running job moves off a draining agent by taking a RELOCATION checkpoint. The
- * checkpoint is requested once no other checkpoint is in progress and the whole job fits on the
- * other agents. Until then, the job keeps running and taking checkpoints where it is. Once its
- * sources have been told to stop, the move cannot be undone, and the checkpoint is requested again
- * until it completes.
+ * Decides when a running job moves off an agent that a user is draining. The job moves by taking a
+ * RELOCATION checkpoint and restarting from it on other agents.
+ *
+ * <p>The checkpoint is requested once no other checkpoint is in progress and the whole job fits on
+ * the other agents. Until then, the job stays on its current agents and runs normally. The request
+ * tells the job's sources to stop, so the move cannot be undone afterwards. If the checkpoint is
+ * aborted, it is requested again until it completes.
  */
 final class RelocationDuties {
   private RelocationDuties() {}
@@ -47,8 +49,8 @@ final class RelocationDuties {
   }
 
   /**
-   * Returns the elapsed time at which the checkpoint is due. An aborted RELOCATION checkpoint is
-   * retried after a short pause.
+   * Returns when the RELOCATION checkpoint is due, by the clock in the replicated state. An aborted
+   * RELOCATION checkpoint is retried after a short pause.
    */
   static long dueMillis(JobState job) {
     CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());

@@ -4,16 +4,19 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 
 /**
- * Computes when the next attempt of a job is due. The state holds only the basic restart delay.
- * This class doubles it for each further consecutive failure, up to the number of doublings that
- * the policy allows. That way, an outage of one minute does not use up all restarts. The doubling
- * is done by the leader rather than by the state machine, so that old logs replay unchanged.
+ * Computes when a failed job may be restarted. The replicated state accounts only for the job's
+ * configured restart delay. This class doubles that delay for each consecutive failure after the
+ * first, up to the number of doublings that the policy allows. That way, an outage of one minute
+ * does not use up all the restarts that the job is allowed. The doubling is done by the leader
+ * rather than by the state machine, so that old logs replay unchanged.
  */
 final class RestartPause {
 
   private RestartPause() {}
 
-  /** Returns the cluster's elapsed time, in milliseconds, before which no attempt may start. */
+  /**
+   * Returns the earliest time of the restart, in milliseconds by the clock in the replicated state.
+   */
   static long dueElapsedMillis(JobState job) {
     long first = job.budget().notBeforeElapsedMillis();
     int further = Math.max(0, job.budget().failuresInRow() - 1);

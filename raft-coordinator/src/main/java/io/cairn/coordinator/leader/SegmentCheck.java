@@ -11,23 +11,24 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Verifies a segment file against the checksums that it contains. See "Segments" in
- * docs/formats.md. This class knows only the framing of a segment, and not the meaning of its
- * content.
+ * Verifies a segment file against the checksums that it contains. A segment holds snapshot data of
+ * tasks. It consists of a magic number, a series of entries that each have a checksum, and a
+ * footer. See "Segments" in docs/formats.md. This class knows only the framing of a segment, and
+ * not the meaning of its content.
  */
 final class SegmentCheck {
   private static final byte[] MAGIC = "CRNSEG01".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] END = "CRNSEGND".getBytes(StandardCharsets.US_ASCII);
 
   /**
-   * The first byte of the footer. An entry starts with a byte that gives its kind, so this value in
-   * that position marks the end of the entries.
+   * The first byte of the footer. Each entry starts with a byte that gives its kind. If this value
+   * is found where the next entry would start, there are no more entries.
    */
   private static final byte FOOTER = 'C';
 
   /**
-   * The maximum size of a valid entry. A block has at most 1 MiB, and even an index of 100,000
-   * files is smaller than this limit.
+   * The maximum size of a valid entry. An entry with snapshot data has at most 1 MiB. An entry with
+   * a snapshot's index can be larger, but stays below this limit even if it lists 100,000 files.
    */
   private static final int MAX_ENTRY_BYTES = 64 << 20;
 

@@ -40,7 +40,7 @@ final class SharedEntries {
     return propose(List.of(event));
   }
 
-  /** Proposes an entry that advances the state's elapsed time. */
+  /** Proposes an entry whose purpose is to advance the clock in the replicated state. */
   CompletableFuture<List<Outcome>> tick() {
     return propose(List.of());
   }

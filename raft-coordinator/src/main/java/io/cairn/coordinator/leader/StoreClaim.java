@@ -8,17 +8,19 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Claims the blob store as soon as the cluster has an id, by writing the store's owner file. It
- * also records the time from which that file has been readable. If an agent still finds no owner
- * file some time later, the agent must be using a different store. The check runs on its own thread
+ * Claims the blob store for this cluster as soon as the cluster has an id. To claim the store is to
+ * write the cluster's id into the store's owner file.
+ *
+ * <p>This class also records when it first read that file. If an agent still finds no owner file
+ * some time later, the agent must be using a different store. A dedicated thread tries periodically
  * until it has read the owner file.
  */
 public final class StoreClaim {
   private static final long PAUSE_MILLIS = 2_000;
 
   /**
-   * The time after which every agent must have seen the owner file. An agent looks for the file
-   * every two seconds, and reports its last result.
+   * How long after the owner file appears every agent must have seen it. An agent looks for the
+   * file every two seconds, and reports the result of its last look when it registers.
    */
   private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -39,8 +41,8 @@ public final class StoreClaim {
   }
 
   /**
-   * Returns whether the owner file has existed for long enough that every agent of this store must
-   * have seen it.
+   * Returns whether the owner file has existed for long enough that every agent that uses this
+   * store must have seen it.
    */
   public boolean isSettled() {
     return seen && System.nanoTime() - seenNanos > SETTLED_NANOS;

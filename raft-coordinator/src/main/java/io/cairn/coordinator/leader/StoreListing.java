@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A listing of the blob store, with the segments that its metadata files refer to.
+ * A listing of the blob store. It also records which segments each checkpoint's metadata file
+ * refers to. A segment is a file that holds snapshot data of tasks.
  *
  * @param jobs one element for each job directory
  */
@@ -32,7 +33,8 @@ record StoreListing(List<JobFolder> jobs) {
    * @param segments the files in {@code segments}
    * @param checkpoints the directories in {@code checkpoints}, each with the total size of its
    *     files
-   * @param referred the segments that each readable, published metadata file refers to
+   * @param referred the segments that each readable metadata file refers to; files that still have
+   *     their temporary name are not read
    * @param unreadable the metadata files that cannot be read or decoded, and might refer to any
    *     segment
    */

@@ -8,12 +8,14 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
  * The paths of files in the blob store, relative to its root. Agents use the same layout when they
- * write segments.
+ * write segments, which are the files with the tasks' snapshot data.
  */
 public final class StorePaths {
   private StorePaths() {}
 
-  /** Returns a job's root directory, to which the paths in handles are relative. */
+  /**
+   * Returns a job's root directory. The segment paths in the job's checkpoints are relative to it.
+   */
   public static String job(JobId job) {
     return "jobs/" + job.value();
   }
@@ -41,7 +43,7 @@ public final class StorePaths {
     return metadata(checkpointDirectory) + ".pending";
   }
 
-  /** Returns the path of the published metadata, which a restore reads. */
+  /** Returns the final path of the metadata, which a restore reads. */
   public static String metadata(String checkpointDirectory) {
     return checkpointDirectory + "/_metadata";
   }

@@ -8,9 +8,9 @@ import java.util.concurrent.Executors;
  * The thread pools for the leader's work on the blob store. Each kind of work has its own pool, so
  * that one kind never has to wait for another.
  *
- * @param deciding writes pending metadata
- * @param publishing renames pending metadata
- * @param deleting deletes condemned files
+ * @param deciding writes the metadata files of checkpoints under a temporary name
+ * @param publishing renames those files to their final name
+ * @param deleting deletes files that no checkpoint needs any more
  */
 public record StoreThreads(
     ExecutorService deciding, ExecutorService publishing, ExecutorService deleting)

@@ -17,11 +17,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Does the leader's work on the blob store. It uses dedicated threads, because the store may hang
- * for minutes.
+ * Does the leader's work on the blob store. It writes a checkpoint's metadata under a temporary
+ * name (the pending metadata), renames that file when the checkpoint completes, and deletes files.
+ * It uses dedicated threads, because the store may hang for minutes.
  *
  * <p>Any thread may call this class, and the futures complete on the pools' threads. The queues are
- * bounded, because the reconciler runs at most one action per key.
+ * bounded, because the leader never starts a piece of work again while it is still running.
  */
 final class StoreWork implements AutoCloseable {
   private final MetadataFiles files;
@@ -71,7 +72,10 @@ final class StoreWork implements AutoCloseable {
         });
   }
 
-  /** Deletes condemned files. The metadata is deleted before the segments. */
+  /**
+   * Deletes files that no checkpoint needs any more. The metadata files are deleted before the
+   * files with snapshot data.
+   */
   CompletableFuture<Boolean> delete(ClusterState state, Action.Delete what) {
     return Futures.call(
         threads.deleting(),

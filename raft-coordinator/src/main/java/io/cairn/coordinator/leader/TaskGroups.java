@@ -13,15 +13,16 @@ import java.util.TreeMap;
 /**
  * Finds the groups of tasks that are best placed on the same agent. If an operator's only input is
  * a forward edge, each of its tasks is grouped with its upstream task, so that the records between
- * them need not cross the network. A small failover region forms one group, so that it runs on a
- * single agent and is not affected by the loss of any other agent. This class has no side effects.
+ * them need not cross the network. All tasks of a small failover region form one group. The region
+ * then runs on a single agent, and is not affected by the loss of any other agent. This class has
+ * no side effects.
  */
 final class TaskGroups {
   private TaskGroups() {}
 
   /**
-   * Divides all tasks into groups, each in ascending order. A failover region becomes one group if
-   * it needs at most {@code share} slots.
+   * Divides all tasks into groups. Each group is a list of task numbers in ascending order. A
+   * failover region becomes one group if it needs at most {@code share} slots.
    */
   static List<List<Integer>> of(JobGraph graph, OperatorChains chains, int share) {
     FailoverRegions regions = new FailoverRegions(graph);
@@ -69,8 +70,8 @@ final class TaskGroups {
   }
 
   /**
-   * Returns the first task of the upstream operator if the operator's only input is a forward edge,
-   * or else -1.
+   * Returns the number of the upstream operator's first task, if the given operator's only input is
+   * a forward edge. Otherwise it returns -1.
    */
   private static int feeder(JobGraph graph, String operator) {
     Edge only = null;

@@ -23,12 +23,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first choice for a chain is an agent that has a local copy of the chain's state. The
  * second choice is the agent on which the chain ran before. In both cases, the agent must stay
- * within its fair share of the job's chains. The remaining chains go to the least loaded agents.
- * The chains of a {@linkplain TaskGroups group} stay together if one agent has enough slots for
- * them.
+ * within its fair share, which is the job's number of chains divided by the number of agents,
+ * rounded up. The remaining chains go to the least loaded agents. The chains of a {@linkplain
+ * TaskGroups group} stay together if one agent has enough slots for them.
  *
- * <p>While the blob store is known to lack files of the job, a chain goes to the agent with its
- * local copy even if that exceeds the agent's fair share.
+ * <p>If files of the job's checkpoints are missing from the blob store, a local copy may be the
+ * only one. A chain then goes to the agent with its local copy even if that exceeds the agent's
+ * fair share.
  */
 final class TaskPlacement {
   private final OperatorChains chains;
@@ -60,7 +61,7 @@ final class TaskPlacement {
    * @param agents the agents that may get tasks
    * @param used the slots that other jobs take, per agent
    * @param keepers returns the agent that has a local copy of a task's state, or null if none has
-   * @param chains the job's chains at the cluster's format level
+   * @param chains the job's operator chains
    * @return one placement per task, in task order; empty if there are not enough free slots
    */
   static Optional<List<Placement>> place(
@@ -149,8 +150,8 @@ final class TaskPlacement {
   }
 
   /**
-   * Returns the previous agent of the group's first task, or null if that agent lacks the slots for
-   * the whole group.
+   * Returns the agent on which the group's first task ran before, or null if that agent lacks the
+   * slots for the whole group.
    */
   private @Nullable Room roomBefore(@Nullable AttemptState attempt, List<Integer> group) {
     int first = group.get(0);

@@ -6,9 +6,10 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 
 /**
- * Plans an empty log entry at least twice a second while any timeout or delay is running. The
- * entries advance the state's elapsed time, so that at most half a second of the measured time is
- * lost when the leader changes.
+ * Plans an empty log entry at least twice a second while any timeout or delay is running. Timeouts
+ * and delays are measured by a clock in the replicated state, and only log entries advance that
+ * clock. A new leader continues from the clock's last value. With these entries, a change of leader
+ * therefore loses at most half a second of the time that had already passed.
  */
 final class TickDuty {
   static final long TICK_MILLIS = 500;

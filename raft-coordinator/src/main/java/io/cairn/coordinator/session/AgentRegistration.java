@@ -23,8 +23,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles an agent's hello, which is its first message, and either starts a session or refuses the
- * agent. Only the sessions' thread may use this class.
+ * Handles the first message of an agent, which is called its hello. It either starts a session or
+ * refuses the agent. An agent is a worker process that runs tasks. Only the single thread that runs
+ * all sessions may use this class.
  */
 final class AgentRegistration {
   private static final int PROTOCOL_VERSION = 1;
@@ -56,7 +57,10 @@ final class AgentRegistration {
     retry(agent);
   }
 
-  /** Starts the registration of an agent whose hello is waiting, if this replica is the leader. */
+  /**
+   * Starts the registration of an agent that has sent its hello but has no session yet. The agent
+   * is registered only if this replica is the leader.
+   */
   void retry(ConnectedAgent agent) {
     AgentHello hello = agent.hello();
     if (hello == null || agent.session() != null || agent.isRegistering()) {
@@ -83,9 +87,10 @@ final class AgentRegistration {
   }
 
   /**
-   * Returns whether this replica knows a leader that is newer than the one the agent has lost. If
-   * so, the agent is redirected. Otherwise the agent waits here until a leader is ready, because
-   * many agents that keep retrying would slow down the election.
+   * Returns whether this replica knows of a leader that is newer than the leader to which the agent
+   * was last connected. If so, the caller redirects the agent. Otherwise the agent stays connected
+   * to this replica until a leader is ready. Redirecting it earlier would make many agents retry
+   * again and again, which would slow down the election.
    */
   private boolean knowsBetter(AgentHello hello) {
     Leadership leadership = replicated.leadership();
@@ -190,7 +195,8 @@ final class AgentRegistration {
 
   /**
    * Returns a refusal if the agent uses a different blob store than the cluster. The result is
-   * empty if the store is the same, or if the agent could not read its store's owner.
+   * empty if the store is the same, or if the agent could not read the file that names the cluster
+   * which owns its store.
    */
   static Optional<Refused> otherStore(
       AgentHello hello, String clusterId, BooleanSupplier isClaimed) {
@@ -209,8 +215,9 @@ final class AgentRegistration {
   }
 
   /**
-   * Returns a refusal if the agent does not support the cluster's format level. Otherwise the
-   * result is empty.
+   * Returns a refusal if the agent does not support the cluster's format level. The format level is
+   * the version of the stored formats that the whole cluster has agreed to use. If the agent
+   * supports it, the result is empty.
    */
   private static Optional<Refused> tooOld(AgentHello hello, int level) {
     if (FormatLevel.told(hello.getFormatLevel()) >= level) {

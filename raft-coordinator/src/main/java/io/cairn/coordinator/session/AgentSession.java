@@ -38,9 +38,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The session between this leader and one registered incarnation of an agent. Only the sessions'
- * thread may use this class. An invalid message causes an IllegalArgumentException, and the caller
- * then closes the connection.
+ * The session between this leader and one registered agent process. The agent sends heartbeats and
+ * reports. A report holds task statuses, checkpoint acks and sink commits. The leader writes these
+ * to the Raft log, and then confirms the report to the agent.
+ *
+ * <p>Only the single thread that runs all sessions may use this class. An invalid message causes an
+ * IllegalArgumentException, and the caller then closes the connection.
  */
 final class AgentSession {
   private final FramedConnection<CoordinatorMessage> connection;
@@ -127,7 +130,7 @@ final class AgentSession {
     confirm();
   }
 
-  /** Sends the postponed messages, because the connection is writable again. */
+  /** Sends the messages that were postponed while the connection's send buffer was full. */
   void resume(ClusterState state, JobViewCache cache) {
     push.resume(state, cache);
     confirm();

@@ -7,23 +7,25 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Protects the leader from agents that send faster than the leader can write to the Raft log. It
- * counts the messages that have arrived but are not finished yet. A report is finished when it is
- * committed or has failed. Above a limit, the leader stops reading from that agent's socket, and it
- * resumes when the count has fallen to half the limit. No message is dropped, because the unread
- * data waits in the network buffers and, once those are full, in the agent.
+ * Protects the leader from agents that send faster than the leader can write to the Raft log. For
+ * each agent, this class counts the messages that have arrived but are not finished yet. A message
+ * that must be written to the log, called a report, is finished when that write is committed or has
+ * failed. When an agent's count reaches a limit, the leader stops reading from that agent's socket.
+ * Reading resumes when the count has fallen to half the limit. No message is dropped, because the
+ * unread data waits in the network buffers and, once those are full, in the agent.
  *
  * <p>Refusing a report or closing the connection would only add load, because the agent would
  * reconnect and send everything again. While a socket is not read, the agent's heartbeats cannot
- * arrive. So the leader itself keeps renewing the agent's lease during that time.
+ * arrive. So the leader does not count that time against the agent, which would otherwise be
+ * declared lost.
  *
  * <p>After reading stops, Netty may still deliver up to 64 KiB from its last read. This class is
  * thread-safe.
  */
 public final class Backpressure {
   /**
-   * The maximum number of unfinished messages from one agent. An agent that waits for its
-   * confirmations has at most 4 reports pending, far below this limit.
+   * The maximum number of unfinished messages from one agent. A well-behaved agent stays far below
+   * this limit, because it stops sending reports while 4 of them are unconfirmed.
    */
   static final int MAX_MESSAGES = 128;
 
@@ -80,7 +82,10 @@ public final class Backpressure {
     return totalBytes;
   }
 
-  /** Returns the current load, together with the given number of sessions. */
+  /**
+   * Returns the current backpressure statistics. The given number of sessions is copied into the
+   * result.
+   */
   synchronized SessionLoad load(long sessions) {
     return new SessionLoad(sessions, heldShares, totalBytes, pushBacks);
   }

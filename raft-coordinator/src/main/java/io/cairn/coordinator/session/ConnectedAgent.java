@@ -30,7 +30,10 @@ final class ConnectedAgent {
     return connection;
   }
 
-  /** Returns the counter of this connection's unfinished messages. */
+  /**
+   * Returns the object that counts the messages which have arrived on this connection but are not
+   * fully processed yet.
+   */
   Backpressure.Share share() {
     return share;
   }

@@ -19,10 +19,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one agent the deployment and the view of each job that concerns it. A view is sent only if
- * it differs from the last one that was sent in this session. Nothing is sent while the connection
- * is not writable. When it becomes writable again, only the newest view is sent. Only the sessions'
- * thread may use this class.
+ * Keeps one agent informed about the jobs that concern it. There are two messages for each job. The
+ * deployment tells the agent which tasks to start. The view tells it the job's current attempt and
+ * the progress of the job's checkpoints.
+ *
+ * <p>A view is sent only if it differs from the last one that was sent in this session. Nothing is
+ * sent while the connection is not writable. When the connection becomes writable again, only the
+ * newest view is sent. Only the single thread that runs all sessions may use this class.
  */
 final class JobPush {
   private final FramedConnection<CoordinatorMessage> connection;

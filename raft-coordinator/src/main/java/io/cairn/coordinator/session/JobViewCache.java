@@ -12,9 +12,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Caches each job's view and the set of agents that its newest attempt uses. The cache saves time,
- * because every session needs the view and the set whenever the job changes, and computing the set
- * means scanning all tasks. Only the sessions' thread may use this class.
+ * Caches two values for each job: its view, and the set of agents on which its tasks are placed. A
+ * job's view is the message that tells agents the job's current attempt and the progress of its
+ * checkpoints. An attempt is one deployment of a job, and each restart begins a new one.
+ *
+ * <p>The cache saves time, because every session needs both values whenever the job changes, and
+ * computing the set means scanning all tasks. Only the single thread that runs all sessions may use
+ * this class.
  */
 final class JobViewCache {
   private record Places(Attempt attempt, Set<Placement> agents) {}

@@ -28,13 +28,18 @@ import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.TaskPlace;
 import java.util.Optional;
 
-/** Builds the messages that tell agents about a job. They depend only on the replicated state. */
+/**
+ * Builds the two messages that tell agents about a job. The deployment tells an agent which tasks
+ * to start. The view tells it the job's current attempt and the progress of the job's checkpoints.
+ * An attempt is one deployment of a job, and each restart begins a new one. Both messages depend
+ * only on the replicated state.
+ */
 final class JobViews {
   private JobViews() {}
 
   /**
-   * Returns the job's view, which is the same for every agent. Of a checkpoint's acks, only the
-   * last one changes the view.
+   * Returns the job's view, which is the same for every agent. The view does not change with each
+   * ack of a checkpoint. It changes only when the last ack arrives.
    */
   static JobView view(Term term, JobState job, int formatLevel) {
     boolean ended = job.status().isEnded();
@@ -89,8 +94,8 @@ final class JobViews {
   }
 
   /**
-   * Returns whether the job's tasks must not run in this status. While a checkpoint is being
-   * salvaged, the tasks are stopped but their uploads continue.
+   * Returns whether the job's tasks must not run in this status. In the status SALVAGING the tasks
+   * are stopped too, but the uploads of their snapshots continue.
    */
   private static boolean isHeld(JobStatus status) {
     return status == JobStatus.RESTARTING
@@ -99,8 +104,8 @@ final class JobViews {
   }
 
   /**
-   * Returns whether the job has completed its final savepoint, so that a new attempt must not read
-   * any input.
+   * Returns whether the job is stopping with a savepoint and that savepoint has completed. A new
+   * attempt must then not read any input.
    */
   private static boolean hasStopped(JobState job) {
     AttemptState attempt = job.attempt();
@@ -116,10 +121,11 @@ final class JobViews {
   }
 
   /**
-   * Returns the deployment of the job's live attempt for one agent.
+   * Returns the deployment message for one agent.
    *
-   * @return an empty result if the attempt is not live, or if the checkpoint that it restored is
-   *     already gone. In the second case every agent has received its deployment long ago
+   * @return an empty result in two cases. The first is that the job has no attempt that is
+   *     deploying or running. The second is that the checkpoint from which the attempt started no
+   *     longer exists. In that case every agent received its deployment long ago
    */
   static Optional<Deploy> deploy(Term term, ClusterState state, JobState job, Placement to) {
     AttemptState attempt = job.attempt();

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Collects which jobs and agents the applied entries may have changed, so that the sessions need
- * not examine the others. The apply thread adds to it, and the sessions' thread takes from it.
+ * Collects the jobs that newly applied log entries may have changed, and notes whether any agent
+ * has changed. The sessions with agents then need to examine only those jobs. The thread that
+ * applies the Raft log adds changes, and the thread that runs the sessions takes them.
  */
 final class PendingChanges {
   private final Set<JobId> jobs = new HashSet<>();
@@ -30,8 +31,8 @@ final class PendingChanges {
   record Changes(Set<JobId> jobs, boolean agents) {}
 
   /**
-   * Adds a batch. Returns true if the caller must now schedule {@link #take} on the sessions'
-   * thread.
+   * Adds the changes of one applied log entry. Returns true if the caller must now schedule {@link
+   * #take} on the sessions' thread.
    */
   synchronized boolean add(Applied applied) {
     for (Change change : applied.step().changes()) {
@@ -40,7 +41,8 @@ final class PendingChanges {
         agents = true;
         addChanged(change.before(), change.after());
       } else if (event instanceof Event.OfJob of && !change.isProgress()) {
-        jobs.add(of.job()); // a task's progress within a checkpoint does not change the job's view
+        // a task's progress within a checkpoint does not change what agents are told about the job
+        jobs.add(of.job());
       }
     }
     return announce();

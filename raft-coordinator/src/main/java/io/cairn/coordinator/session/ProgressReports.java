@@ -8,7 +8,10 @@ import io.cairn.protocol.v1.RecordTally;
 import io.cairn.protocol.v1.SinkDelivery;
 import io.cairn.protocol.v1.TaskActivity;
 
-/** Converts a task's report in a heartbeat into the coordinator's own records. */
+/**
+ * Converts the activity that a heartbeat reports for one task from its protobuf message into the
+ * coordinator's own types.
+ */
 final class ProgressReports {
   /**
    * The maximum length of a text that is kept. Agents do not send longer texts, but the leader's

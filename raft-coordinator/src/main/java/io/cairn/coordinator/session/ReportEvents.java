@@ -15,8 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Converts an agent's report into events for the log: first the status updates, then the acks, then
- * the commits. This class has no side effects.
+ * Converts a report, which is a message from an agent, into events for the Raft log. The status
+ * updates of tasks come first, then the checkpoint acks, and then the commits of sinks. This class
+ * has no side effects.
  */
 final class ReportEvents {
   private ReportEvents() {}

@@ -16,10 +16,13 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes the agents' reports to the log, and confirms them once they are applied. A report waits
- * if the log cannot accept it yet. If a report's outcome is unknown, the session is ended, and the
- * agent reconnects and sends all unconfirmed reports again. Only the sessions' thread may use this
- * class.
+ * Proposes the agents' reports to the Raft log. A report is a message in which an agent sends task
+ * statuses, checkpoint acks and sink commits. Once a report has been applied, this class confirms
+ * it to the agent.
+ *
+ * <p>A report waits if the log cannot accept it yet. If it is unknown whether a report was logged,
+ * the session is ended. The agent then reconnects and sends all unconfirmed reports again. Only the
+ * single thread that runs all sessions may use this class.
  */
 final class Reports {
   private final Sessions sessions;
@@ -64,7 +67,7 @@ final class Reports {
 
   /**
    * Declares an agent lost at once, because it has announced that it is stopping. If the proposal
-   * fails, the agent's lease expires instead.
+   * fails, the agent is declared lost later, when its lease expires.
    */
   void leaves(AgentSession session) {
     Term term = sessions.leading();

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The server to which agents connect. It runs on every coordinator, and a follower redirects agents
- * to the leader. This class is thread-safe. It works on one dedicated thread and on the channel's
- * event loops.
+ * to the leader. This class is thread-safe. It works on one dedicated thread and on the Netty event
+ * loops of its connections.
  */
 public final class SessionServer implements AutoCloseable {
   private static final long SWEEP_MILLIS = 500;
@@ -30,7 +30,7 @@ public final class SessionServer implements AutoCloseable {
   /**
    * Creates a server that is not started yet.
    *
-   * @param liveness is told of every message from a registered agent
+   * @param liveness is notified whenever a message from a registered agent arrives
    * @param progress receives the content of heartbeats while this coordinator is the leader
    */
   public SessionServer(

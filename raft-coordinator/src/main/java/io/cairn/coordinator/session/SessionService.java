@@ -19,8 +19,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logic of {@link SessionServer} without its port and its thread, so that the simulator can run
- * it. This class is thread-safe, and does its work on the thread of its {@link Owner}.
+ * Serves the sessions between this coordinator and the agents. It holds the logic of {@link
+ * SessionServer}, but opens no port and starts no thread, so that a simulation can run it. This
+ * class is thread-safe, and does its work on the thread that its {@link Owner} supplies.
  */
 public final class SessionService {
   private static final long HELLO_SECONDS = 5;
@@ -42,9 +43,10 @@ public final class SessionService {
   public record Owner(Executor thread, LongSupplier nanoClock) {}
 
   /**
-   * Creates a service that is not subscribed yet.
+   * Creates the service. It learns of changes to the replicated state and to the leadership only
+   * after {@link #listen} has been called.
    *
-   * @param liveness is told of every message from a registered agent
+   * @param liveness is notified whenever a message from a registered agent arrives
    * @param progress receives the content of heartbeats while this coordinator is the leader
    */
   public SessionService(
@@ -68,7 +70,10 @@ public final class SessionService {
             owner.thread());
   }
 
-  /** Subscribes to the state and to changes of leadership. It may be called only once. */
+  /**
+   * Subscribes to changes of the replicated state and of the leadership. It may be called only
+   * once.
+   */
   public void listen() {
     replicated.subscribe(new Applications());
     replicated.subscribe(new Leaderships());
@@ -80,8 +85,8 @@ public final class SessionService {
   }
 
   /**
-   * Closes the connections that make no progress. It must be called twice a second on the owner's
-   * thread.
+   * Closes the connections of agents that do not send their first message in time, and of agents
+   * that have stopped reading. It must be called twice a second on the thread of the {@link Owner}.
    */
   public void sweep() {
     long now = owner.nanoClock().getAsLong();

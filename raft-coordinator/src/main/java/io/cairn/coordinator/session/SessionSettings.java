@@ -5,14 +5,15 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The part of the configuration that the sessions use.
+ * The part of the configuration that the coordinator's sessions with agents use.
  *
- * @param leaseMillis how long an agent may go without a message; at least 100
- * @param backpressure the limits on unfinished messages from agents
+ * @param leaseMillis how long an agent may stay silent before it is declared lost; at least 100
+ * @param backpressure the limits on messages from agents that have arrived but are not fully
+ *     processed yet
  * @param agentSecrets the accepted secrets. An agent must prove that it knows one of them. Empty if
  *     no proof is required
- * @param storeIsClaimed tells whether the cluster's blob store already has its owner file. If so,
- *     an agent that finds no owner file must be using a different store
+ * @param storeIsClaimed tells whether the cluster's blob store already has the file that names this
+ *     cluster as its owner. If so, an agent that finds no such file must be using a different store
  */
 public record SessionSettings(
     long leaseMillis,
@@ -21,7 +22,7 @@ public record SessionSettings(
     BooleanSupplier storeIsClaimed) {
   private static final int HEARTBEATS_PER_LEASE = 6;
 
-  /** Checks the range. */
+  /** Checks that the lease is at least 100 ms. */
   public SessionSettings {
     if (leaseMillis < 100) {
       throw new IllegalArgumentException("agentLeaseMillis must be at least 100: " + leaseMillis);
@@ -43,7 +44,10 @@ public record SessionSettings(
     return new SessionSettings(leaseMillis, backpressure, secrets, storeIsClaimed);
   }
 
-  /** Returns a copy that uses this function to check whether the blob store has been claimed. */
+  /**
+   * Returns a copy that uses this function to check whether the blob store already names this
+   * cluster as its owner.
+   */
   public SessionSettings claimed(BooleanSupplier storeIsClaimed) {
     return new SessionSettings(leaseMillis, backpressure, agentSecrets, storeIsClaimed);
   }

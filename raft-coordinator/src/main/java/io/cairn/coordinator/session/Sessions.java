@@ -29,8 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages all connections between this coordinator and agents. Only the sessions' thread may use
- * this class.
+ * Manages all connections between this coordinator and agents. An agent is a worker process that
+ * runs tasks. It opens a connection with a hello message, and gets a session once the leader has
+ * registered it. An agent that stays silent for longer than its lease is declared lost.
+ *
+ * <p>Unless a method says otherwise, only the single thread that runs all sessions may call it.
  */
 final class Sessions {
   /**
@@ -115,8 +118,8 @@ final class Sessions {
   }
 
   /**
-   * Renews an agent's lease as soon as its message arrives, however long the message then waits. It
-   * is called on the connection's event loop.
+   * Renews an agent's lease as soon as its message arrives, even if the message then waits for a
+   * long time to be processed. This method is called on the connection's event loop.
    */
   void heard(FramedConnection<CoordinatorMessage> connection) {
     AgentSession session = admitted.get(connection);
@@ -126,8 +129,9 @@ final class Sessions {
   }
 
   /**
-   * Handles a message. Returns true if the message is not finished yet; in that case its {@link
-   * ConnectedAgent#share} is told later.
+   * Handles a message. Returns true if the message is still being processed when this method
+   * returns. In that case the agent's {@linkplain ConnectedAgent#share backpressure counter} is
+   * decremented later, when the processing ends.
    */
   boolean received(FramedConnection<CoordinatorMessage> connection, AgentMessage message) {
     ConnectedAgent agent = connected.get(connection);
@@ -202,7 +206,10 @@ final class Sessions {
     }
   }
 
-  /** Records the newest format level of an agent that is about to be admitted. */
+  /**
+   * Records the newest version of the stored formats that an agent supports. It is called just
+   * before the agent's session starts.
+   */
   void knows(AgentId agent, Incarnation incarnation, int format) {
     liveness.knows(agent, incarnation, format);
   }
@@ -304,8 +311,8 @@ final class Sessions {
   }
 
   /**
-   * Refuses an agent that cannot register in its present configuration, and records the reason for
-   * an alarm.
+   * Refuses an agent that cannot register in its present configuration. The reason is recorded, so
+   * that an alarm can show it to users.
    */
   void refuseForGood(ConnectedAgent agent, String id, Refused refused) {
     if (AgentId.isOne(id)) {

@@ -27,10 +27,11 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the snapshots that tasks must restore to a deployment message. If the job has a checkpoint
- * of its own, the snapshots come from the one that the attempt restores. Otherwise they come from
- * the savepoint or checkpoint that the job was submitted from, which may belong to another cluster.
- * This class has no side effects.
+ * Completes the message that deploys a job's tasks on an agent, by adding the snapshots that those
+ * tasks must restore. If the job has completed a checkpoint of its own, the snapshots come from
+ * that checkpoint. Otherwise they come from the savepoint or checkpoint that the user named when
+ * submitting the job. That savepoint or checkpoint may belong to another cluster. This class has no
+ * side effects.
  */
 final class TaskRestores {
   private final JobGraph graph;
@@ -75,8 +76,9 @@ final class TaskRestores {
   }
 
   /**
-   * Returns the placement of the tasks that start with this attempt. Tasks that keep running
-   * restore nothing, and get {@link Placement#NOWHERE}.
+   * Returns the placement of the tasks that start with this attempt, which is the job's newest
+   * deployment. After a partial restart, some tasks keep running and restore nothing. Their entry
+   * is {@link Placement#NOWHERE}.
    */
   private static List<Placement> begun(JobState job, AttemptState attempt) {
     if (attempt.regions().isWhole()) {
@@ -117,8 +119,9 @@ final class TaskRestores {
   }
 
   /**
-   * Matches tasks by operator and instance, because the old and the new graph may number their
-   * tasks differently.
+   * Adds the snapshots that the tasks on one agent must restore. Old and new tasks are matched by
+   * their operator and their index within it, because the checkpoint's graph and the current graph
+   * may number their tasks differently.
    */
   private boolean addShare(Deploy.Builder deploy, Placement to, SortedSet<String> dropped) {
     int first = 0;

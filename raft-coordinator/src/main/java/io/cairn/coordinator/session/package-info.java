@@ -1,9 +1,10 @@
 /**
- * The leader's side of the sessions with agents. It turns the agents' reports into events, and
- * sends each agent the current view of its jobs.
+ * The leader's side of the sessions with agents. It turns the agents' reports into events for the
+ * Raft log, and tells each agent the current state of its jobs.
  *
- * <p>This package knows the wire messages, the state, and how to propose events. It must not know
- * jraft, the blob store, HTTP, or when anything is due.
+ * <p>This package uses the wire messages and the replicated state, and it proposes events. It must
+ * not depend on jraft, the blob store or HTTP. It does not decide when checkpoints or restarts are
+ * due.
  *
  * <p>Begin with {@link io.cairn.coordinator.session.SessionServer}.
  */

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The content of one entry of the Raft log.
  *
- * @param elapsedMillis the monotonic time since the leader's previous batch, or since it became
- *     ready; 0 or more
+ * @param elapsedMillis the monotonic time since the leader's previous batch, or since it became the
+ *     leader if this is its first batch; 0 or more
  * @param wallMillis the leader's wall clock, which is used only for display
  * @param events the events in order; a batch without events only advances the time
  */
@@ -26,7 +26,7 @@ public record Batch(long elapsedMillis, long wallMillis, List<Event> events) {
     }
   }
 
-  /** Counts the events in the list in the way that {@link #MAX_EVENTS} describes. */
+  /** Counts the events in the list. Each ack of an {@link Event.AckRun} counts as one event. */
   public static int count(List<Event> events) {
     int count = 0;
     for (Event event : events) {

@@ -38,6 +38,11 @@ import org.jspecify.annotations.Nullable;
  * An event in the Raft log. {@code Dispatch} maps each kind of event to its rule, and the rule
  * allocates any new ids. The constructors check bounds and shorten long reasons. An event that does
  * not fit the current state is rejected by its rule. Events are immutable.
+ *
+ * <p>An agent is a worker process, and an incarnation is one run of it. An attempt is one
+ * deployment of a job, and each restart begins a new one. A segment is a file in the blob store
+ * that holds snapshot data of tasks. To salvage a checkpoint is to let its uploads finish after the
+ * job has failed, so that the job can restart from it.
  */
 @Reserved("19, 21, 24 to 27, 29")
 public sealed interface Event {
@@ -72,8 +77,8 @@ public sealed interface Event {
   }
 
   /**
-   * An agent registers and gets an incarnation number. If the agent registers again with the same
-   * nonce, it keeps that number.
+   * An agent registers and gets an incarnation number. The nonce identifies its process. If the
+   * same process registers again, it keeps its number.
    */
   @Field(2)
   record RegisterAgent(
@@ -90,7 +95,7 @@ public sealed interface Event {
     }
   }
 
-  /** An agent's lease has expired, or it has stopped. Its jobs may wait to salvage checkpoints. */
+  /** An agent has stopped or was silent for too long. Its jobs may wait to salvage checkpoints. */
   @Field(3)
   record AgentLost(
       @Field(1) AgentId agent,
@@ -124,9 +129,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * The leader starts a job's next attempt. The attempt restores the newest completed checkpoint.
-   */
+  /** The leader starts a job's next attempt, which restores the newest completed checkpoint. */
   @Field(5)
   record StartAttempt(
       @Field(1) JobId job,
@@ -226,7 +229,7 @@ public sealed interface Event {
     }
   }
 
-  /** The pending metadata of a COMMITTING checkpoint is durable. */
+  /** The metadata file of a COMMITTING checkpoint is durable under its temporary name. */
   @Field(9)
   record MetadataDurable(
       @Field(1) JobId job,
@@ -296,7 +299,7 @@ public sealed interface Event {
     }
   }
 
-  /** The leader has deleted these condemned segments and the metadata of these checkpoints. */
+  /** The leader has deleted these unneeded segments and the metadata of these checkpoints. */
   @Field(12)
   record FilesDeleted(
       @Field(1) JobId job,
@@ -309,9 +312,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * A user stops a job. {@code name} is the savepoint's name, if the job stops with a savepoint.
-   */
+  /** A user stops a job. If it stops with a savepoint, {@code name} is the savepoint's name. */
   @Field(13)
   record StopJob(
       @Field(1) String requestId,
@@ -343,9 +344,7 @@ public sealed interface Event {
       @Field(4) SortedMap<String, Integer> operators,
       @Field(5) String who)
       implements OfJob, Asked {
-    /**
-     * Checks the bounds. The parallelism is checked against the graph when the event is applied.
-     */
+    /** Checks the bounds. The event's rule checks the parallelism against the job's graph. */
     public RescaleJob {
       Text.asked(requestId, who);
       operators = Collections.unmodifiableSortedMap(new TreeMap<>(operators));
@@ -362,7 +361,10 @@ public sealed interface Event {
     }
   }
 
-  /** A user restarts a job from its newest checkpoint. A HELD job may name an older one instead. */
+  /**
+   * A user restarts a job from its newest checkpoint. If the job is HELD because that checkpoint is
+   * damaged, the user may name an older one instead.
+   */
   @Field(23)
   record RestartJob(
       @Field(1) String requestId,
@@ -484,9 +486,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * The cluster switches to a higher format level, because all its processes support that level.
-   */
+  /** The cluster switches to a newer version (level) of its formats, which all processes know. */
   @Field(value = 31, level = 2)
   record FormatRaised(@Field(1) int level) implements Event {
     /** Checks the range. */

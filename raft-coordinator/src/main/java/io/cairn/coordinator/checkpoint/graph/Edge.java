@@ -12,8 +12,8 @@ import io.cairn.coordinator.checkpoint.value.Text;
  * @param from the id of the sending operator
  * @param to the id of the receiving operator
  * @param partitioning how the records are distributed over the receiver's tasks
- * @param unchained whether the job keeps the two operators in separate threads instead of chaining
- *     them, although the edge is a forward edge
+ * @param unchained whether the user has turned operator chaining off for this forward edge, so that
+ *     the two operators run in separate threads
  * @param side the name of the side output at which the edge begins, or an empty string for the main
  *     output
  */
@@ -46,8 +46,8 @@ public record Edge(
   }
 
   /**
-   * Adds the edge to a hash. Fields from later format levels are added only if they are set, so
-   * that the hashes of old edges do not change.
+   * Adds the edge to a hash. The fields that later releases introduced are hashed only if they are
+   * set, so that the hashes of old edges do not change.
    */
   public void addTo(Hash64 hash) {
     hash.add(from).add(to).add(partitioning.code());

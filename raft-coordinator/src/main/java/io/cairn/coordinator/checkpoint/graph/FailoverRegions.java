@@ -12,8 +12,8 @@ public final class FailoverRegions {
   private final int[] first;
 
   /**
-   * For each operator, the lowest task number among all operators that are connected to it,
-   * including the operator itself.
+   * For each operator, the lowest task number in its group. An operator's group consists of the
+   * operator itself and all operators that are connected to it, directly or indirectly.
    */
   private final int[] lowest;
 

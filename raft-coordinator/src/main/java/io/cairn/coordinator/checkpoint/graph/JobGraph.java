@@ -9,9 +9,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operators and edges of a job. Tasks are numbered from 0 without gaps: first by the operator's
- * position in the list, and then by instance. The constructor checks everything that can be checked
- * without the job's code; see {@link GraphRules}. This class is immutable.
+ * The operators and edges of a job. Tasks are numbered from 0 without gaps: first come all tasks of
+ * the first operator in the list, then those of the second, and so on. The constructor checks
+ * everything that can be checked without the job's code; see {@link GraphRules}. This class is
+ * immutable.
  *
  * @param operators at most {@link #MAX_OPERATORS} operators, including at least one source
  * @param edges the edges, which must not form a cycle
@@ -25,8 +26,8 @@ public record JobGraph(
   public static final int MAX_OPERATORS = 256;
 
   /**
-   * The maximum number of tasks in a job. The placement of that many tasks fits into one log entry
-   * of 1 MiB.
+   * The maximum number of tasks in a job. The list that assigns that many tasks to worker processes
+   * still fits into one log entry of 1 MiB.
    */
   public static final int MAX_TASKS = 10_000;
 

@@ -10,8 +10,11 @@ import java.util.Map;
  *
  * <p>An operator is chained to its upstream operator if its only input is a forward edge that is
  * not marked as {@link Edge#unchained}. Task i of the operator then belongs to the same chain as
- * task i of the upstream operator. Agents form their threads by the same rule. This class is
- * immutable.
+ * task i of the upstream operator. The agents, which run the tasks, use the same rule to decide
+ * which tasks share a thread. This class is immutable.
+ *
+ * <p>How slots are counted depends on the format level. The format level is the version of the
+ * stored formats that the whole cluster has agreed to use.
  */
 public final class OperatorChains {
   /** The format level from which a chain takes one slot. Below it, every task takes a slot. */

@@ -6,11 +6,13 @@ import org.pcollections.TreePMap;
 
 /**
  * Records the attempt with which each {@linkplain FailoverRegions failover region} of a job
- * started. A task failure stops only its own region. The other regions keep running under their old
- * attempt number.
+ * started. An attempt is one deployment of the job, and each restart gets a new attempt number. A
+ * task failure stops only its own region. The other regions keep running under their old attempt
+ * number.
  *
  * @param whole the attempt of all regions that are not listed in {@code apart}
- * @param apart the regions that have restarted since that attempt or are down, by region number
+ * @param apart the regions that have restarted since the attempt {@code whole}, and the regions
+ *     that are down. The key is the region's number
  */
 public record RegionAttempts(Attempt whole, TreePMap<Integer, Region> apart) {
   /**
@@ -72,7 +74,8 @@ public record RegionAttempts(Attempt whole, TreePMap<Integer, Region> apart) {
   }
 
   /**
-   * Returns a copy for an attempt that has ended as a whole, in which no region is marked as down.
+   * Returns a copy for the case that all regions have stopped. No region is marked as down in the
+   * copy, because "down" means stopped while others run.
    */
   public RegionAttempts over() {
     TreePMap<Integer, Region> next = apart;

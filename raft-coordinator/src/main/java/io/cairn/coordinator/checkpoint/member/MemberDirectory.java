@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * configuration files define the members. This class is immutable.
  *
  * @param present the current coordinators, by id
- * @param removed the most recently removed coordinators, by number
- * @param leaders the most recent leaders, by number
- * @param changes the most recent changes that users made, by number
- * @param format the format level that all coordinators and agents know; see {@code
- *     Event.FormatRaised}
+ * @param removed the most recently removed coordinators, by the sequence number of their removal
+ * @param leaders the most recent leaders, by sequence number
+ * @param changes the most recent changes of membership that users made, by sequence number
+ * @param format the format level, which is the version of the stored formats that all coordinators
+ *     and agents have agreed to use; see {@code Event.FormatRaised}
  */
 @Editable
 public record MemberDirectory(
@@ -51,7 +51,10 @@ public record MemberDirectory(
       new MemberDirectory(
           HashedMap.empty(), HashedMap.empty(), HashedMap.empty(), HashedMap.empty(), 1);
 
-  /** Adds or updates a member. A removed member with the same Raft address is forgotten. */
+  /**
+   * Adds or updates a member. If a member with the same Raft address was removed earlier, that
+   * removal is forgotten.
+   */
   public MemberDirectory plus(MemberState member) {
     HashedMap<Long, RemovedMember> kept = removed;
     for (RemovedMember old : removed.values()) {
@@ -60,7 +63,7 @@ public record MemberDirectory(
     return with().present(present.plus(member.id(), member)).removed(kept).done();
   }
 
-  /** Adds a removed member, and drops the oldest one if there are too many. */
+  /** Records the removal of a member, and forgets the oldest removal if there are too many. */
   public MemberDirectory plus(RemovedMember member) {
     return withRemoved(removed.plus(member.number(), member, MAX_REMOVED));
   }

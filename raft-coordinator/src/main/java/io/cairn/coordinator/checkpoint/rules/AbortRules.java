@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for aborting a checkpoint at the request of the leader or a user. Timeouts are checked
- * against the cluster's elapsed time.
+ * against the clock in the replicated state.
  */
 final class AbortRules {
   private AbortRules() {}

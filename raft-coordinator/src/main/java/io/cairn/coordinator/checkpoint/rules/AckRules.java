@@ -20,9 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for the acks of a checkpoint. Applying several acks in one event gives the same state
- * as applying them one by one. It is cheaper, because the states of the checkpoint, the job and the
- * cluster are copied only once. The cost does not depend on the job's number of tasks. An instance
- * serves a single call on one thread.
+ * as applying them one by one. One event is cheaper, however, because the states of the checkpoint,
+ * the job and the cluster are copied only once. The cost does not depend on the job's number of
+ * tasks. An instance serves a single call on one thread.
+ *
+ * <p>An ack names the segments that hold the task's snapshot. A segment is a file in the blob
+ * store, and it is live while a checkpoint refers to it.
  */
 final class AckRules {
   private final ClusterState state;
@@ -130,8 +133,8 @@ final class AckRules {
 
   /**
    * Protects the segments from deletion. The list is remembered so that it is not processed again,
-   * because the acks of a batch often share the same list object. A savepoint's segments are not
-   * tracked, because its directory is deleted as a whole.
+   * because the acks in one event often share the same list object. A savepoint's segments are not
+   * tracked, because the savepoint's directory is deleted as a whole.
    */
   private void hold(List<SegmentPath> paths) {
     for (SegmentPath path : paths) {

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for the registration, loss and removal of agents. */
+/**
+ * The rules for the registration, loss and removal of agents. An agent is a worker process that
+ * runs tasks.
+ */
 final class AgentRules {
   /** The maximum number of agents in the cluster. */
   static final int MAX_AGENTS = 1_000;

@@ -23,7 +23,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for starting an attempt of a job. */
+/**
+ * The rules for starting an attempt of a job. An attempt is one deployment of a job, and each
+ * restart begins a new one.
+ */
 public final class AttemptRules {
   private AttemptRules() {}
 
@@ -33,7 +36,8 @@ public final class AttemptRules {
     if (refusal != null) {
       return refusal;
     }
-    // A COMMITTING savepoint is already durable, so it may complete during the new attempt.
+    // A COMMITTING savepoint is not aborted. Its snapshots are already durable, so it may complete
+    // during the new attempt.
     AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "");
     Predicate<CheckpointState> over = old -> old.kind().isProgress() || old.status().wantsAcks();
     ClusterState cleared = Ending.abortAll(state, job, over, cause);
@@ -58,8 +62,8 @@ public final class AttemptRules {
   }
 
   /**
-   * Creates the attempt. If the job has already taken its final savepoint, the attempt only waits
-   * for the sinks to commit.
+   * Creates the attempt. If the job is stopping with a savepoint and that savepoint has already
+   * completed, the attempt only waits for the sinks to commit.
    */
   private static AttemptState deploying(JobState job, Attempt number, List<Placement> placement) {
     AttemptState before = job.attempt();

@@ -11,13 +11,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The rules for a user's override of what an operator does with bad records.
+ * The rules for a user's override of what an operator does with bad records, which are records that
+ * it fails to process.
  *
- * <p>A job that is stuck on a bad record has often FAILED before a user looks at it, and restarting
- * it creates a job with a new id. So a failed or cancelled job also accepts an override. It passes
- * its overrides on to the next job with the same name, if that job has the same code and arguments.
- * A job with different code inherits no overrides, so that an old override cannot skip records
- * which the new code would keep.
+ * <p>A job that is stuck on a bad record has often FAILED before a user looks at it, and submitting
+ * it again creates a job with a new id. So a failed or cancelled job also accepts an override. The
+ * next job with the same name inherits the overrides, if it has the same code and arguments. A job
+ * with different code inherits no overrides, so that an old override cannot skip records which the
+ * new code would keep.
  */
 final class BadRecordRules {
   private BadRecordRules() {}

@@ -11,8 +11,8 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event of a batch, with its outcome and the states before and after it. One event changes a
- * checkpoint's status at most once.
+ * One event of the Raft log, with its outcome and the replicated states before and after it. One
+ * event changes a checkpoint's status at most once.
  */
 public record Change(Event event, Outcome outcome, ClusterState before, ClusterState after) {
   /**

@@ -27,7 +27,10 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for requesting a checkpoint, and for the progress reports of its tasks. */
+/**
+ * The rules for requesting a checkpoint, and for the progress reports of its tasks. An attempt is
+ * one deployment of a job, and each restart begins a new one.
+ */
 public final class CheckpointRules {
   /**
    * The maximum number of unfinished checkpoints per job. It is the highest allowed value of {@link
@@ -178,10 +181,11 @@ public final class CheckpointRules {
   }
 
   /**
-   * Returns the attempt under which a task's report counts. A task reports the attempt in which it
-   * started, {@code began}. That is older than the checkpoint's attempt if the task's failover
-   * region kept running while other regions restarted. If the region is still running under the
-   * reported attempt, the report counts for the checkpoint's attempt.
+   * Returns the attempt that a task's report is counted for. The report carries {@code began}, the
+   * attempt in which the task started. If the task's failover region kept running while other
+   * regions restarted, {@code began} is older than the checkpoint's attempt. Such a report is still
+   * counted for the checkpoint's attempt, provided that the task's region has not restarted since
+   * {@code began}.
    */
   static Attempt taking(JobState job, CheckpointState checkpoint, Attempt began, int task) {
     AttemptState attempt = job.attempt();

@@ -2,7 +2,10 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 
-/** Advances the two clocks of the replicated state: the elapsed time and the wall clock. */
+/**
+ * Advances the two clocks of the replicated state: the elapsed time, which measures timeouts, and
+ * the wall clock, which is only displayed.
+ */
 public final class Clocks {
   private Clocks() {}
 

@@ -7,7 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Maps each kind of event to its rule. Until Bootstrap has been applied, all other events are
+ * Maps each kind of event to its rule, which is the function that applies the event to the
+ * replicated state. Until the event Bootstrap has given the cluster its id, all other events are
  * rejected.
  */
 public final class Dispatch {

@@ -16,12 +16,12 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for draining an agent. A draining agent gets no new tasks, and its tasks are moved to
- * other agents.
+ * The rules for draining an agent. An agent is a worker process that runs tasks. A draining agent
+ * gets no new tasks, and its tasks are moved to other agents.
  *
- * <p>To move, a running job takes a RELOCATION checkpoint. Its sources emit nothing after the
- * barrier, so no record is processed twice. When the checkpoint has completed, the attempt ends,
- * and the next attempt restores the checkpoint on other agents.
+ * <p>To move, a running job takes a RELOCATION checkpoint. The job's sources emit nothing after the
+ * barrier, so no record is processed twice. When the checkpoint has completed, the job's current
+ * deployment, called its attempt, ends. The next attempt restores the checkpoint on other agents.
  */
 public final class DrainRules {
   private DrainRules() {}
@@ -42,8 +42,8 @@ public final class DrainRules {
   }
 
   /**
-   * Returns whether the job's live attempt has a task on a draining agent, or has already begun to
-   * move.
+   * Returns whether the job is deploying or running, and either has a task on a draining agent or
+   * has already begun to move.
    */
   public static boolean isToMove(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();

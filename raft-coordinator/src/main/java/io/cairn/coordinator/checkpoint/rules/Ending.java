@@ -9,13 +9,16 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.function.Predicate;
 
-/** Updates a job's files and the history when a checkpoint ends. */
+/**
+ * Does the bookkeeping when a checkpoint ends. It releases the checkpoint's files, and adds the
+ * checkpoint to the cluster's history of ended checkpoints.
+ */
 public final class Ending {
   private Ending() {}
 
   /**
-   * Aborts an unfinished checkpoint. Segments that no other checkpoint refers to are condemned,
-   * which marks them for deletion.
+   * Aborts an unfinished checkpoint. Its snapshot files are marked for deletion, unless another
+   * checkpoint refers to them.
    */
   public static ClusterState abort(
       ClusterState state, JobId jobId, CheckpointId id, AbortCause cause) {

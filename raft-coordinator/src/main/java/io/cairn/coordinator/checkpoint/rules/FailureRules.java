@@ -11,10 +11,11 @@ import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
- * Fails an attempt when more checkpoints fail in a row than the policy tolerates, because such a
- * job makes no durable progress. Failures are counted per attempt, and only while the policy limits
- * their number. A completed checkpoint resets the count. A savepoint does not affect the count,
- * whether it fails or completes.
+ * Fails a job's attempt, which is its current deployment, when more checkpoints fail in a row than
+ * the job's policy tolerates. A job whose checkpoints keep failing makes no durable progress.
+ * Failures are counted per attempt, and only while the policy limits their number. A completed
+ * checkpoint resets the count. A savepoint does not affect the count, whether it fails or
+ * completes.
  */
 final class FailureRules {
   private FailureRules() {}

@@ -14,8 +14,9 @@ final class ForeignRules {
 
   /**
    * Creates the job. The checkpoint records the highest ids that the other cluster had allocated.
-   * The new job, checkpoint and attempt ids start above those. So nothing that the other cluster
-   * left behind can be mistaken for this job's data.
+   * The new job's id is higher than those, and so are the ids of its checkpoints and the numbers of
+   * its deployments. So nothing that the other cluster left behind can be mistaken for this job's
+   * data.
    */
   static Verdict restore(ClusterState state, Event.RestoreJob event) {
     ForeignCheckpoint from = event.from();

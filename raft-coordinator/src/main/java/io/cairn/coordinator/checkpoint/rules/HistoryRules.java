@@ -8,7 +8,9 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import java.util.Map;
 
 /**
- * Keeps the {@link History} within its limits, by dropping the oldest per-task rows and summaries.
+ * Keeps the {@link History} of ended checkpoints within its limits. The history holds a summary of
+ * each checkpoint and, for the newer ones, a row of details for each task. The oldest rows and
+ * summaries are dropped first.
  */
 final class HistoryRules {
   private HistoryRules() {}
@@ -22,8 +24,8 @@ final class HistoryRules {
   }
 
   /**
-   * Rebuilds the history after the format level was raised, because the level determines how many
-   * ended checkpoints each job keeps.
+   * Rebuilds the history after the cluster has switched to a newer version of its stored formats,
+   * because that version determines how many ended checkpoints each job keeps.
    */
   static ClusterState renew(ClusterState state) {
     History history = History.empty(state.members().format());
@@ -44,10 +46,10 @@ final class HistoryRules {
 
   /**
    * Drops the summary of the oldest ended checkpoint whose files are gone. Two kinds of checkpoints
-   * are skipped. The first is the base of an unfinished checkpoint, which still holds segments; a
-   * job has at most a few such bases. The second is a savepoint that still has files. A user may
-   * delete a savepoint long after it was taken, so it could otherwise be forgotten before its files
-   * are removed.
+   * are skipped. The first is a checkpoint whose files an unfinished incremental checkpoint may
+   * still reuse. A job has at most a few of these. The second is a savepoint that still has files.
+   * A user may delete a savepoint long after it was taken, and it is then among the oldest entries
+   * at once. Without this exception, it could be forgotten before its files are removed.
    */
   private static ClusterState dropOldest(ClusterState state) {
     for (Map.Entry<History.Entry, History.Entry> each : state.history().others().entrySet()) {

@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for a job whose checkpoint turns out to be damaged during a restore. Going back to an
- * older checkpoint would make the sinks commit the same output again. So the job is HELD until a
- * user repairs the files or decides to go back. A job without sinks commits nothing, and goes back
- * automatically.
+ * older checkpoint would make the sinks commit the same output again. So the job gets the status
+ * HELD, in which it does not run, until a user repairs the files or decides to go back. A job
+ * without sinks commits nothing, and goes back automatically.
+ *
+ * <p>An attempt is one deployment of a job, and each restart begins a new one.
  */
 public final class HoldRules {
   private HoldRules() {}
@@ -118,8 +120,8 @@ public final class HoldRules {
   }
 
   /**
-   * Makes an older checkpoint the job's newest completed checkpoint. The checkpoints after it are
-   * subsumed, so their files will be deleted.
+   * Makes an older checkpoint the job's newest completed checkpoint. The checkpoints after it get
+   * the status SUBSUMED, so their files will be deleted.
    */
   static ClusterState backTo(ClusterState state, JobState job, CheckpointId to) {
     ClusterState next = state.with(job.withNewestCompleted(to));

@@ -17,19 +17,22 @@ import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.Set;
 
 /**
- * The rules for a failed attempt, for a job that gives up, and for a user's request to stop a job.
+ * The rules for the failure and the end of a job. They cover a failed attempt, a job that has
+ * failed too often to be restarted, and a user's request to stop a job. An attempt is one
+ * deployment of a job, and each restart begins a new one.
  */
 final class JobRules {
   /**
-   * The format level from which a user can cancel a FAILED job. Cancelling acknowledges the failure
-   * and ends its alarm.
+   * The version of the cluster's stored formats from which a user can cancel a FAILED job.
+   * Cancelling acknowledges the failure and clears the alarm about it.
    */
   private static final int SEEN_LEVEL = 3;
 
   private JobRules() {}
 
   /**
-   * Fails the live attempt. Checkpoints that still wait for acks cannot complete, and are aborted.
+   * Fails the attempt that is deploying or running. Checkpoints that still wait for acks cannot
+   * complete, and are aborted.
    */
   static ClusterState failAttempt(ClusterState state, JobState job, AbortCause cause) {
     return failAttempt(state, job, cause, Set.of());
@@ -50,7 +53,11 @@ final class JobRules {
     return giveUpIfExhausted(RescaleRules.attemptFailed(failed, job.id()), job.id());
   }
 
-  /** Marks the attempt as failed, and makes the job's next step due after {@code waitMillis}. */
+  /**
+   * Marks the attempt as failed, and gives the job the status {@code to}. After {@code waitMillis},
+   * the job may restart. If it is waiting for a checkpoint's uploads, it stops waiting at that
+   * time.
+   */
   static ClusterState failed(
       ClusterState state,
       JobId id,
@@ -81,8 +88,8 @@ final class JobRules {
    * Returns whether the job's earlier failures no longer count against its restart limit. Normally
    * a completed checkpoint resets the count, but a job without periodic checkpoints may never
    * complete one. For such a job, the count is reset once an attempt has lasted long enough.
-   * Otherwise the job would fail permanently after, say, its eleventh lost agent, even if the
-   * losses were years apart.
+   * Otherwise the job would fail permanently once it had lost enough agents, even if the losses
+   * were years apart.
    */
   private static boolean isForgiven(ClusterState state, JobState job) {
     boolean takesNone = job.schedule().mode() != CheckpointSchedule.Mode.ON;

@@ -10,7 +10,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 
 /**
- * The rules that record the coordinators, the changes of leader, and the format level. Raft decides
+ * The rules that record the coordinators, the changes of leader, and the format level. The format
+ * level is the version of the stored formats that the whole cluster has agreed to use. Raft decides
  * on membership and leadership, and these rules only record its decisions.
  */
 final class MemberRules {

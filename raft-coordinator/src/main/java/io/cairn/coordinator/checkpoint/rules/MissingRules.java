@@ -10,8 +10,9 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 
 /**
- * The rules for segments that checkpoints need but that were deleted or damaged outside Cairn. No
- * checkpoint that refers to them can complete, and the next checkpoint uploads everything again.
+ * The rules for snapshot files that checkpoints need, but that something outside Cairn has deleted
+ * or damaged. No checkpoint that refers to such a file can complete, and the next checkpoint
+ * uploads everything again.
  */
 final class MissingRules {
   private MissingRules() {}
@@ -40,8 +41,8 @@ final class MissingRules {
   }
 
   /**
-   * Aborts the checkpoint if it or its base has missing files. The base matters because incremental
-   * snapshots refer to the base's files.
+   * Aborts the checkpoint if it or its base has missing files. The base is the earlier checkpoint
+   * whose files this checkpoint's incremental snapshots reuse.
    */
   private static ClusterState abortIfItLacks(
       ClusterState state, JobState job, CheckpointState open) {

@@ -16,20 +16,27 @@ import java.util.function.IntPredicate;
 /**
  * Decides which failover regions restart when tasks fail. Only the regions of the failed tasks
  * restart. The other regions keep running, because they exchange no records with the failed ones. A
- * job that is stopping, relocating or rescaling restarts as a whole, because all its tasks then
- * depend on the same checkpoint.
+ * job that is stopping, moving to other agents or rescaling restarts as a whole, because each of
+ * these operations needs one checkpoint that all tasks take together.
+ *
+ * <p>An attempt is one deployment of a job, and each restart begins a new one. A region is down
+ * while it waits for the next attempt.
  */
 public final class RegionRules {
-  /** The format level from which a failover region can restart by itself. */
+  /**
+   * The version of the cluster's stored formats from which one failover region can restart without
+   * the others.
+   */
   static final int LEVEL = 5;
 
   private RegionRules() {}
 
   /**
-   * Fails the live attempt in the regions of the failed tasks.
+   * Fails the current attempt in the regions of the failed tasks.
    *
    * @param failed tells which tasks have failed
-   * @param wait how long to wait for running checkpoints to be salvaged
+   * @param wait how long to wait for the remaining uploads of checkpoints in progress, so that the
+   *     job can restart from one of them
    */
   static ClusterState fail(
       ClusterState state, JobState job, IntPredicate failed, AbortCause cause, SalvageWait wait) {

@@ -24,11 +24,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for rescaling and restarting a job.
+ * The rules for rescaling and restarting a job. An attempt is one deployment of a job, and each
+ * restart begins a new one.
  *
- * <p>A running job first takes a RESCALE checkpoint. Its sources emit nothing after the barrier,
- * and the next attempt continues from exactly there with the new parallelism. A job that is not
- * running needs no such checkpoint.
+ * <p>A running job first takes a RESCALE checkpoint. The job's sources emit nothing after the
+ * barrier, and the next attempt continues from exactly there with the new parallelism. A job that
+ * is not running needs no such checkpoint.
  *
  * <p>The previous parallelism is remembered until every task of the new attempt runs. No checkpoint
  * with the new parallelism can complete before then, so a rescale that fails can be undone.
@@ -61,7 +62,8 @@ final class RescaleRules {
     }
     JobState wishing =
         job.withScale(job.scale().withWish(new JobScale.Wish(graph.parallelism(), event.who())));
-    // A checkpoint that is being salvaged still refers to the tasks of the current graph.
+    // A SALVAGING job still waits for a checkpoint's uploads, and that checkpoint refers to the
+    // tasks of the current graph.
     boolean later =
         job.status().hasLiveAttempt() || job.status() == JobStatus.SALVAGING || needsForeign(job);
     return Verdict.accepted(state.with(later ? wishing : switched(wishing)), attempt);
@@ -181,8 +183,8 @@ final class RescaleRules {
   }
 
   /**
-   * Ends the attempt without counting a failure, so that the next one is due at once. Checkpoints
-   * that still wait for acks are aborted.
+   * Ends the attempt without counting a failure, so that the next attempt is due at once.
+   * Checkpoints that still wait for acks are aborted.
    */
   static ClusterState over(ClusterState state, JobState job, String reason, AbortCause cause) {
     JobState explained = job.withReasonAt(Text.reason(reason), state.wallMillis());
@@ -190,8 +192,8 @@ final class RescaleRules {
   }
 
   /**
-   * Ends the attempt without counting a failure, and leaves the job's reason and the time of that
-   * reason unchanged.
+   * Ends the attempt without counting a failure. The job's recorded reason for its last restart
+   * stays unchanged, and so does the time of that reason.
    */
   private static ClusterState over(ClusterState state, JobState job, AbortCause cause) {
     ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);

@@ -19,16 +19,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the savepoint or checkpoint from which a submitted job starts, and checks that its state
- * fits the job's graph.
+ * Finds the savepoint or checkpoint from which a submitted job starts, and checks that the saved
+ * state fits the job's graph. That savepoint or checkpoint is called the job's origin.
  */
 final class RestoreRules {
   private RestoreRules() {}
 
   /**
-   * The result of the search: either the job's origin, which is the savepoint or checkpoint that it
-   * starts from, or the reason for refusing the job. Both are absent if the job starts without
-   * state.
+   * The result of the search. It holds either the job's origin or the reason for refusing the job.
+   * Both are absent if the job starts without state.
    */
   record Resolved(@Nullable RestoreOrigin origin, Outcome.Code code, String why) {
     /** The result for a job that starts without state. */
@@ -101,8 +100,8 @@ final class RestoreRules {
   }
 
   /**
-   * Finds the origin from which the last job with the same name started. It is used because that
-   * job completed no checkpoint of its own.
+   * Finds the origin from which the last job with the same name started. The new job starts from
+   * the same origin, because the last job completed no checkpoint of its own.
    */
   private static Resolved asBefore(
       ClusterState state, JobState last, RestoreOrigin origin, JobSpec spec, RestoreWish wish) {
@@ -184,8 +183,9 @@ final class RestoreRules {
   }
 
   /**
-   * Returns a job that still depends on a matching checkpoint of the given job, or null if there is
-   * none. A job depends on its origin until it has completed a checkpoint of its own.
+   * Returns a job whose origin is a checkpoint of the job {@code job} and that still needs this
+   * origin, or null if there is none. Only checkpoints that match the predicate count. A job needs
+   * its origin until it has ended or has completed a checkpoint of its own.
    */
   static @Nullable JobState user(ClusterState state, JobId job, Predicate<CheckpointId> cut) {
     for (JobState other : state.jobs().values()) {

@@ -13,8 +13,10 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 
 /**
- * The rules for which completed checkpoints are kept, and for condemning their segments (marking
- * them for deletion) and recording that they were deleted.
+ * The rules that decide which completed checkpoints are kept and which files are deleted. A
+ * checkpoint that is no longer kept is subsumed, and releases its segments. A segment is a file in
+ * the blob store that holds snapshot data of tasks. A segment that no checkpoint needs is
+ * condemned, which means that it is marked for deletion.
  */
 final class Retention {
   private Retention() {}
@@ -38,7 +40,10 @@ final class Retention {
     return Ending.remember(state.with(releaseIfUnpinned(now, subsumed.id())), id, subsumed);
   }
 
-  /** Releases the segments of a SUBSUMED checkpoint, unless it is the base of an unfinished one. */
+  /**
+   * Releases the segments of a SUBSUMED checkpoint, unless an unfinished incremental checkpoint
+   * builds on it.
+   */
   static JobState releaseIfUnpinned(JobState job, CheckpointId id) {
     CheckpointState base = job.checkpoint(id);
     if (base == null || base.status() != CheckpointStatus.SUBSUMED || isPinned(job, id)) {
@@ -84,7 +89,8 @@ final class Retention {
     }
     ClusterState after = state.with(next);
     for (int i = 0; i < savepoints; i++) {
-      // earlier trimming had to skip the savepoint, because it still had files
+      // the history of ended checkpoints could not drop the savepoint earlier, because it still had
+      // files
       after = HistoryRules.trim(after);
     }
     return changed

@@ -14,19 +14,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for salvaging a checkpoint whose attempt has failed.
+ * The rules for salvaging a checkpoint whose attempt has failed. An attempt is one deployment of a
+ * job, and each restart begins a new one. To salvage a checkpoint is to let its uploads finish
+ * after the job has failed, so that the job can restart from it.
  *
- * <p>A checkpoint can still complete if the log shows that every missing snapshot is on an agent's
- * disk (the phase LOCAL). The job is then SALVAGING while the agents finish their uploads. A lost
- * agent finishes its uploads too if it returns in time. The job starts no new attempt meanwhile.
- * Afterwards it restores this checkpoint instead of the previous one.
+ * <p>A checkpoint can still complete if the log shows that every snapshot that is not uploaded yet
+ * is on an agent's disk (the phase LOCAL). The job is then SALVAGING while the agents finish their
+ * uploads. A lost agent finishes its uploads too if it returns in time. The job starts no new
+ * attempt meanwhile. Afterwards it restores this checkpoint instead of the previous one.
  */
 final class SalvageRules {
   private SalvageRules() {}
 
   /**
-   * Fails the live attempt. A checkpoint that cannot be salvaged is aborted, and the abort says why
-   * it could not be salvaged.
+   * Fails the attempt that is deploying or running. A checkpoint that cannot be salvaged is
+   * aborted, and the abort says why it could not be salvaged.
    *
    * @param wait how long to wait for uploads; NONE turns salvage off
    * @param down the failover regions that have failed; an empty set means all
@@ -98,8 +100,8 @@ final class SalvageRules {
   }
 
   /**
-   * Makes a SALVAGING job restart at once, as soon as all the checkpoints that it was waiting for
-   * have ended.
+   * Makes a SALVAGING job ready to restart without a further delay, if all the checkpoints that it
+   * was waiting for have ended.
    */
   static ClusterState settle(ClusterState state, JobId id) {
     JobState job = state.existing(id);

@@ -15,17 +15,17 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for savepoints: their limits and names, stopping a job with one, their completion and
- * their deletion.
+ * The rules for savepoints. They limit the number of savepoints and check their names. They also
+ * cover stopping a job with a savepoint, completing a savepoint, and deleting one.
  */
 public final class SavepointRules {
   /** The maximum number of savepoints per job. Only savepoints that still have files count. */
   public static final int MAX_PER_JOB = 50;
 
   /**
-   * The maximum number of task rows in all savepoints that still have files. A row with its handle
-   * takes 300 bytes, so the limit amounts to 150 MB. A savepoint's rows are never dropped, because
-   * a restore needs them.
+   * The maximum total number of task snapshots in all savepoints that still have files. The
+   * replicated state holds a row of 300 bytes for each task snapshot, so the limit amounts to 150
+   * MB. A savepoint's rows are never dropped, because a restore needs them to find the snapshots.
    */
   static final int MAX_ROWS = 500_000;
 
@@ -157,8 +157,9 @@ public final class SavepointRules {
   }
 
   /**
-   * Completes a SAVEPOINT. It is independent of the job's other checkpoints: it subsumes and aborts
-   * none of them, sinks commit nothing, and the job's restore point does not change.
+   * Completes a savepoint of a job that keeps running. Such a savepoint is independent of the job's
+   * other checkpoints, so it neither subsumes nor aborts any of them. Sinks commit nothing for it,
+   * and a restart of the job does not restore it.
    */
   static Verdict completed(ClusterState state, JobState job, CheckpointState completed) {
     JobState next = job.with(completed).withCounters(job.counters().plusCompleted());

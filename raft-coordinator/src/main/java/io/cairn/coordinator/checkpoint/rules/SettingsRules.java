@@ -33,8 +33,9 @@ final class SettingsRules {
   }
 
   /**
-   * Applies the change. A lower number of retained checkpoints or of allowed restarts takes effect
-   * at once.
+   * Applies the change. If it lowers the number of retained checkpoints, the surplus checkpoints
+   * are dropped at once. If it lowers the number of allowed restarts, a restarting job may fail at
+   * once.
    */
   private static Verdict change(
       ClusterState state, JobState job, Event.SettingsChanged event, CheckpointSchedule wanted) {

@@ -13,8 +13,8 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
- * The rules for the commits that sinks confirm. A job finishes when every sink has confirmed its
- * final checkpoint.
+ * The rules for a sink task's confirmation that it has committed its output up to a checkpoint. A
+ * job finishes when every sink task has confirmed the job's final checkpoint.
  */
 final class SinkRules {
   private SinkRules() {}
@@ -52,7 +52,7 @@ final class SinkRules {
   }
 
   /**
-   * Records that the attempt's final checkpoint has completed. The job then waits for the sinks to
+   * Records that the job's final checkpoint has completed. The job then waits for the sinks to
    * confirm it.
    */
   static ClusterState finalCompleted(ClusterState state, JobId id, CheckpointState completed) {

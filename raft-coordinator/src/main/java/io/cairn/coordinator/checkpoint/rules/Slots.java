@@ -17,7 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the slots that jobs need and take. From format level 8 on, each of the {@link
+ * Counts the slots that jobs need and take. The count depends on the format level, which is the
+ * version of the stored formats that the cluster uses. From level 8 on, each of the {@link
  * OperatorChains} of a job takes one slot. Below that level, each task takes one. The counts are
  * derived from the state, in time proportional to the number of placed tasks.
  */
@@ -99,8 +100,8 @@ public final class Slots {
   }
 
   /**
-   * Returns where each task of a job is running or being deployed, in task order. A task that is
-   * down has {@link Placement#NOWHERE}. The list is empty if all tasks are down.
+   * Returns where each task of a job is running or being deployed, in task order. The entry of a
+   * stopped task is {@link Placement#NOWHERE}. The list is empty if all tasks are stopped.
    */
   public static List<Placement> of(JobState job) {
     return of(job.spec().graph(), job.attempt());
@@ -111,7 +112,10 @@ public final class Slots {
     return job.attempt() == null || of(job).isEmpty() ? 0 : job.attempt().running();
   }
 
-  /** Works like {@link #of(JobState)}, for a job with this graph and this newest attempt. */
+  /**
+   * Works like {@link #of(JobState)}, for a job with this graph whose newest deployment is {@code
+   * attempt}.
+   */
   public static List<Placement> of(JobGraph graph, @Nullable AttemptState attempt) {
     if (attempt == null || attempt.status().isLive()) {
       return attempt == null ? List.of() : attempt.placement();

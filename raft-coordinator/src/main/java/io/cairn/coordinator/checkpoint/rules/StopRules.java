@@ -13,12 +13,15 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
- * The rules for stopping a job with a savepoint, in the case that the savepoint fails. The sources
- * have already stopped for the savepoint, so the job continues in a new attempt and tries to stop
- * again later. A user may also withdraw the stop.
+ * The rules for a job that is to stop with a savepoint, when that savepoint fails. The sources have
+ * already stopped for the savepoint. So the job is restarted, continues processing, and tries to
+ * stop again later. A user may also withdraw the request to stop.
  */
 public final class StopRules {
-  /** The format level from which the job keeps running between two tries to take the savepoint. */
+  /**
+   * The version of the cluster's stored formats from which the job keeps running between two tries
+   * to take the savepoint.
+   */
   public static final int LEVEL = 5;
 
   private static final long MIN_PAUSE_MILLIS = 10_000;

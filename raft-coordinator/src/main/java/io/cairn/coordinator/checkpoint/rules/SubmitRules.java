@@ -58,9 +58,9 @@ public final class SubmitRules {
   }
 
   /**
-   * Returns the job with its origin set, which is the savepoint or checkpoint that it starts from.
-   * The job's checkpoint and attempt ids continue above those of the origin, so the ids that user
-   * code sees only increase.
+   * Returns a copy of the job that records its origin. The origin is the savepoint or checkpoint
+   * that the job starts from. The job's checkpoint ids and deployment (attempt) numbers continue
+   * above those of the origin, so the ids that user code sees only increase.
    */
   private static JobState begun(ClusterState state, JobState submitted, RestoreOrigin origin) {
     CheckpointState savepoint = state.existing(origin.job()).existing(origin.savepoint());
@@ -76,8 +76,9 @@ public final class SubmitRules {
   }
 
   /**
-   * Makes room in a full cluster by forgetting the oldest ended job that has no savepoints and no
-   * files to delete.
+   * Makes room if the state already holds {@link #MAX_JOBS} jobs, by forgetting the oldest ended
+   * job. A job is skipped if it has savepoints, if it has files that are waiting to be deleted, or
+   * if another job still restores from it.
    */
   static ClusterState makeRoom(ClusterState state) {
     if (state.jobs().size() < MAX_JOBS) {

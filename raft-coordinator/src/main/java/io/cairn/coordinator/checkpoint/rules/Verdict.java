@@ -4,7 +4,10 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.Text;
 
-/** The result of a rule: the next state and the event's outcome. */
+/**
+ * The result of applying one event to the replicated state. It holds the next state and the event's
+ * outcome.
+ */
 public record Verdict(ClusterState next, Outcome outcome) {
   public static Verdict accepted(ClusterState next) {
     return new Verdict(next, Outcome.Accepted.WITHOUT_ID);

@@ -8,16 +8,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a batch of task rows in arrays instead of objects. Under full load, a checkpoint's rows
- * live for about a second, so they survive a garbage collection and have to be copied by it.
- * Copying a few arrays is much faster than copying three objects per task.
+ * Stores a batch of rows in arrays instead of objects. A row is one task's progress in a
+ * checkpoint. Once the task has acknowledged, its row includes a handle, which says where the
+ * task's snapshot is stored.
+ *
+ * <p>Arrays are used to save work in the garbage collector. Under full load, a checkpoint's rows
+ * live for about a second, so they survive a garbage collection and have to be copied. Copying a
+ * few arrays is much faster than copying three objects per task.
  *
  * <p>One thread adds the rows. After {@link TaskRows.Edit} has finished, they are only read.
  */
 final class RowColumns {
   /**
-   * The offset of the metrics in a row. Before them come the phase, the time, and three numbers of
-   * the handle.
+   * The offset of the metrics in a row. Before them come five numbers: the snapshot's phase, the
+   * time at which that phase began, and three numbers from the handle.
    */
   private static final int STATS = 5;
 

@@ -10,10 +10,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path of a segment, relative to the job's root: {@code
- * segments/<checkpoint>-<attempt>-<agent>-<uuid>.seg}. The name tells for which checkpoint and
- * attempt the segment was written, so an ack can be validated without reading the segment. This
- * class is immutable.
+ * The path of a segment, which is a file in the blob store that holds snapshot data of tasks. The
+ * path is relative to the job's root directory: {@code
+ * segments/<checkpoint>-<attempt>-<agent>-<uuid>.seg}. The name tells for which checkpoint the
+ * segment was written, and in which deployment (attempt) of the job. So the coordinator can
+ * validate a task's ack without reading the segments that it names. This class is immutable.
  */
 public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
   /**
@@ -50,7 +51,7 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
     return value;
   }
 
-  /** Returns the encoded path. The array is shared, and the caller must not change it. */
+  /** Returns the path as ASCII bytes. The array is shared, and the caller must not change it. */
   public byte[] bytes() {
     return bytes;
   }

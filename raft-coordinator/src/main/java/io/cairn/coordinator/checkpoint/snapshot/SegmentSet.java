@@ -3,7 +3,10 @@ package io.cairn.coordinator.checkpoint.snapshot;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import java.util.Set;
 
-/** A sorted persistent set of segments, with the sum of their hashes. A change takes O(log n). */
+/**
+ * A sorted persistent set of segments, with the sum of their hashes. A segment is a file in the
+ * blob store that holds snapshot data of tasks. A change takes O(log n).
+ */
 public record SegmentSet(HashedMap<SegmentPath, SegmentPath> paths) {
   /** The empty set. */
   public static final SegmentSet EMPTY = new SegmentSet(HashedMap.empty());

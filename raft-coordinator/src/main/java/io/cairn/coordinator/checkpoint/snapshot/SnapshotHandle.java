@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The location of a task's snapshot. This class is immutable.
+ * The location of a task's snapshot. A snapshot is stored as blocks of data, plus an index that
+ * lists those blocks. The blocks and the index lie in segments, which are files in the blob store.
+ * A very small snapshot is instead held inline, in the handle itself. This class is immutable.
  *
  * @param segment the segment that holds the snapshot's index; empty if the snapshot is inline
  * @param indexOffset the position of the index in that segment, in bytes
@@ -58,7 +60,9 @@ public record SnapshotHandle(
     }
   }
 
-  /** Creates the handle of a snapshot that is small enough to be sent in the ack. */
+  /**
+   * Creates the handle of a snapshot that is small enough to be sent in the task's acknowledgement.
+   */
   public static SnapshotHandle inline(byte[] snapshot, long stateBytes) {
     return new SnapshotHandle(
         Optional.empty(), 0, 0, 0, List.of(), stateBytes, InlineBytes.of(snapshot));

@@ -14,8 +14,10 @@ import java.util.Arrays;
  * @param localMillis the duration of the local snapshot on the task's thread
  * @param uploadMillis the duration of the upload
  * @param uploadedBytes the bytes that were written to the blob store
- * @param overtakenBytes the size of the in-flight records in an unaligned checkpoint; not hashed
- * @param costMicros the estimated time that the snapshot cost the job; not hashed
+ * @param overtakenBytes the size of the in-flight records in an unaligned checkpoint; not part of
+ *     the replicated state's hash
+ * @param costMicros the estimated processing time that the job lost to the snapshot; not part of
+ *     that hash either
  */
 public record SnapshotStats(
     @Field(1) long alignMillis,
@@ -28,8 +30,8 @@ public record SnapshotStats(
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 
   /**
-   * The number of metrics that are durations; they are the first components. Durations are combined
-   * by taking their maximum, because tasks run in parallel.
+   * The number of metrics that are durations; they are the first components of this Java record.
+   * Durations are combined by taking their maximum, because tasks run in parallel.
    */
   private static final int TIMES = 3;
 

@@ -7,9 +7,9 @@ import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 
 /**
- * Converts {@link SnapshotStats} to an array and back by reflection, so that its components are
- * listed only in the record. The method handles are constants, which the JIT compiler turns into
- * direct calls.
+ * Converts {@link SnapshotStats} to an array and back by reflection, so that no code other than
+ * that record's declaration has to list the metrics. The method handles are constants, which the
+ * JIT compiler turns into direct calls.
  */
 final class StatsArrays {
   private static final MethodHandle TO_STATS;

@@ -7,15 +7,17 @@ import io.cairn.coordinator.checkpoint.value.Reserved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One task's progress in a checkpoint.
+ * One task's progress in a checkpoint. An instance is also called a row, because a checkpoint holds
+ * one for each task.
  *
  * @param task the task's number in the job
  * @param phase the phase of its snapshot
- * @param localLogged whether the phase LOCAL was logged at some time before the ack
+ * @param localLogged whether the Raft log recorded the phase LOCAL (the snapshot is on the agent's
+ *     disk) at some time before the task's ack
  * @param handle the location of the snapshot; present if and only if the phase is ACKED
  * @param stats the snapshot's metrics, or {@link SnapshotStats#NONE} before the ack
- * @param sinceWallMillis when the task entered this phase, or 0 for ACKED; only displayed, and not
- *     hashed
+ * @param sinceWallMillis when the task entered this phase, or 0 for ACKED; it is only displayed,
+ *     and is not part of the state's hash
  */
 @Field(8)
 @Reserved("6 to 39")
@@ -28,8 +30,9 @@ public record TaskProgress(
     @Field(40) long sinceWallMillis)
     implements Hashed {
   /**
-   * The common prefix of the hashes of all rows. It is mutable, so it must be copied before use.
-   * Computing it only once saves time, because every replica hashes a row for every ack.
+   * The partial hash with which the hash of every row begins. It is mutable, so it must be copied
+   * before use. Computing it only once saves time, because every replica hashes a row for every
+   * ack.
    */
   private static final Hash64 KIND = Hash64.of("progress");
 

@@ -7,12 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a checkpoint's tasks, with one row per task, indexed by task number. The sum of
- * the rows' hashes is kept too. This class is immutable.
+ * The progress of a checkpoint's tasks, indexed by task number. Each task's {@link TaskProgress} is
+ * called a row. The sum of the rows' hashes is kept too. This class is immutable.
  *
- * <p>Rows that were added together are stored in one {@link RowColumns}, which all later versions
- * of the collection share. The index from tasks to rows is divided into chunks. A change copies one
- * chunk and the list of chunks, and an {@link Edit} with many changes copies each chunk only once.
+ * <p>Rows that were added together are stored in one {@link RowColumns}, which is shared by all
+ * copies that are later derived from this instance. The index from tasks to rows is divided into
+ * chunks. A change copies one chunk and the list of chunks, and an {@link Edit} with many changes
+ * copies each chunk only once.
  */
 public final class TaskRows {
   private static final int CHUNK = 64;
@@ -106,8 +107,8 @@ public final class TaskRows {
   }
 
   /**
-   * Returns the handles of the tasks that have acknowledged, in task order, without creating
-   * objects for their rows.
+   * Returns the snapshot locations of the tasks that have acknowledged, in task order. It creates
+   * no objects for their rows.
    */
   public List<SnapshotHandle> handles() {
     List<SnapshotHandle> all = new ArrayList<>(size);

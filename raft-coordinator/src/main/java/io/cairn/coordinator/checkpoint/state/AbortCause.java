@@ -9,7 +9,8 @@ import io.cairn.coordinator.checkpoint.value.Text;
  *
  * @param reason the reason, for programs
  * @param detail an explanation for people, of at most 512 bytes; it may be empty
- * @param task the task that declined, that failed, or whose ack was the first one missing; {@link
+ * @param task the task that caused the abort, by declining the checkpoint or by failing. For a
+ *     timeout, it is the lowest-numbered task that had not acknowledged. The value is {@link
  *     #NO_TASK} if no single task caused the abort
  * @param who the user who aborted the checkpoint; empty if no user did
  */
@@ -44,8 +45,9 @@ public record AbortCause(
   }
 
   /**
-   * Adds the fields that are set to a hash. The task is added only for a timeout. If a task
-   * declined or failed, its name is part of the detail, which is hashed elsewhere.
+   * Adds the fields that are set to a hash. The task is added only for a timeout. In the other
+   * cases the task need not be added, because its name is part of the detail, and the caller hashes
+   * the detail.
    */
   void addTo(Hash64 hash) {
     if (reason == AbortReason.TIMEOUT && hasTask()) {

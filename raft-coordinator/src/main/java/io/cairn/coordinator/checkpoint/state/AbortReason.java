@@ -9,7 +9,7 @@ public enum AbortReason implements Coded {
   TIMEOUT,
   /** A task could not take its snapshot. */
   DECLINED,
-  /** A newer attempt of the job started. */
+  /** The job was deployed again, so the tasks that were taking the checkpoint no longer exist. */
   NEWER_ATTEMPT,
   /** A newer checkpoint completed. */
   NEWER_COMPLETION,
@@ -26,8 +26,8 @@ public enum AbortReason implements Coded {
   FILES_GONE;
 
   /**
-   * Returns whether this reason counts against the number of failed checkpoints that the policy
-   * tolerates.
+   * Returns whether this reason counts against the number of failed checkpoints that the job's
+   * settings tolerate.
    */
   public boolean isFailure() {
     return this == TIMEOUT || this == DECLINED || this == METADATA_FAILED;

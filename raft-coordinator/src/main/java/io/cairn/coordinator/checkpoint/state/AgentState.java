@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest incarnation of an agent.
+ * The replicated state of an agent, which is a worker process that runs tasks. Each run of that
+ * process is called an incarnation, and only the newest one is stored.
  *
  * @param id the agent's configured name
  * @param incarnation the number that this process got when it registered
@@ -18,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param nonce the random value that identifies the process
  * @param dataHost the host to which other agents connect to exchange records
  * @param dataPort the port for those connections, from 1 to 65,535
- * @param slots the number of operator chains that it can run; below format level 8, the number of
- *     tasks
- * @param fencedNonces the nonces of the last {@link #MAX_FENCED} replaced processes, with the
- *     newest last
- * @param drain the request to drain the agent, or null if there is none
+ * @param slots the number of operator chains that it can run. In a cluster whose stored formats are
+ *     older than level 8, it is the number of tasks instead
+ * @param fencedNonces the nonces of the last {@link #MAX_FENCED} processes that a newer process of
+ *     this agent has replaced, with the newest last
+ * @param drain a user's request to move all tasks off the agent, or null if there is none
  * @param sinceWallMillis when this incarnation got its status; it is only displayed, and is not
  *     hashed
  */
@@ -51,7 +52,10 @@ public record AgentState(
     fencedNonces = List.copyOf(fencedNonces);
   }
 
-  /** Returns whether the agent has this incarnation and may get new tasks. */
+  /**
+   * Returns whether this is the number of the agent's current incarnation, and the agent may get
+   * new tasks.
+   */
   public boolean isRegisteredAs(Incarnation number) {
     return mayHostMore() && incarnation.equals(number);
   }

@@ -2,13 +2,19 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** The status of an agent. See docs/state-machines.md. */
+/**
+ * The status of an agent, which is a worker process that runs tasks. Each run of that process is
+ * called an incarnation. See docs/state-machines.md.
+ */
 public enum AgentStatus implements Coded {
-  /** The agent has an incarnation and may run tasks. */
+  /** The agent is registered and may run tasks. */
   REGISTERED,
-  /** The agent's lease has expired. */
+  /** The agent was silent for too long, or has announced that it is stopping. */
   LOST,
-  /** The agent is registered, and a user is draining it. This status is derived and not stored. */
+  /**
+   * The agent is registered, and a user has asked to move all tasks off it. This status is derived
+   * and not stored.
+   */
   DRAINING,
   /**
    * The agent is back under a new incarnation to finish its uploads. This status is not used yet.

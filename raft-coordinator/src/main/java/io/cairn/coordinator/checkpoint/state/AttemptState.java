@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The newest attempt of a job.
+ * The newest attempt of a job. An attempt is one deployment of a job, and each restart begins a new
+ * one. If only some failover regions fail, the others keep running into the next attempt. A region
+ * is called down while it is stopped and others run.
  *
  * @param number the attempt's number, which increases within its job
  * @param status the attempt's status
@@ -30,12 +32,14 @@ import java.util.Set;
  * @param tasks what the tasks have reported; a task that has not reported yet is absent
  * @param running number of tasks that have reported RUNNING or END_OF_INPUT
  * @param sourcesAtEnd number of source tasks that have reported END_OF_INPUT
- * @param finalCompleted the FINAL checkpoint that completed in this attempt, or NONE
+ * @param finalCompleted the checkpoint with which the job ends, once it has completed; NONE until
+ *     then
  * @param sinksDone the number of sink tasks that have committed that checkpoint
  * @param checkpointFailures the number of checkpoints that failed in a row; they are counted only
  *     while the policy limits their number
  * @param regions the attempt with which each failover region started
- * @param relocating whether its sources have been told to stop for a RELOCATION checkpoint
+ * @param relocating whether its sources have been told to stop so that the job can take a
+ *     checkpoint and move to other agents
  */
 @Editable
 @Field(5)
@@ -126,8 +130,8 @@ public record AttemptState(
   }
 
   /**
-   * Returns whether a task that started with attempt {@code began} is running or being deployed.
-   * The task must exist in {@code graph}.
+   * Returns whether the task is running or being deployed, and was started by the attempt {@code
+   * began}. The task must exist in {@code graph}.
    */
   public boolean has(Attempt began, int task, JobGraph graph) {
     if (regions.isWhole()) {
@@ -153,8 +157,8 @@ public record AttemptState(
   }
 
   /**
-   * Returns a copy with another status for the whole attempt. If that status is not live, no
-   * failover region keeps running.
+   * Returns a copy with another status for the whole attempt. Unless that status is DEPLOYING or
+   * RUNNING, all failover regions count as stopped.
    */
   @Override
   public AttemptState withStatus(AttemptStatus to) {

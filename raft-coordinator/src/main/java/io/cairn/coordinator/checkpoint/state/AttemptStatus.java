@@ -2,7 +2,10 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** The status of a job's attempt. See docs/state-machines.md. */
+/**
+ * The status of a job's attempt. An attempt is one deployment of a job, and each restart begins a
+ * new one. See docs/state-machines.md.
+ */
 public enum AttemptStatus implements Coded {
   /** The tasks are placed, but not all of them have reported RUNNING. */
   DEPLOYING,

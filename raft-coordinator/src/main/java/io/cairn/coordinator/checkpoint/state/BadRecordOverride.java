@@ -6,8 +6,9 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Text;
 
 /**
- * A user's choice of what one operator does with bad records. It replaces the choice in the job's
- * code from the next attempt on. Coordinators only store it and pass it to the agents.
+ * A user's choice of what one operator does with bad records. A bad record is one that the operator
+ * fails to process. The user's choice replaces the one in the job's code when the job is next
+ * deployed. Coordinators only store the choice and pass it to the agents.
  *
  * @param limit how many bad records in a row the operator tolerates
  * @param who the user who made the choice

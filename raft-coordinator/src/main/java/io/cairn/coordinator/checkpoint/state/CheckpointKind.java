@@ -4,7 +4,7 @@ import io.cairn.coordinator.checkpoint.value.Coded;
 
 /** Why a checkpoint was requested. */
 public enum CheckpointKind implements Coded {
-  /** The policy's interval has passed. */
+  /** The job's checkpoint interval has passed. */
   PERIODIC,
   /** A user requested the checkpoint. */
   MANUAL,
@@ -15,15 +15,15 @@ public enum CheckpointKind implements Coded {
    */
   FINAL,
   /**
-   * A user requested a savepoint of a job that keeps running. It is kept until a user deletes it,
-   * and sinks commit nothing for it.
+   * A user requested a savepoint of a job that keeps running. The savepoint is kept until a user
+   * deletes it, and sinks commit nothing for it.
    */
   SAVEPOINT,
   /** A savepoint with which a job stops before the end of its input. Sinks commit up to it. */
   FINAL_SAVEPOINT,
   /**
-   * An agent is being drained. The sources stop at the barrier, and the job continues on other
-   * agents.
+   * A user wants all tasks moved off an agent. The sources stop at the barrier, and the job
+   * continues on other agents.
    */
   RELOCATION,
   /**
@@ -56,8 +56,8 @@ public enum CheckpointKind implements Coded {
 
   /**
    * Returns whether the job's progress depends on the checkpoint. Later checkpoints build on such a
-   * checkpoint, new attempts restore it, and sinks commit up to it. If it fails, that counts
-   * against the failures that the policy tolerates. This is true of every kind except SAVEPOINT.
+   * checkpoint, a restart restores it, and sinks commit up to it. If it fails, that counts against
+   * the failures that the job tolerates. The result is true for every kind except SAVEPOINT.
    */
   public boolean isProgress() {
     return this != SAVEPOINT;

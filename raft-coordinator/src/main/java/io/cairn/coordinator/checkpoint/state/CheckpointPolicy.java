@@ -7,7 +7,12 @@ import java.util.Map;
 
 /**
  * A job's settings for checkpoints and restarts. It holds a value for every {@link Setting} except
- * PAUSED. This class is immutable, and its constructor checks the values.
+ * PAUSED, which is stored in the job's schedule instead. This class is immutable, and its
+ * constructor checks the values.
+ *
+ * <p>Instead of a fixed interval, a user may set goals from which the interval is computed. The
+ * recovery goal limits how much input is processed again after a failure. The overhead goal limits
+ * the share of time that checkpoints cost.
  */
 public final class CheckpointPolicy {
   /** The alignment timeout that turns unaligned checkpoints off. */
@@ -47,8 +52,9 @@ public final class CheckpointPolicy {
   }
 
   /**
-   * Creates a policy with the six basic settings. It allows one checkpoint at a time and any number
-   * of failures, and has no jitter.
+   * Creates a policy with the six basic settings. The policy allows one checkpoint at a time and
+   * tolerates any number of failed checkpoints. It adds no random delay before the first
+   * checkpoint.
    */
   public CheckpointPolicy(
       long intervalMillis,
@@ -116,8 +122,8 @@ public final class CheckpointPolicy {
 
   /**
    * Adds the policy to a hash. The first six settings are always added. The later settings are
-   * added in the groups in which they were introduced. A group is added only if one of its settings
-   * differs from its default, so that old logs keep their hashes.
+   * added in groups, where each group holds settings that were introduced together. A group is
+   * added only if one of its settings differs from its default, so that old logs keep their hashes.
    */
   void addTo(Hash64 hash) {
     for (int i = 0; i < Setting.RESTART_DELAY_MILLIS.code(); i++) {

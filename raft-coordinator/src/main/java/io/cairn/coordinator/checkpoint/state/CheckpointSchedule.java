@@ -15,12 +15,13 @@ import java.util.TreeMap;
  * specification, and an {@code Event.SettingsChanged} changes them.
  *
  * <p>They are kept apart from the specification, because a checkpoint's metadata contains the
- * specification. Every leader must write the same metadata, even if the settings change in between.
+ * specification. If a new leader writes that metadata again, the bytes must be the same, even if
+ * the settings have changed since the first write.
  *
  * @param policy the policy in force
  * @param paused whether a user has paused the periodic checkpoints
- * @param notBeforeElapsedMillis the cluster's elapsed time before which no periodic checkpoint is
- *     due, or 0 without jitter
+ * @param notBeforeElapsedMillis the earliest time of the first periodic checkpoint, by the clock in
+ *     the replicated state; 0 if that checkpoint is not delayed
  */
 public record CheckpointSchedule(
     @Field(14) CheckpointPolicy policy,
@@ -31,8 +32,8 @@ public record CheckpointSchedule(
     /** Periodic checkpoints are taken. */
     ON,
     /**
-     * Periodic checkpoints are off, because the interval is 0 and there is no recovery goal or
-     * overhead goal.
+     * Periodic checkpoints are off, because the interval is 0 and no goal is set from which an
+     * interval could be computed.
      */
     OFF,
     /** A user has paused the periodic checkpoints. */
@@ -80,11 +81,14 @@ public record CheckpointSchedule(
   }
 
   /**
-   * Returns the schedule for periodic checkpoints that start now. The first one is delayed by a
-   * fraction of the jitter, so that jobs which start together do not take their checkpoints at the
-   * same time. The fraction depends only on the job and its attempt, so every replica computes the
-   * same delay. If there is a recovery goal, the jitter is limited to a quarter of it, because the
-   * goal must be met from the start of the job.
+   * Returns the schedule for a job that begins to take periodic checkpoints now. The first
+   * checkpoint is delayed by a fraction of the configured jitter, so that jobs which start together
+   * do not take their checkpoints at the same time. The fraction depends only on the job's id and
+   * attempt number, so every replica computes the same delay.
+   *
+   * <p>A job may have a recovery goal, which limits the time span of input that is processed again
+   * after a failure. That goal must be met from the start of the job, so the jitter is then limited
+   * to a quarter of the goal.
    */
   public CheckpointSchedule begun(long elapsedMillis, JobId job, Attempt attempt) {
     long goal = policy.get(Setting.RECOVERY_GOAL_MILLIS);

@@ -16,32 +16,35 @@ import io.cairn.coordinator.checkpoint.value.Reserved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One checkpoint, from its request until it is dropped from the history.
+ * One checkpoint, from its request until it is dropped from the history of ended checkpoints.
+ *
+ * <p>A segment is a file in the blob store that holds snapshot data of tasks. The cluster's elapsed
+ * time is a clock in the replicated state that only log entries advance.
  *
  * @param id the checkpoint's id within its job
  * @param kind why it was requested
- * @param attempt the attempt that takes it
+ * @param attempt the number of the job's deployment that takes it
  * @param base the completed checkpoint whose files it may reuse; the base's files are kept while
  *     this checkpoint is unfinished
  * @param requestedElapsedMillis the cluster's elapsed time at the request, from which the timeout
  *     counts
  * @param requestedWallMillis wall clock at the request, for display
  * @param taskCount number of tasks of the job
- * @param floors the cluster's id counters at the time of the request
+ * @param floors the newest ids that the cluster had allocated at the time of the request
  * @param status the checkpoint's status
  * @param endedElapsedMillis the elapsed time at which it was completed or aborted, or 0 before that
  * @param cause why it was aborted, or null; the cause stays when the status becomes DISCARDED
- * @param tally counts and sums over the tasks, which are kept even after the per-task rows are
- *     dropped
- * @param tasks one row for each task that has reported; old checkpoints in the history lose their
- *     rows
+ * @param tally counts and sums over the tasks, which are kept even after the entries in {@code
+ *     tasks} are dropped
+ * @param tasks the progress of each task that has reported; these entries are dropped from old
+ *     checkpoints in the history
  * @param segments the segments that its acks name. They are protected from deletion while this
  *     checkpoint is unfinished, is completed, or is the base of an unfinished checkpoint. The set
  *     is empty for a savepoint, whose directory is deleted as a whole
  * @param metadata the length and checksum of its metadata file, once it has completed
  * @param savepoint the name and the requesting user of a savepoint, or null for other checkpoints
- * @param salvage if the attempt failed and the job waited to salvage this checkpoint, the reason
- *     for that failure; otherwise empty
+ * @param salvage normally empty. If the job failed and then waited for this checkpoint's remaining
+ *     uploads, it holds the reason for that failure
  */
 @Editable
 @Field(7)

@@ -8,10 +8,12 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
  * Counts and sums over a checkpoint's tasks.
  *
  * @param reported the number of tasks that have reported anything
- * @param local the number of tasks whose phase LOCAL was logged
+ * @param local the number of tasks for which the Raft log has recorded that their snapshot is on
+ *     their agent's disk
  * @param acks the number of tasks that have acknowledged
  * @param stateBytes the total state size in the acks
- * @param stats the combined metrics of the acks; only {@code uploadedBytes} is hashed
+ * @param stats the combined metrics of the acks; only {@code uploadedBytes} is part of the
+ *     replicated state's hash
  */
 public record CheckpointTally(
     @Field(14) int reported,

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The checkpoints of a job by id. Nearly all of them are DISCARDED and never change again. The few
- * remaining ones have their own index, so that they can be found without a scan. This class is
- * immutable, and a change takes O(log n).
+ * The checkpoints of a job by id. Nearly all of them have the status DISCARDED: their files are
+ * deleted, and they are kept only as history. The few remaining ones have their own index, so that
+ * they can be found without a scan. This class is immutable, and a change takes O(log n).
  *
  * @param all every checkpoint
  * @param live the checkpoints that are not DISCARDED

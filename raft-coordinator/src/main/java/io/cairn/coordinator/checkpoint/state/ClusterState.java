@@ -16,17 +16,20 @@ import org.jspecify.annotations.Nullable;
  * class is immutable.
  *
  * @param clusterId the cluster's id; empty before the event Bootstrap
- * @param elapsedMillis the monotonic time that the leaders have measured. It stands still while
- *     there is no leader, and all timeouts use it
+ * @param elapsedMillis the total monotonic time that all leaders so far have measured. This clock
+ *     stands still while there is no leader. All timeouts use it
  * @param wallMillis the newest wall-clock time in the log, for display; it never runs backwards
  * @param lastJob the newest job id that was allocated, or 0
- * @param lastIncarnation the newest incarnation that was granted, or 0
+ * @param lastIncarnation the newest incarnation number that was granted, or 0. An incarnation is
+ *     one run of an agent, which is a worker process
  * @param agents the newest incarnation of each agent
  * @param jobs all jobs, including those that have ended
  * @param requests the most recent requests of users, with their outcomes
- * @param history the order in which ended checkpoints are forgotten; it is derived from the jobs
+ * @param history the order in which ended checkpoints are dropped from the state; it is derived
+ *     from the jobs
  * @param settings the most recent changes of job settings
- * @param members the coordinators that the log describes, and the cluster's format level
+ * @param members the coordinators that the log describes, and the version of the stored formats
+ *     that the cluster uses
  */
 @Editable
 public record ClusterState(
@@ -108,8 +111,8 @@ public record ClusterState(
   }
 
   /**
-   * Returns a copy with this agent. If the agent's status or incarnation changed, the time is
-   * recorded.
+   * Returns a copy with this agent. If the agent's status or incarnation changed, the current
+   * wall-clock time is recorded as the time of that change.
    */
   public ClusterState withAgent(AgentState agent) {
     AgentState before = agents.get(agent.id());
@@ -125,7 +128,10 @@ public record ClusterState(
         .done();
   }
 
-  /** Returns a copy with this job. If the job's status changed, the time is recorded. */
+  /**
+   * Returns a copy with this job. If the job's status changed, the current wall-clock time is
+   * recorded as the time of that change.
+   */
   public ClusterState with(JobState job) {
     JobState before = jobs.get(job.id());
     long since =

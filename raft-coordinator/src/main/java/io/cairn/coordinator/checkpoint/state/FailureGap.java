@@ -1,11 +1,12 @@
 package io.cairn.coordinator.checkpoint.state;
 
 /**
- * An estimate of the time between two failures of a job. {@link Pace} uses it. It is not hashed.
+ * An estimate of the time between two failures of a job. {@link Pace} uses the estimate to choose
+ * the checkpoint interval. The estimate is not part of the replicated state's hash.
  *
  * @param meanMillis the mean time between failures, weighted towards the recent ones; 0 before the
  *     first failure
- * @param lastElapsedMillis the cluster's elapsed time at the last failure
+ * @param lastElapsedMillis the time of the last failure, by the clock in the replicated state
  */
 public record FailureGap(long meanMillis, long lastElapsedMillis) {
   /** The estimate before the first failure. */

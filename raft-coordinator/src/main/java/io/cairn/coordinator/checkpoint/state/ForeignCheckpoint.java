@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A checkpoint of another cluster from which a job starts. The job's attempts restore it until the
- * job has completed a checkpoint of its own. Its files belong to the other cluster, and are only
- * read.
+ * A checkpoint that another cluster took, and from which a job in this cluster starts. Until the
+ * job has completed a checkpoint of its own, every restart restores this one. This checkpoint's
+ * files belong to the other cluster, and are only read.
  *
  * @param store the absolute URI of the root of the blob store that holds it
- * @param directory the directory below that root to which the paths in the handles are relative
+ * @param directory a directory below that root. The file paths in the handles are relative to this
+ *     directory
  * @param clusterId the id of the cluster that took it
  * @param job the job's id in that cluster
  * @param checkpoint the checkpoint's id
- * @param attempt the attempt that took it
- * @param floors the id counters of that cluster, so that none of its ids is allocated again
- * @param handles one handle per task, in task order; empty once they are no longer needed
+ * @param attempt the number of the job's deployment that took it
+ * @param floors the newest ids that the other cluster had allocated. This cluster allocates its ids
+ *     above them
+ * @param handles where each task's snapshot is stored, in task order. The list is emptied once the
+ *     job has a checkpoint of its own
  */
 public record ForeignCheckpoint(
     String store,

@@ -6,17 +6,20 @@ import org.pcollections.TreePMap;
 
 /**
  * The ended checkpoints (SUBSUMED, ABORTED or DISCARDED) of all jobs, in the order in which they
- * are forgotten. It is derived from the jobs and the format level, so it is neither hashed nor
- * stored in snapshots.
+ * are forgotten. Each of them has a summary in the replicated state. The newer ones also keep one
+ * row of details for each task.
+ *
+ * <p>The history is derived from the jobs and from the format level, which is the version of the
+ * stored formats that the cluster uses. So it is neither hashed nor stored in Raft snapshots.
  *
  * <p>Each job keeps its newest {@link #EACH_JOB} ended checkpoints, whatever other jobs do. Of the
- * remaining ended checkpoints, the cluster keeps the newest {@link #MAX_OTHERS}. A summary of each
- * of these checkpoints is stored. With {@code SubmitRules.MAX_JOBS} jobs, there are at most 1,000 x
- * 20 + 1,000 = 21,000 summaries. Depending on the length of its abort reason, a summary takes 0.4
- * to 0.8 KB in memory and 0.05 to 0.55 KB in a snapshot. The totals are 8 to 17 MB in memory and 1
- * to 12 MB in a snapshot.
+ * remaining ended checkpoints, the cluster keeps the newest {@link #MAX_OTHERS}. With {@code
+ * SubmitRules.MAX_JOBS} jobs, there are at most 1,000 x 20 + 1,000 = 21,000 summaries. Depending on
+ * the length of its abort reason, a summary takes 0.4 to 0.8 KB in memory and 0.05 to 0.55 KB in a
+ * snapshot. The totals are 8 to 17 MB in memory and 1 to 12 MB in a snapshot.
  *
- * @param ofEachJob how many checkpoints each job always keeps; 0 below {@link #EACH_JOB_LEVEL}
+ * @param ofEachJob how many checkpoints each job always keeps; 0 if the format level is below
+ *     {@link #EACH_JOB_LEVEL}
  * @param others the checkpoints that may be forgotten, oldest first
  * @param detailed the checkpoints that still have their per-task rows, with the number of rows
  * @param size the number of all ended checkpoints
@@ -28,7 +31,10 @@ public record History(
     TreePMap<Entry, Integer> detailed,
     int size,
     long rows) {
-  /** How many ended checkpoints each job keeps. This is enough to see whether a problem is new. */
+  /**
+   * How many ended checkpoints each job keeps. This is enough for a user to see whether a problem
+   * with checkpoints is new.
+   */
   public static final int EACH_JOB = 20;
 
   /** The format level from which each job keeps its own newest checkpoints. */
@@ -93,9 +99,10 @@ public record History(
 
   /**
    * Adds a checkpoint that has just ended. Only a job's newest {@link #EACH_JOB} ended checkpoints
-   * are protected from being forgotten, so one checkpoint may now lose that protection. If the
-   * added checkpoint is older than all protected ones, it is that checkpoint. The search takes
-   * about 20 steps, and is done once per checkpoint.
+   * are protected from being forgotten. So the oldest protected checkpoint may now lose its
+   * protection. If the added checkpoint is even older, the added one stays unprotected instead.
+   * Finding the affected checkpoint takes about 20 steps, and is done once for each added
+   * checkpoint.
    */
   public History plus(JobState job, CheckpointState terminal) {
     Entry entry = Entry.of(job.id(), terminal);

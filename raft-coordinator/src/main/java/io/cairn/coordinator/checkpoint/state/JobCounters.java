@@ -7,8 +7,11 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 
 /**
- * The id counters and totals of a job. They cover its whole life, even when the history has been
- * trimmed.
+ * The id counters and totals of a job. The totals cover the job's whole life, including checkpoints
+ * that are no longer remembered.
+ *
+ * <p>An attempt is one deployment of a job, and each restart begins a new one. A value that is "not
+ * hashed" is left out of the hash by which replicas compare their states.
  *
  * @param lastCheckpoint newest checkpoint id allocated
  * @param lastAttempt newest attempt number allocated

@@ -6,9 +6,9 @@ import io.cairn.coordinator.checkpoint.value.Editable;
 import org.pcollections.TreePMap;
 
 /**
- * Tracks which segments of a job are needed and which may be deleted. A segment is <em>live</em>
- * while a checkpoint refers to it, and <em>condemned</em> afterwards. A condemned segment never
- * becomes live again.
+ * Tracks which segments of a job are needed and which may be deleted. A segment is a file in the
+ * blob store that holds snapshot data of tasks. It is <em>live</em> while a checkpoint refers to
+ * it, and <em>condemned</em> afterwards. A condemned segment never becomes live again.
  *
  * @param holders for each live segment, the number of checkpoints that refer to it; derived from
  *     the checkpoints
@@ -23,7 +23,7 @@ public record JobFiles(
   public static final JobFiles EMPTY =
       new JobFiles(TreePMap.empty(), SegmentSet.EMPTY, SegmentSet.EMPTY);
 
-  /** Rebuilds the reference counts from the checkpoints, when a snapshot is read. */
+  /** Rebuilds the reference counts from the checkpoints, when a Raft snapshot is read. */
   public static JobFiles of(Iterable<CheckpointState> checkpoints, SegmentSet condemned) {
     JobFiles files = new JobFiles(TreePMap.empty(), condemned, SegmentSet.EMPTY);
     for (CheckpointState checkpoint : checkpoints) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param stop the pending request to stop with a savepoint, or null
  * @param origin the savepoint or checkpoint of this cluster from which the job was submitted, or
  *     null
- * @param scale the job's pending and earlier parallelisms
+ * @param scale the parallelism that a user has requested but that is not in effect yet, and the
+ *     parallelisms that the job had earlier
  * @param foreign the checkpoint of another cluster from which the job started, or null
  */
 @Editable
@@ -31,12 +32,13 @@ public record JobSavepoints(
   }
 
   /**
-   * A user's request to stop the job with a savepoint. It stays in force across attempts.
+   * A user's request to stop the job with a savepoint. The request stays in force if the job
+   * restarts.
    *
    * @param name the savepoint's name; if empty, a name is derived from the checkpoint's id
    * @param who the user's name
    * @param notBeforeElapsedMillis after an aborted savepoint, the job keeps running until this
-   *     elapsed time
+   *     time, by the clock in the replicated state, and then tries to stop again
    */
   public record Stop(
       @Field(1) String name,
@@ -53,16 +55,16 @@ public record JobSavepoints(
   }
 
   /**
-   * Records that the job's code fits the state that it started from. This is known once all tasks
-   * run.
+   * Records that the job's code is compatible with the state that it started from. This is known
+   * once all tasks run.
    */
   public JobSavepoints proven() {
     return origin == null || !origin.unproven() ? this : withOrigin(origin.unproven(false));
   }
 
   /**
-   * Drops the handles of the other cluster's checkpoint. They are not needed once the job has
-   * completed a checkpoint of its own.
+   * Drops the locations of the task snapshots in the other cluster's checkpoint. These locations
+   * are not needed once the job has completed a checkpoint of its own.
    */
   public JobSavepoints withoutForeignHandles() {
     return foreign == null ? this : withForeign(foreign.withoutHandles());

@@ -12,16 +12,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending and the earlier parallelisms of a job. The current parallelism is in the job's
- * specification.
+ * The parallelism that a user has requested for a job, and the parallelisms that the job had
+ * earlier. The current parallelism is in the job's specification. An attempt is one deployment of a
+ * job, and each restart begins a new one.
  *
- * @param wish a requested parallelism that takes effect once its RESCALE checkpoint has completed,
- *     or null
+ * @param wish the requested parallelism, or null. It takes effect once the job has completed a
+ *     checkpoint of the kind RESCALE
  * @param unproven whether the job was rescaled and has not yet reached RUNNING with the new
  *     parallelism. If a task fails while this is true, the rescale is undone
  * @param former the parallelisms of older attempts, each with one number per operator in graph
  *     order. The key is the last attempt that had that parallelism. An entry is kept as long as a
- *     checkpoint of such an attempt exists
+ *     checkpoint that was taken with that parallelism exists
  */
 public record JobScale(
     @Field(1) @Nullable Wish wish,
@@ -67,15 +68,16 @@ public record JobScale(
   }
 
   /**
-   * Returns the state after the requested parallelism has taken effect. {@code before} was the
-   * parallelism up to the attempt {@code last}.
+   * Returns the state after the requested parallelism has taken effect. The job had the parallelism
+   * {@code before} up to and including the attempt {@code last}.
    *
    * @param checkpoints the job's checkpoints
    */
   public JobScale switched(
       List<Integer> before, Attempt last, Iterable<CheckpointState> checkpoints) {
     TreeMap<Attempt, List<Integer>> all = new TreeMap<>(former);
-    all.putIfAbsent(last, before); // an existing entry means that no attempt ran with `before`
+    // if there is an entry already, the job was rescaled again before any attempt ran with `before`
+    all.putIfAbsent(last, before);
     TreeMap<Attempt, List<Integer>> needed = new TreeMap<>();
     for (CheckpointState checkpoint : checkpoints) {
       Map.Entry<Attempt, List<Integer>> entry = all.ceilingEntry(checkpoint.attempt());

@@ -17,23 +17,27 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One job with its newest attempt and its checkpoints.
+ * One job with its newest attempt and its checkpoints. An attempt is one deployment of a job, and
+ * each restart begins a new one.
  *
  * @param id the id that it got at its submission
  * @param spec the job's specification
  * @param specHash the hash of the specification, which is computed once
  * @param status the job's status
  * @param reason why it last failed, restarted or ended; empty if it has never done so
- * @param draining whether a user has stopped it with the mode DRAIN
+ * @param draining whether a user has asked the job to stop as if its input had ended
  * @param attempt the newest attempt, or null before the first
- * @param budget the failures in a row, and when the next attempt is due
+ * @param budget how many attempts have failed in a row, and when the next attempt is due
  * @param counters the allocated ids and the totals
  * @param newestCompleted the newest COMPLETED checkpoint; it is always retained
  * @param checkpoints the unfinished, retained and ended checkpoints, by id
- * @param files needed and condemned segments
+ * @param files the job's snapshot files in the blob store: those that are needed, and those that
+ *     are waiting to be deleted
  * @param schedule the checkpoint settings in force; the specification holds only the initial ones
- * @param savepoints the job's origin, its pending stop and its rescaling
- * @param badRecords the users' overrides of what operators do with bad records, sorted by operator
+ * @param savepoints the savepoint or checkpoint that the job started from, any request to stop with
+ *     a savepoint, and the state of its rescaling
+ * @param badRecords the users' overrides of what operators do with records that they fail to
+ *     process. The list is sorted by operator
  */
 @Editable
 @Field(4)
@@ -82,7 +86,10 @@ public record JobState(
     return schedule.policy();
   }
 
-  /** Returns the job's pending and earlier parallelisms. */
+  /**
+   * Returns the parallelism that a user has requested, and the parallelisms that the job had
+   * earlier.
+   */
   public JobScale scale() {
     return savepoints.scale();
   }
@@ -174,7 +181,10 @@ public record JobState(
     return withSavepoints(savepoints.withScale(now));
   }
 
-  /** Returns a copy with another reason, and with the wall-clock time at which it arose. */
+  /**
+   * Returns a copy with a new {@link #reason}, and records the wall-clock time at which that reason
+   * was set.
+   */
   public JobState withReasonAt(String now, long wallMillis) {
     return with()
         .reason(now)

@@ -2,7 +2,10 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** The status of a job. See docs/state-machines.md. */
+/**
+ * The status of a job. An attempt is one deployment of a job, and each restart begins a new one.
+ * See docs/state-machines.md.
+ */
 public enum JobStatus implements Coded {
   /** The job has been submitted, but never deployed. */
   SUBMITTED,
@@ -11,8 +14,8 @@ public enum JobStatus implements Coded {
   /** Every task runs. */
   RUNNING,
   /**
-   * The last attempt failed. The snapshots of its running checkpoint are on the agents' disks, and
-   * the job waits for their upload.
+   * The last attempt failed. A checkpoint was in progress, and its snapshots are already on the
+   * agents' disks. The job waits for their upload, so that it can restart from that checkpoint.
    */
   SALVAGING,
   /** The last attempt is over, and the job waits for the next one. */
@@ -21,7 +24,7 @@ public enum JobStatus implements Coded {
   STOPPING,
   /** The job has ended with a final checkpoint, which all sinks have committed. */
   FINISHED,
-  /** The job has ended after too many restarts without progress. */
+  /** The job has ended after too many restarts without a completed checkpoint. */
   FAILED,
   /** A user has cancelled the job. */
   CANCELLED,

@@ -3,9 +3,12 @@ package io.cairn.coordinator.checkpoint.state;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
 
-/** The result of applying one event. */
+/** The result of applying one event of the Raft log to the replicated state. */
 public sealed interface Outcome {
-  /** The event took effect, now or when the same request was first applied. */
+  /**
+   * The event took effect. If the event repeats an earlier request, it took effect when that
+   * request was first applied.
+   */
   @Field(3)
   record Accepted(long id) implements Outcome {
     /** The outcome of an event that allocates no id. */
@@ -43,7 +46,10 @@ public sealed interface Outcome {
     CONFLICT,
     /** The proposer acted on an outdated state, and should read the state again. */
     STALE,
-    /** A newer incarnation of the agent exists, so this process must exit. */
+    /**
+     * A newer process with the same agent id has registered, so the process that sent the event
+     * must exit.
+     */
     FENCED,
     /** A limit has been reached. */
     LIMIT,

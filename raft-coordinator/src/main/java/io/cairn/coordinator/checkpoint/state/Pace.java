@@ -3,14 +3,16 @@ package io.cairn.coordinator.checkpoint.state;
 import java.util.Locale;
 
 /**
- * The checkpoint interval of a job, together with the overhead and the reprocessing after a failure
- * that result from it. The values are computed from the metrics of the last checkpoints. Those
- * metrics are in the log, so every leader gets the same result.
+ * The checkpoint interval of a job and its two consequences: the overhead of the checkpoints, and
+ * the amount of input that is processed again after a failure. The values are computed from the
+ * metrics of the last checkpoints. Those metrics are in the log, so every leader gets the same
+ * result.
  *
- * <p>A job without a goal keeps its configured interval. With a recovery goal or an overhead goal,
- * the interval minimises the total time spent on checkpoints and on reprocessing after failures (J.
- * W. Young, 1974; J. T. Daly, 2006). The result is then adjusted to meet the goals. If the two
- * goals conflict, the recovery goal wins.
+ * <p>A user may set a limit for each consequence. The overhead goal limits the first, and the
+ * recovery goal limits the second. A job without a goal keeps its configured interval. For a job
+ * with a goal, this class first computes the interval that minimises the total time spent on
+ * checkpoints and on reprocessing after failures (J. W. Young, 1974; J. T. Daly, 2006). That
+ * interval is then adjusted to meet the goals. If the two goals conflict, the recovery goal wins.
  *
  * @param everyMillis the time from one request to the next, assuming that checkpoints take as long
  *     as the recent ones
@@ -43,8 +45,8 @@ public record Pace(
   private static final double LEAST_COST_MILLIS = 1;
 
   /**
-   * A safety margin, because state and load may grow between two checkpoints, and a machine may be
-   * busy.
+   * A safety margin that is added to the expected duration of the next checkpoint. It is needed
+   * because state and load may grow between two checkpoints, and a machine may be busy.
    */
   private static final long RESERVE_MILLIS = 250;
 
@@ -68,8 +70,8 @@ public record Pace(
   }
 
   /**
-   * Returns the job's interval, with the resulting overhead and reprocessing, at this elapsed time
-   * of the cluster.
+   * Returns the job's interval, with the resulting overhead and reprocessing. {@code elapsedMillis}
+   * is the current time by the clock in the replicated state.
    */
   public static Pace of(JobState job, long elapsedMillis) {
     Recent recent = Recent.of(job);

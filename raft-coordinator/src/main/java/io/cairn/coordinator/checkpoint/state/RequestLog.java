@@ -13,7 +13,8 @@ import org.pcollections.TreePMap;
  *
  * @param next the number of the next request
  * @param answers the outcomes, by the kind and id of the request
- * @param order the keys of the answers by number, oldest first; derived from the answers
+ * @param order maps the number of each request to its key in {@code answers}, oldest first. It is
+ *     derived from {@code answers}
  */
 public record RequestLog(
     long next, HashedMap<String, Answer> answers, TreePMap<Long, String> order) {
@@ -66,7 +67,7 @@ public record RequestLog(
         : new RequestLog(grown.next, grown.answers.minus(oldestKey), grown.order.minus(oldest));
   }
 
-  /** Adds an answer with its original number, when a snapshot is read. */
+  /** Adds an answer with its original number, when a Raft snapshot is read. */
   public RequestLog plus(Answer answer) {
     return new RequestLog(
         Math.max(next, answer.number() + 1),

@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The savepoint or checkpoint from which a job was submitted. The job's attempts restore it until
- * the job has completed a checkpoint of its own.
+ * The savepoint or checkpoint from which a job was submitted. Until the new job has completed a
+ * checkpoint of its own, every restart restores this one. Below, "savepoint" stands for both.
  *
  * @param job the job that took the savepoint
  * @param savepoint the savepoint's checkpoint id in that job
@@ -20,9 +20,9 @@ import java.util.TreeSet;
  * @param leavesTransactions whether the new job must not commit the sink transactions in the
  *     savepoint. That is the case if the old job was still running at the submission, because the
  *     old job commits them itself
- * @param unproven whether it is still unknown if the job's code declares every state in the
- *     savepoint. The flag is cleared once all tasks run. The flag is set only from format level
- *     {@value #PROOF_LEVEL} on
+ * @param unproven true until it is known that the new job's code declares every named state that
+ *     the savepoint contains. That is known once all tasks run. The flag is set only from format
+ *     level {@value #PROOF_LEVEL} on
  */
 public record RestoreOrigin(
     @Field(1) JobId job,
@@ -31,8 +31,9 @@ public record RestoreOrigin(
     @Field(4) boolean leavesTransactions,
     @Field(value = 5, level = RestoreOrigin.PROOF_LEVEL) boolean unproven) {
   /**
-   * The format level from which individual states can be dropped. From this level on, the new code
-   * must declare every restored state that is not dropped.
+   * The format level from which individual states can be dropped. The format level is the version
+   * of the stored formats that the whole cluster has agreed to use. From this level on, the new
+   * code must declare every restored state that is not dropped.
    */
   public static final int PROOF_LEVEL = 6;
 

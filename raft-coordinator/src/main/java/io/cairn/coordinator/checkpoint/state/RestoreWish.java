@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Says where a submitted job should start: from a savepoint, or from the newest checkpoint of the
  * last job with the same name.
  *
- * @param job the job that took the savepoint, or null for the last job with the same name
- * @param savepoint the savepoint's name, or an empty string for that job's newest checkpoint
- * @param dropped the operators whose state is discarded, sorted. From format level {@value
- *     RestoreOrigin#PROOF_LEVEL} on, an entry may also name one state as {@code operator/state}
+ * @param job the job that took the savepoint, or null to continue from the last job that had the
+ *     same name as the submitted one
+ * @param savepoint the savepoint's name, or an empty string if {@code job} is null
+ * @param dropped the operators whose state is discarded, sorted. An entry may also name a single
+ *     state of an operator, as {@code operator/state}. That requires level {@value
+ *     RestoreOrigin#PROOF_LEVEL} or higher of the cluster's stored formats
  * @param rescales whether operators may have a different parallelism than they had in the
  *     checkpoint
  */

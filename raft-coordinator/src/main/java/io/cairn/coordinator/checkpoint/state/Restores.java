@@ -1,11 +1,11 @@
 package io.cairn.coordinator.checkpoint.state;
 
 /**
- * Counts the attempts of a job that started from a checkpoint. It is only displayed, and is not
- * hashed.
+ * Counts how often a job was restored from a checkpoint. The count is only displayed, and is not
+ * part of the replicated state's hash.
  *
- * @param count the number of such attempts
- * @param lastWallMillis the wall-clock time at which the last one started, or 0
+ * @param count the number of restores
+ * @param lastWallMillis the wall-clock time at which the last restore started, or 0
  */
 public record Restores(long count, long lastWallMillis) {
   /** The value before the first restore. */

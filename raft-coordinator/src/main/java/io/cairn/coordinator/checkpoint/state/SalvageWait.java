@@ -1,13 +1,16 @@
 package io.cairn.coordinator.checkpoint.state;
 
 /**
- * How long a job whose attempt has failed may wait for the uploads of a running checkpoint, so that
- * the checkpoint can be salvaged. The leader puts these limits into the event that ends the
- * attempt. A later release can then change them without changing the meaning of old logs.
+ * The limits on how long a failed job waits in order to salvage a checkpoint that was in progress.
+ * To salvage a checkpoint is to let its uploads finish after the job has failed, so that the job
+ * can restart from it.
+ *
+ * <p>The leader puts these limits into the log event that records the failure. A later release can
+ * therefore change the limits without changing the meaning of old logs.
  *
  * @param atMostMillis the longest wait, or 0 if nothing is salvaged
- * @param atLeastMillis the shortest wait, which applies even if salvage would save less processing
- *     time than this
+ * @param atLeastMillis the shortest wait. The job is willing to wait this long even if less
+ *     processing time than this is at stake
  */
 public record SalvageWait(long atMostMillis, long atLeastMillis) {
   /**
@@ -18,7 +21,7 @@ public record SalvageWait(long atMostMillis, long atLeastMillis) {
 
   /**
    * The shortest wait. A restarted agent may need three seconds to resume its uploads, so a much
-   * shorter wait would be useless. This value is twice that time.
+   * shorter wait would be useless. This value is twice those three seconds.
    */
   public static final long MIN_MILLIS = 6_000;
 

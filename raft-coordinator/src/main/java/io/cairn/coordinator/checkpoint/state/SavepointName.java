@@ -39,9 +39,9 @@ public final class SavepointName {
   }
 
   /**
-   * Returns the savepoint's directory, relative to the job's root. It contains the id, so a
-   * directory name is never reused. A late deletion by a former leader therefore cannot hit a newer
-   * savepoint.
+   * Returns the savepoint's directory, relative to the job's root. The directory's name contains
+   * the checkpoint id, so a directory name is never reused. A late deletion by a former leader
+   * therefore cannot delete a newer savepoint with the same name.
    */
   public static String directory(String name, CheckpointId id) {
     return "savepoints/" + name + "-" + id.value();

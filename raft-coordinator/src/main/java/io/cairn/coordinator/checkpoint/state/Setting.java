@@ -11,20 +11,20 @@ public enum Setting implements Coded {
   /** The time from one checkpoint's request to the next, or 0 for no periodic checkpoints. */
   INTERVAL_MILLIS("intervalMillis", 1, 0, Long.MAX_VALUE, 0),
   /**
-   * The maximum time from a checkpoint's request to its end, measured in the cluster's elapsed
-   * time.
+   * The maximum time from a checkpoint's request to its end, not counting time during which the
+   * cluster has no leader.
    */
   TIMEOUT_MILLIS("timeoutMillis", 1, 1, Long.MAX_VALUE, 0),
   /** The minimum time from the end of one checkpoint to the request of the next. */
   MIN_PAUSE_MILLIS("minPauseMillis", 1, 0, Long.MAX_VALUE, 0),
   /**
-   * How many completed checkpoints are kept. The limit is low because all their handles are held in
-   * memory.
+   * How many completed checkpoints are kept. The limit is low because the coordinators hold the
+   * location of every task's snapshot in memory for each of them.
    */
   RETAINED("retained", 1, 1, 100, 0),
   /** How many restarts in a row are allowed without a completed checkpoint. */
   MAX_RESTARTS("maxRestarts", 1, 0, Integer.MAX_VALUE, 0),
-  /** The time from a failure to the next attempt. */
+  /** The time from a failure to the restart of the job. */
   RESTART_DELAY_MILLIS("restartDelayMillis", 1, 0, Long.MAX_VALUE, 0),
   /**
    * The maximum number of concurrent checkpoints. A periodic checkpoint waits while this many are
@@ -32,13 +32,17 @@ public enum Setting implements Coded {
    * agents' disks. Allowing more than four would bring no benefit.
    */
   MAX_CONCURRENT("maxConcurrent", 1, 1, 4, 1),
-  /** How many checkpoints may fail in a row before the attempt fails, or -1 for any number. */
+  /** How many checkpoints may fail in a row before the job is restarted, or -1 for any number. */
   TOLERABLE_FAILURES("tolerableFailures", 1, -1, Integer.MAX_VALUE, -1),
-  /** The first periodic checkpoint of an attempt is delayed by a fraction of this time. */
+  /**
+   * After each start or restart of the job, the first periodic checkpoint is delayed by a fraction
+   * of this time.
+   */
   JITTER_MILLIS("jitterMillis", 1, 0, Long.MAX_VALUE, 0),
   /**
    * Whether periodic checkpoints are paused, as 1 or 0. It is stored in {@link
-   * CheckpointSchedule#paused} and not in the policy.
+   * CheckpointSchedule#paused} and not in the {@link CheckpointPolicy}, which holds all other
+   * settings.
    */
   PAUSED("paused", 1, 0, 1, 0),
   /**
@@ -76,7 +80,7 @@ public enum Setting implements Coded {
     this.usual = usual;
   }
 
-  /** Returns the format level that introduced this setting. */
+  /** Returns the version of the cluster's stored formats that introduced this setting. */
   public int level() {
     return level;
   }
@@ -87,8 +91,8 @@ public enum Setting implements Coded {
   }
 
   /**
-   * Returns the setting's field number in the policy's message, or 0 if it has none. The numbering
-   * skips PAUSED.
+   * Returns the setting's field number in the protobuf message that stores a policy, or 0 if it has
+   * none. The numbering skips PAUSED.
    */
   public int field() {
     return this == PAUSED ? 0 : code() < PAUSED.code() ? code() : code() - 1;

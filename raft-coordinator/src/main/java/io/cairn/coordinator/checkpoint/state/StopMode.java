@@ -17,7 +17,7 @@ public enum StopMode implements Coded {
    * continued later, and the sinks commit up to that savepoint.
    */
   SAVEPOINT,
-  /** A pending stop with a savepoint is withdrawn, and the job keeps running. */
+  /** The job does not stop after all. An earlier request to stop with a savepoint is withdrawn. */
   @Field(level = 5, feature = "taking a stop back")
   CONTINUE
 }

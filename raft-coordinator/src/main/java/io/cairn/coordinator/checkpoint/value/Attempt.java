@@ -1,6 +1,9 @@
 package io.cairn.coordinator.checkpoint.value;
 
-/** The number of one deployment of a job. Messages and files of an older attempt have no effect. */
+/**
+ * The number of one attempt of a job. An attempt is one deployment of a job, and each restart
+ * begins a new one. Messages and files that carry the number of a replaced attempt have no effect.
+ */
 public record Attempt(long value) implements Comparable<Attempt> {
   /** Stands for no attempt. It is stored as 0, and is smaller than every real attempt. */
   public static final Attempt NONE = new Attempt(0);

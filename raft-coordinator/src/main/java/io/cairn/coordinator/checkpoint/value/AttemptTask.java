@@ -1,11 +1,13 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * The state of a task in the current attempt. It exists once the task has reported.
+ * The state of a task in its job's current attempt. An attempt is one deployment of a job, and each
+ * restart begins a new one. This state exists once the task has sent its first status update.
  *
  * @param task the task's number in the job
  * @param phase RUNNING, END_OF_INPUT or FAILED
- * @param committed for a sink, the checkpoint up to which it has confirmed its commits
+ * @param committed for a sink task, the newest checkpoint whose output the task has reported as
+ *     committed
  */
 @Field(6)
 public record AttemptTask(

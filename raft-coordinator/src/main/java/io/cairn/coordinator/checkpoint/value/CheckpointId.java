@@ -1,8 +1,8 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * The id of a checkpoint within its job. Ids increase across terms and attempts, and are never
- * reused.
+ * The id of a checkpoint within its job. Ids increase across Raft terms and restarts of the job,
+ * and are never reused.
  */
 public record CheckpointId(long value) implements Comparable<CheckpointId> {
   /** Stands for no checkpoint. It is stored as 0, and is smaller than every real id. */

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the constants of each {@link Coded} enum, so that they can be found by code. The cache is
- * needed because {@code getEnumConstants} copies its array on every call, and task rows are decoded
- * up to a million times a second.
+ * needed because {@code getEnumConstants} copies its array on every call, and constants are looked
+ * up as often as a million times a second.
  */
 final class CodeTable extends ClassValue<Coded[]> {
   private static final CodeTable ALL = new CodeTable();

@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Generates a builder class named {@code ...Edit} for a record. The builder makes copies with some
- * values changed, so a new component has to be declared in only one place.
+ * Generates a builder class named {@code ...Edit} for a Java record. The builder makes copies with
+ * some values changed. Code that uses it need not list all of the record's components, so it does
+ * not change when a component is added.
  */
 @RecordBuilder.Template(
     options =

@@ -6,13 +6,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Gives a record component its protobuf field number, under which it is stored in the log, in
- * snapshots and in metadata. The records are thus the schema, and {@code docs/coordinator.proto} is
- * generated from them. A component without this annotation must be marked {@link NotStored}.
+ * Gives a component of a Java record its protobuf field number. The component is stored under that
+ * number in the Raft log, in Raft snapshots and in the metadata files of checkpoints. The records
+ * are thus the schema, and {@code docs/coordinator.proto} is generated from them. A component
+ * without this annotation must be marked {@link NotStored}.
  *
- * <p>On a record type, the annotation gives the type's field number in a {@code oneof}. Events,
- * outcomes and the records of a snapshot each form one such {@code oneof}. On a constant of a
- * {@link Coded} enum, it gives only the level and the feature.
+ * <p>On a record type, the annotation gives the type's field number in a {@code oneof}. There are
+ * three such groups of types: the events in the log, their outcomes, and the entries of a Raft
+ * snapshot. On a constant of a {@link Coded} enum, the annotation sets only {@link #level} and
+ * {@link #feature}.
  *
  * <p>Old logs must stay readable. So a number is never changed, and never reused in its record (see
  * {@link Reserved}). In data that was written before a field existed, the field has the value
@@ -30,9 +32,12 @@ public @interface Field {
   int[] value() default {};
 
   /**
-   * The format level from which the field is written. Nested fields inherit the level. A command
-   * whose event has such a field waits until the cluster has reached the level. A rule that puts
-   * such a field into the state must check the cluster's level itself.
+   * The format level from which the field is written. The format level is the version of the stored
+   * formats that the whole cluster has agreed to use. Nested fields inherit the level.
+   *
+   * <p>If a user's command produces an event with such a field, the command waits until the cluster
+   * has reached the level. There is no such automatic check for the replicated state. Code that
+   * puts such a field into the state must check the cluster's level itself.
    */
   int level() default 1;
 
@@ -44,7 +49,7 @@ public @interface Field {
 
   /**
    * The name of the feature in the error message "... needs format level 6". By default it is the
-   * name in the code.
+   * Java name of the annotated element.
    */
   String feature() default "";
 

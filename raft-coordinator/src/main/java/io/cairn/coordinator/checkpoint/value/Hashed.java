@@ -3,9 +3,10 @@ package io.cairn.coordinator.checkpoint.value;
 /**
  * A part of the replicated state that can compute its own hash.
  *
- * <p>The hashes are part of the stored format. Snapshots are verified against them, and an old log
- * must always replay to the same hash. So a new field may contribute to a hash only when it is set.
- * Fields that are only displayed contribute nothing.
+ * <p>The hashes are part of the stored format. Raft snapshots are verified against them, and an old
+ * log must always replay to the same hash. So a field that a later release adds may contribute to a
+ * hash only when it has a value other than its default. Fields that are only displayed contribute
+ * nothing.
  */
 public interface Hashed {
   /**

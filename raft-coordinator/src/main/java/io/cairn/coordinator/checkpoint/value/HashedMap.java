@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * A sorted persistent map that keeps the sum of its values' hashes, so that updating the hash of a
- * large map costs one addition. Keys are not hashed separately, so each value's hash must include
- * its key. This class is immutable, and a change takes O(log n).
+ * A sorted persistent map that keeps the sum of its values' hashes, so that the hash of a large map
+ * can be updated without visiting all entries. Persistent means that a changed copy shares most of
+ * its structure with the original. Keys are not hashed separately, so each value's hash must
+ * include its key. This class is immutable, and a change takes O(log n).
  *
  * @param <K> the type of keys, with a total order that agrees with equals
  * @param <V> the type of values

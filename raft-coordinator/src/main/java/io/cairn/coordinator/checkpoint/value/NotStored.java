@@ -6,9 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a component that is deliberately left out of its record's message. The decoder gives it
- * null, 0 or false, and the caller of the decoder must fill it in. The codec refuses a component
- * that has neither this annotation nor {@link Field}, so that nothing is lost by oversight.
+ * Marks a component of a Java record that is deliberately left out when the record is encoded as a
+ * protobuf message. The decoder sets the component to null, 0 or false, and the caller of the
+ * decoder must fill in the real value. The codec refuses a component that has neither this
+ * annotation nor {@link Field}, so that nothing is lost by oversight.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

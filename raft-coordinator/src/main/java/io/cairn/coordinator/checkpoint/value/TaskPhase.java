@@ -1,6 +1,9 @@
 package io.cairn.coordinator.checkpoint.value;
 
-/** A phase that a task reports. It concerns either the task's attempt or a checkpoint. */
+/**
+ * A phase that a task reports. The first three phases concern the task's current run, which is part
+ * of an attempt of its job. The other three concern a checkpoint.
+ */
 public enum TaskPhase implements Coded {
   /** The task is deployed, has restored its state, and is processing. */
   RUNNING,
