@@ -42,8 +42,11 @@ final class AdminHandler extends Handler.Abstract {
   private final Dashboard dashboard = new Dashboard();
 
   /**
-   * The text pages that are served in addition to the routes, and the metrics and audit log that
-   * record each request.
+   * The objects that the handler needs besides the routes.
+   *
+   * @param texts the pages that are plain text instead of JSON
+   * @param meters the metrics that count the requests
+   * @param audit the log that records the commands
    */
   record Pages(TextPages texts, HttpMeters meters, AuditLog audit) {}
 
@@ -64,8 +67,8 @@ final class AdminHandler extends Handler.Abstract {
       if (answersItself(request, response, callback)) {
         return true;
       }
-      // Ignore the idle timeout. Otherwise Jetty would fail a request that transfers no data
-      // because it is waiting for a blob store.
+      // Ignore the idle timeout. A request transfers no data while it waits for a blob store, and
+      // Jetty would otherwise fail it as idle.
       request.addIdleTimeoutListener(late -> false);
       reply = answer(request);
     } catch (ProblemException refused) {
@@ -170,8 +173,9 @@ final class AdminHandler extends Handler.Abstract {
   }
 
   /**
-   * Reads and discards a small body before the reply is sent. Otherwise a client that is still
-   * sending might miss the reply, and the connection would be closed during its next request.
+   * Reads and discards the request's body, if it is small, before the reply is sent. Otherwise a
+   * client that is still sending the body might miss the reply. The server would also close the
+   * connection, possibly after the client has begun its next request on it.
    */
   private static CompletableFuture<Reply> afterBody(
       Request request, CompletableFuture<Reply> reply) {
@@ -212,7 +216,7 @@ final class AdminHandler extends Handler.Abstract {
       for (Fields.Field field : Request.extractQueryParameters(request)) {
         query.put(field.getName(), String.valueOf(field.getValue()));
       }
-      // not UTF-8, or too many fields
+      // The query is not valid UTF-8, or has too many fields.
     } catch (IllegalArgumentException | IllegalStateException bad) {
       throw ProblemException.of(400, "malformed", "the query cannot be read: " + bad.getMessage());
     }

@@ -196,7 +196,8 @@ public final class AdminServer implements AutoCloseable {
    */
   public void start() throws IOException {
     try {
-      connector.open(); // binds; Jetty's own start would wrap the failure
+      // Bind the port first, because server.start() would wrap a bind failure in another exception.
+      connector.open();
       server.start();
       repeated.addAll(List.of(events.start(), store.start(), alarms.start(), paces.start()));
       disk.map(Probe::start).ifPresent(repeated::add);
@@ -211,10 +212,11 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * Warms up the HTTP client and the JSON parser. The first request of a new process takes a
-   * quarter of a second, which would delay a command that waits for a new leader. So the server
-   * sends itself one request. It also parses a sample command, because that code would otherwise
-   * stay cold until this coordinator becomes the leader.
+   * Warms up the HTTP client and the JSON parser. The first HTTP request that a new process sends
+   * takes a quarter of a second. That would delay the first command that has to be forwarded to a
+   * new leader, so the server sends one request to itself now. This method also parses a sample
+   * command, because the parsing code would otherwise stay cold until this coordinator becomes the
+   * leader.
    */
   private void rehearse() {
     HostPort own = cluster.members().self().admin();
@@ -223,9 +225,10 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * Makes every other coordinator run a health check now. Each of them then asks this coordinator
-   * for its status, and remembers that this coordinator's disk has failed. This method tests the
-   * disk once more, so it blocks if the disk hangs.
+   * Tells the other coordinators that this coordinator's disk has failed. It does so by making each
+   * of them run a health check now. During that check they fetch this coordinator's status, which
+   * reports the failure, and they remember it. This method also tests the disk once more, so it
+   * blocks if the disk hangs.
    */
   public CompletableFuture<Void> reportFailedDisk() {
     self.markStuck();
@@ -268,8 +271,8 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * Returns the observations that only this coordinator can make. Each key is the name of a field
-   * in the status that the other coordinators fetch.
+   * Returns the observations that only this coordinator can make. They become part of its status,
+   * which the other coordinators fetch. Each key is the name of a field in that status.
    */
   private Map<String, Supplier<@Nullable Object>> observations(
       Entrance entrance, LiveProgress live, ProgressQueries progressQueries) {

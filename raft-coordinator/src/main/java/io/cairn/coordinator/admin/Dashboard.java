@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The pages are plain ES modules that the build joins into one script. A browser needs no
  * network access except to the cluster. A user's token stays in the browser tab and is sent as a
- * header. Cookies are not used, because the browser would send them for any page, and also to the
- * other ports of this host.
+ * header. Cookies are not used, because the browser would also attach them to requests that other
+ * pages make, and to requests for other ports of this host.
  *
- * <p>The index page refers to the other files by paths that begin with an <em>edition</em>, which
- * is a checksum of all files. A browser can therefore cache the files forever, and still loads the
- * new ones after an upgrade.
+ * <p>An <em>edition</em> is a checksum over all the files. The index page puts the edition at the
+ * start of each path with which it refers to another file. A browser can therefore cache the files
+ * forever, and still loads the new ones after an upgrade.
  */
 final class Dashboard {
   private static final String ROOT = "/io/cairn/dashboard";
@@ -51,8 +51,8 @@ final class Dashboard {
   private static final String FIRST = "/index.html";
 
   /**
-   * Matches a file's path in the index page as stored in the jar. {@link #ASKED} matches the path
-   * that a browser requests, which includes the edition's checksum.
+   * Matches a path in the index page as that page is stored in the jar, before the edition has been
+   * filled in. {@link #ASKED} matches the path that a browser requests, which includes the edition.
    */
   private static final Pattern NAMED = Pattern.compile("/edition(/[^\"]+)");
 

@@ -44,8 +44,8 @@ import java.util.function.Function;
  */
 final class Routes {
   /**
-   * The path of jar uploads. Their bodies are streamed, so {@link AdminHandler} handles them
-   * itself.
+   * The path for uploading jars. The body of an upload is streamed, so {@link AdminHandler} serves
+   * this path itself.
    */
   static final String JARS = "jars";
 
@@ -141,8 +141,9 @@ final class Routes {
   }
 
   /**
-   * Adds a command that needs the operator role and runs on the leader. If the constructor of the
-   * command's event rejects a value, the reply reports an invalid field.
+   * Adds a command that needs the operator role and runs on the leader. A command builds an event
+   * for the Raft log from the request. If the event's constructor rejects a value, the reply is an
+   * {@code invalid-field} error.
    */
   private void command(String request, Function<Command, CompletableFuture<Reply>> command) {
     add(

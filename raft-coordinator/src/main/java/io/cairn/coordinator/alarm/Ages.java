@@ -12,14 +12,18 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Tells how long ago statuses, settings and leaders changed. It uses no wall clock, because setting
- * a clock must not cause an alarm. The replicated state records the cluster's elapsed time only for
- * checkpoints, so each coordinator records when it first saw the other changes.
+ * Tells how long ago a job's status, a job's settings or the cluster's leader changed.
+ *
+ * <p>The ages do not use the wall clock, because setting a clock must not cause an alarm. They use
+ * the cluster's <em>elapsed time</em>, a monotonic clock that the leader advances through the Raft
+ * log. The replicated state has such timestamps only for checkpoints. For all other changes, each
+ * coordinator notes the elapsed time at which it first saw them.
  *
  * @param elapsedMillis the cluster's current elapsed time
  * @param noted the elapsed time at which each change was first seen
  * @param sameCheckpointMillis returns how long ago this coordinator first saw a job's newest
- *     checkpoint. Unlike the cluster's elapsed time, this keeps counting while there is no leader
+ *     checkpoint. Unlike the cluster's elapsed time, this age keeps growing while there is no
+ *     leader
  */
 public record Ages(
     long elapsedMillis, Map<Object, Long> noted, ToLongFunction<JobState> sameCheckpointMillis) {
@@ -27,8 +31,8 @@ public record Ages(
   private static final long LONG_AGO = 0;
 
   /**
-   * Identifies one period during which a job has a status. A later period with the same status has
-   * a different attempt or start time.
+   * Identifies one period during which a job has a status. If the job returns to the same status
+   * later, that period has a different start time or belongs to a different execution attempt.
    */
   private record Status(JobId job, JobStatus status, Attempt attempt, long wallMillis) {
     static Status of(JobState job) {
@@ -42,8 +46,8 @@ public record Ages(
   private record Leader(long number) {}
 
   /**
-   * Returns the ages for a coordinator that has just started. Job statuses count as new, and all
-   * other changes as old.
+   * Returns the ages for a coordinator that has just started. Every job counts as having just
+   * entered its status. All other changes count as having happened long ago.
    */
   public static Ages first(ClusterState state) {
     Map<Object, Long> noted = new HashMap<>();

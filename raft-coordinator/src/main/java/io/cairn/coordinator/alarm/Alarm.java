@@ -3,16 +3,17 @@ package io.cairn.coordinator.alarm;
 import java.util.List;
 
 /**
- * A problem that needs an operator's attention.
+ * A problem that needs an operator's attention. The affected jobs, agents or coordinators are the
+ * alarm's <em>subjects</em>.
  *
- * @param subjects the first {@link #MAX_SUBJECTS} of the affected jobs, agents or coordinators
- * @param count the number of all affected subjects
+ * @param subjects the names of the subjects, cut off after {@link #MAX_SUBJECTS}
+ * @param count the number of all subjects, including those that are not listed
  * @param what the problem, in a few words
- * @param why the cause in about ten words, or about thirty if it names a server or a position;
- *     empty if unknown
+ * @param why the cause, shortened to about ten words; empty if unknown. A cause that names a server
+ *     or the position of an input record may have about thirty words
  * @param detail the full cause; empty if {@code why} already has all of it
  * @param since the start of the problem, in milliseconds since 1970; 0 if unknown
- * @param next the command or the step that helps
+ * @param next the remedy, which is a command to run or a step to take
  */
 public record Alarm(
     Severity severity,
@@ -53,8 +54,8 @@ public record Alarm(
   }
 
   /**
-   * Works like {@link #because(String)}, but keeps more of the cause. Use it for a cause that
-   * begins with a server's address or a record's position.
+   * Works like {@link #because(String)}, but shortens the cause less. Use this method if the cause
+   * begins with a server's address or with the position of an input record.
    */
   public Alarm becauseAtLength(String cause) {
     return because(Brief.of(cause, Brief.MAX_LONG_CHARS), cause);

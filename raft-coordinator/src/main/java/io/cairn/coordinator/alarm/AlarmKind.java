@@ -6,19 +6,22 @@ import java.util.Locale;
 public enum AlarmKind {
   /** There is no leader or no majority, so the cluster can decide nothing. */
   NO_LEADER,
-  /** Replicas differ, or one belongs to another cluster. */
+  /** The states of the replicas differ, or one replica belongs to another cluster. */
   DIVERGED,
   /** A coordinator cannot reach the blob store. */
   STORE,
   /** A job ended after too many restarts. */
   JOB_FAILED,
-  /** A job is HELD and waits for a user's decision. */
+  /**
+   * A job is HELD: the checkpoint that it should restore is damaged, so the job waits for a user's
+   * decision.
+   */
   JOB_HELD,
   /** A job should be running, but is not. */
   JOB_NOT_RUNNING,
   /** A job fails and restarts repeatedly. */
   JOB_KEEPS_FAILING,
-  /** A sink's store accepts its output too slowly or not at all. */
+  /** The external system behind a sink accepts the job's output too slowly or not at all. */
   OUTPUT_WAITS,
   /** A source cannot read from its server. */
   INPUT_UNREACHABLE,
@@ -28,7 +31,7 @@ public enum AlarmKind {
   WATERMARK_STALLED,
   /** A job's watermark is ahead of the clock. */
   WATERMARK_AHEAD,
-  /** Files of a job's checkpoints are lost in the blob store. */
+  /** Files that belong to a job's checkpoints are missing from the blob store. */
   FILES_MISSING,
   /** No checkpoint of a job has completed for too long. */
   NO_CHECKPOINT,
@@ -36,7 +39,7 @@ public enum AlarmKind {
   CHECKPOINT_ABORTED,
   /** A checkpoint is taking much longer than earlier ones did. */
   CHECKPOINT_LATE,
-  /** A coordinator does not answer, or is behind. */
+  /** A coordinator does not answer, or lags behind the leader's log. */
   COORDINATOR,
   /** The leader changes too often. */
   CHURN,

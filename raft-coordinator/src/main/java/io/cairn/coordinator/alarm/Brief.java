@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
 /** Shortens the cause of an alarm to about ten words. This class has no side effects. */
 public final class Brief {
   /**
-   * The usual limit. It has room for a task's name, the failed operation, and a reason such as a
-   * full disk.
+   * The usual length limit. It has room for a task's name, the failed operation, and a reason such
+   * as a full disk.
    */
   static final int MAX_CHARS = 100;
 
   /**
-   * The limit for a cause that begins with a server or a record's position. That much text fills
-   * three lines of a narrow terminal.
+   * The length limit for a cause that begins with a server's address or with the position of an
+   * input record. That much text fills three lines of a narrow terminal.
    */
   static final int MAX_LONG_CHARS = 220;
 
@@ -30,7 +30,10 @@ public final class Brief {
 
   private Brief() {}
 
-  /** Returns the first line that is not blank, without package names and stack frames. */
+  /**
+   * Shortens the text to its first non-blank line, and removes package names and stack frames from
+   * that line.
+   */
   public static String of(String text) {
     return of(text, MAX_CHARS);
   }

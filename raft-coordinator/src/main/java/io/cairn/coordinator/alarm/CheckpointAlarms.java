@@ -24,14 +24,17 @@ import java.util.Set;
 
 /**
  * Raises the alarm for one job whose checkpoints are missing, aborted, late or paused. In each of
- * these cases, a failure would cause much input to be processed again. This class has no side
- * effects.
+ * these cases, the job would have to process a lot of input again if it failed. This class has no
+ * side effects.
  */
 final class CheckpointAlarms {
-  /** The minimum time before a checkpoint counts as overdue, however short the interval is. */
+  /**
+   * The minimum time before a checkpoint counts as overdue, no matter how short the checkpoint
+   * interval is.
+   */
   static final long AT_LEAST_MILLIS = 10_000;
 
-  /** The number of intervals without a completed checkpoint that raises an alarm. */
+  /** An alarm is raised if no checkpoint completes for this many checkpoint intervals. */
   static final int INTERVALS = 3;
 
   /** The number of recent checkpoints from which the usual duration is computed. */
@@ -100,8 +103,9 @@ final class CheckpointAlarms {
   }
 
   /**
-   * Returns how long the job may go without a checkpoint: three intervals, or three times the usual
-   * duration if that is longer.
+   * Returns how long the job may go without a completed checkpoint. The limit is three checkpoint
+   * intervals. If a checkpoint usually takes longer than the interval, the limit is three times
+   * that usual duration.
    */
   private long allowedMillis() {
     CheckpointPolicy policy = job.policy();
@@ -121,8 +125,9 @@ final class CheckpointAlarms {
   private record Good(long agoMillis, long wallMillis) {}
 
   /**
-   * Returns when the newest completed checkpoint ended. If none has completed, it returns when the
-   * first checkpoint was requested or when the job got its status, whichever is earlier.
+   * Returns when the newest completed checkpoint ended. If no checkpoint has completed, the result
+   * is the earlier of two moments: when the first checkpoint was requested, and when the job
+   * entered its current status.
    */
   private Good lastGood() {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
@@ -142,8 +147,8 @@ final class CheckpointAlarms {
   }
 
   /**
-   * Returns how long ago a user last changed the job's settings. The time allowed without a
-   * checkpoint starts again with such a change.
+   * Returns how long ago a user last changed the job's settings. Such a change restarts the period
+   * that the job may go without a checkpoint.
    */
   private long changedAgo() {
     for (SettingsChange change : state.settings().changes().descendingValues()) {

@@ -32,7 +32,10 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
           .thenComparing(Alarm::kind)
           .thenComparing(alarm -> alarm.subjects().get(0));
 
-  /** Ranks and merges alarms that are given in any order, each with one subject. */
+  /**
+   * Ranks and merges the given alarms. They may be in any order. Each of them must have exactly one
+   * subject, that is, one affected job, agent or coordinator.
+   */
   public static RankedAlarms of(List<Alarm> all) {
     List<Alarm> folded =
         fold(all, a -> List.of(a.severity(), a.kind(), a.what(), a.why()), FOLDED_FROM);
@@ -42,7 +45,10 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
     return new RankedAlarms(List.copyOf(folded.subList(0, shown)), folded.size() - shown);
   }
 
-  /** Returns {@code ok}, or else the severity of the worst alarm as the HTTP API names it. */
+  /**
+   * Returns the severity of the worst alarm as the HTTP API names it, or {@code ok} if there is no
+   * alarm.
+   */
   public String word() {
     return alarms.isEmpty() ? "ok" : alarms.get(0).severity().word();
   }
@@ -88,7 +94,8 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
       }
       subjects.addAll(alarm.subjects());
     }
-    count -= subjects.size(); // one job may have this alarm for several of its operators
+    // Count each subject only once. One job may have this alarm for several of its operators.
+    count -= subjects.size();
     subjects = subjects.stream().distinct().sorted().toList();
     count += subjects.size();
     return new Alarm(
@@ -104,8 +111,8 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
   }
 
   /**
-   * Returns the remedy for a merged alarm. A command that names only one of many subjects would not
-   * help.
+   * Returns the remedy for a merged alarm. The original remedy may be a command for a single job or
+   * agent, so it is replaced with a command that lists all of them.
    */
   private static String remedy(Alarm speaks) {
     return switch (speaks.kind()) {

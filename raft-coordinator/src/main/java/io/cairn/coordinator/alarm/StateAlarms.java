@@ -19,11 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Raises the alarms about jobs and agents that follow from the replicated state. This class has no
- * side effects.
+ * Raises those alarms about jobs and agents that can be derived from the replicated state alone.
+ * This class has no side effects.
  *
  * <p>A job gets at most one alarm, the most severe. A problem that keeps the job from running takes
- * precedence over a problem with its checkpoints.
+ * precedence over a problem with its checkpoints. An <em>attempt</em> is one run of a job, and each
+ * restart begins a new attempt.
  */
 public final class StateAlarms {
   /** A job that has been down for this long gets a critical alarm. A normal restart is faster. */
@@ -52,7 +53,7 @@ public final class StateAlarms {
   /**
    * Returns one alarm for each job or agent that needs attention, in no particular order.
    *
-   * @param ages the current ages of the changes in this state
+   * @param ages tells how long ago the statuses and settings in this state changed
    */
   public static List<Alarm> of(ClusterState state, Ages ages) {
     StateAlarms judged = new StateAlarms(state, ages);
@@ -119,8 +120,9 @@ public final class StateAlarms {
   }
 
   /**
-   * Returns the alarm for missing files. It is critical if the newest checkpoint needs one of them,
-   * because the job could then not recover from a failure.
+   * Returns the alarm for checkpoint files that are missing from the blob store. The alarm is
+   * critical if the newest checkpoint needs one of those files, because the job could then not
+   * recover from a failure.
    */
   private static Optional<Alarm> lost(JobState job) {
     SegmentSet missing = job.files().missing();
@@ -176,14 +178,15 @@ public final class StateAlarms {
     Alarm alarm =
         critical(job, AlarmKind.JOB_KEEPS_FAILING, "failed " + recent + " times in a minute");
     long runs = ages.ofStatus(job);
-    // An attempt that has already run longer than the previous ones may be stable.
+    // If the current attempt has already run longer than the recent ones did on average, the job
+    // may have recovered. The alarm is then only a warning.
     boolean outlives = job.status() == JobStatus.RUNNING && runs > RECENT_MILLIS / recent;
     return Optional.of(outlives ? alarm.lessened() : alarm);
   }
 
   /**
-   * Returns the number of attempts in the last minute, starting with the oldest attempt that
-   * requested a checkpoint during that minute.
+   * Returns the number of attempts in the last minute. The count starts at the oldest attempt that
+   * requested a checkpoint during that minute, and includes the current attempt.
    */
   private long recentAttempts(JobState job) {
     long newest = job.attemptNumber().value();
@@ -199,8 +202,8 @@ public final class StateAlarms {
 
   private Alarm notRunning(JobState job) {
     int needed = Slots.needed(state, job.spec().graph());
-    // Some of the job's failover regions may still be running. Their slots are included in the
-    // needed slots, so they must count as free too.
+    // Some of the job's failover regions may still be running. The number of needed slots covers
+    // the whole job, so the slots that these regions occupy must count as free.
     boolean partlyRuns = job.attempt() != null && job.attempt().isPartlyDown();
     long free = partlyRuns ? Slots.free(state, Slots.usedExcept(state, job.id())) : freeSlots;
     boolean waits = job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
@@ -217,8 +220,8 @@ public final class StateAlarms {
     if (ages.ofStatus(job) > NOT_RUNNING_MILLIS) {
       return alarm;
     }
-    // A single restart is only a warning. Several in a row keep checkpoints from completing, which
-    // is critical.
+    // A single restart causes only a warning. But several restarts in a row keep checkpoints from
+    // completing, and the alarm about the checkpoints is then critical.
     return worse(job, Optional.of(alarm.lessened())).orElse(alarm);
   }
 

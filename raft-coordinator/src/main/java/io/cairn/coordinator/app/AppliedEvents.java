@@ -21,8 +21,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns an applied batch into lines for the event history. There is a line for each transition of a
- * checkpoint, job or agent, and for the acks. This class has no side effects.
+ * Turns a batch of events that was applied from the Raft log into lines for the coordinator's
+ * history file. There is one line for each status change of a checkpoint, job or agent. Checkpoint
+ * acks get lines too. This class has no side effects.
  */
 final class AppliedEvents {
   private final Applied applied;

@@ -45,8 +45,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running coordinator: the replica and all components that use it. One thread starts it, and
- * another thread may close it.
+ * A running coordinator, which consists of a Raft replica and all components that use the replica.
+ * One thread starts the coordinator, and another thread may close it.
  */
 final class Coordinator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
@@ -119,7 +119,10 @@ final class Coordinator implements AutoCloseable {
     components.push(new FormatWatch(cluster, liveness, peers).start());
   }
 
-  /** The objects that the leader's loop and the sessions share with the other components. */
+  /**
+   * The objects that are shared by the leader's loop, the server for the agents' sessions, and the
+   * HTTP server.
+   */
   private record Leading(
       ReplicatedState replica,
       BlobStore blobs,
@@ -204,8 +207,8 @@ final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Creates the replica. It does not bootstrap a cluster by itself, because the other members must
-   * be asked first.
+   * Creates the replica. The replica never bootstraps a cluster by itself. {@link MembershipWatch}
+   * does that, after asking the other members whether a cluster already exists.
    */
   private static JraftReplicatedState replica(
       CoordinatorConfig config, Optional<Tls> tls, FaultHandler faults) {
@@ -217,8 +220,8 @@ final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Locks the data directory. This must happen before the history is opened, or two processes could
-   * write to the same file.
+   * Locks the data directory. This must happen before the event history is opened. Otherwise two
+   * processes could write to the same history file.
    */
   private static DirectoryLock lock(CoordinatorConfig config) {
     try {

@@ -30,17 +30,20 @@ import java.util.stream.Stream;
  *
  * @param dataDir the data directory, which no other process may use
  * @param bind where this process listens
- * @param replication the addresses and timings of the Raft group, whose directory is inside {@code
- *     dataDir}
- * @param agentLease the minimum time without a message before an agent is declared lost
- * @param longestAgentLease the maximum to which the lease is extended when messages arrive late
- * @param formatLevel the highest format level that this coordinator lets the cluster use
- * @param orphanSweep pause between two searches for orphans in the blob store
+ * @param replication the addresses and timings of the Raft group. The directory for the Raft data
+ *     is inside {@code dataDir}
+ * @param agentLease the minimum time for which an agent must be silent before it is declared lost
+ * @param longestAgentLease the maximum to which {@code agentLease} is extended when messages arrive
+ *     late
+ * @param formatLevel the highest version of the replicated data's format that this coordinator lets
+ *     the cluster use
+ * @param orphanSweep the pause between two searches of the blob store for files that no checkpoint
+ *     needs
  * @param security the settings for authentication and authorization
  * @param logFormat the format of the lines on standard error
  * @param tls the TLS settings for all ports and connections; empty without TLS
- * @param faults creates errors that name the file and line, for problems that are found only during
- *     start-up
+ * @param faults creates errors that name the file and line. It is used for configuration problems
+ *     that show only during start-up
  */
 public record CoordinatorConfig(
     Path dataDir,
@@ -152,8 +155,8 @@ public record CoordinatorConfig(
   }
 
   /**
-   * Rejects addresses other than loopback if TLS or authentication is missing, unless the
-   * configuration file explicitly allows that.
+   * Checks that this process binds only loopback addresses if TLS or authentication is missing. The
+   * configuration file can explicitly waive this check.
    *
    * @throws ConfigException if an address is unsafe; the message gives the remedy
    */

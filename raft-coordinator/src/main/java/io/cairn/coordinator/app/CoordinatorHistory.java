@@ -18,17 +18,18 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes the entries that this coordinator applies to its event history. The apply thread and the
- * leadership listener only add to a queue, and one dedicated thread writes the file. The history
- * must never slow down the replica, so events are dropped when the queue is full, and a line in the
- * history says how many were dropped.
+ * Writes this coordinator's event history, a file that describes the Raft log entries that the
+ * coordinator has applied. The apply thread and the leadership listener only add to a queue, and
+ * one dedicated thread writes the file. The history must never slow down the replica, so events are
+ * dropped when the queue is full. A line in the history then says how many were dropped.
  *
  * <p>Entries that are replayed after a restart are not written again.
  */
 final class CoordinatorHistory implements AutoCloseable {
   /**
-   * The queue's capacity, which lasts about a minute at a thousand batches a second. A queued batch
-   * shares most of its memory with the replicated state.
+   * The queue's capacity, in log entries. At a thousand entries a second, the queue fills in about
+   * a minute. A queued entry needs little memory of its own, because it shares most objects with
+   * the replicated state.
    */
   private static final int QUEUE = 1 << 16;
 
@@ -75,7 +76,7 @@ final class CoordinatorHistory implements AutoCloseable {
         });
   }
 
-  /** Writes the queued events for at most two seconds, and closes the file. */
+  /** Waits up to two seconds for the queued events to be written, and closes the file. */
   @Override
   public void close() throws IOException {
     closed = true;

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class DiskFailureNotice implements FaultHandler {
   /**
-   * The maximum time by which the halt is delayed. It allows the other coordinators one health
-   * check. The delay is safe, because the replica has already stepped down.
+   * The maximum time by which the halt is delayed. It is long enough for the other coordinators to
+   * run one health check, from which they learn of the failure. The delay is safe, because the
+   * replica has already stepped down.
    */
   static final Duration LONGEST = Duration.ofSeconds(2);
 

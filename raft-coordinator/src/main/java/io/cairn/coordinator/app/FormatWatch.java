@@ -18,19 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises the cluster's {@link FormatLevel} once every coordinator and agent supports a higher one.
- * It acts only on the leader. A process that does not answer is assumed not to support the higher
- * level.
+ * Raises the cluster's {@link FormatLevel}, the version of the data formats in use, once every
+ * coordinator and agent supports a higher level. This class acts only on the leader. A process that
+ * does not answer is assumed not to support the higher level.
  *
- * <p>It runs on its own thread, which waits for the answers of the other coordinators.
+ * <p>The check runs on its own thread, because it waits for the answers of the other coordinators.
  */
 final class FormatWatch {
   private static final Logger LOG = LoggerFactory.getLogger(FormatWatch.class);
 
   /**
-   * The interval is short, so that a new cluster has its level before a command needs it. A check
-   * is cheap: it sends no request once the cluster is at the newest level, and during an upgrade it
-   * stops at the first coordinator that still runs an older release.
+   * The interval between two checks. It is short, so that a new cluster reaches the newest level
+   * before a user's command needs that level. Frequent checks are cheap. Once the cluster is at the
+   * newest level, a check sends no request. During an upgrade, a check stops at the first
+   * coordinator that still runs an older release.
    */
   private static final long PERIOD_MILLIS = 500;
 
@@ -81,8 +82,8 @@ final class FormatWatch {
   }
 
   /**
-   * Returns the lowest level that the coordinators announce. It stops asking at the first
-   * coordinator that supports no level above the current one.
+   * Asks each coordinator for the highest level that it supports, and returns the lowest answer. As
+   * soon as one coordinator supports no level above the current one, the rest are not asked.
    */
   private int ofMembers(int level) {
     int lowest = cluster.knownFormat();

@@ -9,16 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * How far an earlier run of this coordinator had written its event history. It is read from the end
- * of the file.
+ * How far an earlier run of this coordinator had written its event history. The history is a file
+ * with lines that describe each applied Raft log entry. The position is read from the end of that
+ * file.
  *
- * @param index the log index of the last batch that has a line, or 0 if there is none
- * @param lines how many lines of that batch were written completely
+ * @param index the index of the last log entry that has a line in the file, or 0 if there is none
+ * @param lines how many lines about that entry were written completely
  */
 record HistoryPosition(long index, int lines) {
   /**
-   * The number of bytes that are read from the end of the file. The lines of one batch are smaller
-   * than this, so all lines of the last batch are counted.
+   * The number of bytes that are read from the end of the file. All lines about one log entry fit
+   * into this size together, so none of the last entry's lines are missed.
    */
   private static final int TAIL_BYTES = 1 << 20;
 

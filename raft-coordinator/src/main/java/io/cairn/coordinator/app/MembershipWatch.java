@@ -21,12 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acts when this replica knows no leader. If the replica's log is empty, this class bootstraps the
- * cluster, provided that the configuration allows it and the logs of all other members are empty
- * too. If the replica has a log, this class asks the other coordinators whether the replica was
- * removed.
+ * Acts while this replica knows no leader. What it does depends on the replica's log:
  *
- * <p>It runs on its own thread, which waits for the answers of the other coordinators.
+ * <ul>
+ *   <li>If the log is empty, this class bootstraps the cluster. It does so only if the
+ *       configuration allows bootstrapping and the logs of all other members are empty too.
+ *   <li>If the log is not empty, this class asks the other coordinators whether the replica was
+ *       removed from the cluster.
+ * </ul>
+ *
+ * <p>The watch runs on its own thread, because it waits for the answers of the other coordinators.
  */
 final class MembershipWatch {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipWatch.class);
@@ -34,18 +38,21 @@ final class MembershipWatch {
   private static final long PERIOD_MILLIS = 100;
 
   /**
-   * The time without a leader after which the other coordinators are asked. It is long enough for
-   * one failed election and a second attempt.
+   * After this long without a leader, the other coordinators are asked whether this replica was
+   * removed. The time is long enough for one failed election and a second attempt.
    */
   private static final Duration SILENCE = Duration.ofSeconds(2);
 
   /**
-   * The timeout for a status request. On a busy machine, a new process takes seconds for its first
-   * answers.
+   * The timeout for asking another coordinator for its status. On a busy machine, a process that
+   * has just started takes seconds to answer.
    */
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
-  /** The timeout for a linearizable answer, which takes up to 2.9 s. */
+  /**
+   * The timeout for asking another coordinator for the list of members. That coordinator makes a
+   * linearizable read, which takes up to 2.9 s.
+   */
   private static final Duration SURE_ANSWER = Duration.ofMillis(3_200);
 
   /** The minimum time before the same warning is logged again. */
@@ -99,7 +106,7 @@ final class MembershipWatch {
 
   private void waitOrFound() {
     if (founded) {
-      return; // an election is under way
+      return; // The cluster has just been bootstrapped, and its first election is under way.
     }
     if (!mayFound) {
       warn(
@@ -127,7 +134,8 @@ final class MembershipWatch {
     String known = cluster.replica().state().clusterId();
     for (Optional<JsonNode> answer : ask("members", SURE_ANSWER, true).values()) {
       String ours = answer.map(node -> node.path("clusterId").asText()).orElse("");
-      // After a restart, the cluster's id is unknown until a leader has been contacted.
+      // Skip answers from another cluster. After a restart, this replica may not know its cluster's
+      // id until it hears from a leader, and then it accepts any id.
       if (answer.isEmpty() || !(known.isEmpty() || known.equals(ours))) {
         continue;
       }
@@ -161,15 +169,15 @@ final class MembershipWatch {
   }
 
   /**
-   * Asks all other members in parallel. The result is empty for a member that gives no valid answer
-   * in time.
+   * Asks all other members in parallel, and returns their answers by member id. A member that gives
+   * no valid answer in time is mapped to an empty value.
    */
   private Map<String, Optional<JsonNode>> ask(String path, Duration bound, boolean current) {
     Map<String, CompletableFuture<JsonNode>> asked = new LinkedHashMap<>();
     for (ClusterMember member : configured.members()) {
       asked.put(member.id(), peers.get(member.admin(), path, bound));
     }
-    if (current) { // the log may list other members than the configuration
+    if (current) { // the Raft log may list members that are not in the configuration file
       for (ClusterMember member : cluster.members().members()) {
         asked.put(member.id(), peers.get(member.admin(), path, bound));
       }

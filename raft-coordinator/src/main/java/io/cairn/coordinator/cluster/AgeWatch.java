@@ -13,14 +13,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Records when this coordinator first saw each job status, settings change and leader. Alarms need
- * the age of these changes, but the replicated state does not record the elapsed time at which they
- * happened. The apply thread writes to this class, and any thread may read it.
+ * Records when this coordinator first saw each change of a job's status, of a job's settings, or of
+ * the leader. Alarms need to know how old these changes are. They must not rely on wall clocks, and
+ * the replicated state has no monotonic timestamps for these changes. The apply thread writes to
+ * this class, and any thread may read it.
  */
 public final class AgeWatch implements AppliedListener {
   /**
-   * How often the state is scanned. Scanning 1,000 jobs takes 0.1 ms, which is negligible once a
-   * second.
+   * How often the state is scanned for changes. Scanning 1,000 jobs takes 0.1 ms, which is
+   * negligible if it happens once a second.
    */
   private static final long NOTE_MILLIS = 1_000;
 
@@ -52,8 +53,9 @@ public final class AgeWatch implements AppliedListener {
   public void onApplied(Applied applied) {
     appliedNanos = nanoClock.getAsLong();
     if (applied.after().elapsedMillis() - noted.elapsedMillis() >= NOTE_MILLIS) {
-      // Scan the state from before this batch first. Its unseen changes happened less than a second
-      // after the last scan, so they must not get this batch's time, which may be much later.
+      // First scan the state as it was before this batch of events. Any change that is new in that
+      // state happened less than a second after the last scan. It must not be given the time of
+      // this batch, which may be much later.
       noted = noted.at(applied.before(), 0).at(applied.after(), 0);
     }
     if (TimeUnit.NANOSECONDS.toMillis(appliedNanos - lookedNanos) >= NOTE_MILLIS) {
@@ -78,8 +80,8 @@ public final class AgeWatch implements AppliedListener {
   }
 
   /**
-   * Returns the current ages of the changes in a state. The state must be the newest one, or nearly
-   * so.
+   * Returns how long ago the statuses, settings and leaders in the given state changed. The state
+   * must be the newest one, or nearly so.
    */
   public Ages of(ClusterState state) {
     long now = nanoClock.getAsLong();

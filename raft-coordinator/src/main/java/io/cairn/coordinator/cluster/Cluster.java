@@ -13,8 +13,8 @@ import java.net.URI;
  * @param replica the local copy of the replicated state
  * @param group the Raft group, which knows the voters
  * @param members the addresses of the coordinators
- * @param knownFormat the highest {@link FormatLevel} that this coordinator announces
- * @param ages records how long ago things changed in the state
+ * @param knownFormat the highest {@link FormatLevel} that this coordinator claims to support
+ * @param ages records how long ago job statuses, settings and leaders changed
  * @param blobStore the root URI of the blob store, or empty if it must not be shown to clients
  */
 public record Cluster(
@@ -24,18 +24,18 @@ public record Cluster(
     int knownFormat,
     AgeWatch ages,
     String blobStore) {
-  /** Creates a cluster handle, and starts recording ages. */
+  /** Creates an instance with a new {@link AgeWatch}, which starts watching the replica at once. */
   public Cluster(
       ReplicatedState replica, ReplicaGroup group, CurrentMembership members, int knownFormat) {
     this(replica, group, members, knownFormat, AgeWatch.of(replica), "");
   }
 
-  /** Creates a cluster handle that announces the newest format level. */
+  /** Creates an instance for a coordinator that supports the newest format level. */
   public Cluster(ReplicatedState replica, ReplicaGroup group, CurrentMembership members) {
     this(replica, group, members, FormatLevel.NEWEST);
   }
 
-  /** Returns this handle with the blob store's root, unless that URI holds a password. */
+  /** Returns a copy with the blob store's root URI. A URI that holds a password is left out. */
   public Cluster withBlobStore(URI root) {
     boolean holdsPassword = String.valueOf(root.getRawAuthority()).matches("[^@]*:[^@]*@.*");
     return new Cluster(

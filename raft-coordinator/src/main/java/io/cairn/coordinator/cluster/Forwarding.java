@@ -58,7 +58,7 @@ public final class Forwarding {
   }
 
   /**
-   * Reports that there is a new leader, and fails the pending requests that were sent to any other
+   * Records that there is a new leader, and fails the pending requests that were sent to any other
    * coordinator. A request to a dead machine would otherwise wait until its timeout.
    */
   void leads(HostPort leader) {
@@ -71,7 +71,10 @@ public final class Forwarding {
     }
   }
 
-  /** Sends the request. Jetty accepts paths that are not valid URIs, and those are refused here. */
+  /**
+   * Sends the request. Jetty accepts some paths that are not valid in a URI. Such a path cannot be
+   * forwarded, so it is refused here.
+   */
   private CompletableFuture<HttpResponse<String>> send(
       HostPort leader, String path, HttpRequest.Builder request) {
     try {
@@ -82,7 +85,8 @@ public final class Forwarding {
   }
 
   private CompletableFuture<Reply> reply(HttpResponse<String> response) {
-    if (response.statusCode() == 503) { // it is not the leader now, so the request can be retried
+    // The receiver is not a ready leader at the moment, so the request can be retried.
+    if (response.statusCode() == 503) {
       return CompletableFuture.failedFuture(
           new NotLeaderException("the last known leader is not ready"));
     }

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a command on the leader. If this coordinator is not the leader, the command is forwarded
- * once.
+ * Runs a command on the leader. If this coordinator is not the leader, it forwards the command to
+ * the leader. A command that has already been forwarded is not forwarded again.
  *
  * <p>If there is no leader, or the old leader's answer is lost, the command is retried until its
  * time is up. A retry starts at once when a new leader appears. Retries are safe, because commands
@@ -70,7 +70,9 @@ public final class LeaderRoute {
     @Override
     public void onFollowing() {
       if (replica.leadership().leaderId().isPresent()) {
-        tryAgain(); // the new leader holds requests until it is ready
+        // The new leader may not be ready yet, but it keeps a forwarded request waiting until it
+        // is.
+        tryAgain();
       }
     }
 
@@ -118,8 +120,8 @@ public final class LeaderRoute {
   }
 
   /**
-   * Runs a long command on the leader, such as one that scans the blob store. The short time limit
-   * applies only to finding the leader.
+   * Runs a long command on the leader, such as one that scans the blob store. The usual time limit
+   * of a few seconds applies only to finding the leader, and not to the command itself.
    */
   public CompletableFuture<Reply> workOnLeader(
       Call call, Function<Term, CompletableFuture<Reply>> command) {
@@ -191,7 +193,8 @@ public final class LeaderRoute {
     }
 
     /**
-     * Returns the failure to report. The last attempt's failure is more informative than a timeout.
+     * Returns the failure to report. If the time ran out between two attempts, the last attempt's
+     * failure is reported, because it says more than a timeout.
      */
     private Throwable why(Throwable failure) {
       Throwable before = failed;

@@ -23,8 +23,8 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends HTTP requests to other coordinators. With TLS, this coordinator presents its certificate,
- * and the peer must present a coordinator's certificate that names its host. This class is
+ * Sends HTTP requests to other coordinators. With TLS, both sides present certificates. The peer's
+ * certificate must identify the peer as a coordinator, and must name the peer's host. This class is
  * thread-safe and does not block.
  */
 public final class PeerClient {

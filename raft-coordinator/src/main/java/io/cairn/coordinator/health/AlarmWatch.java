@@ -69,8 +69,9 @@ public final class AlarmWatch {
   }
 
   /**
-   * Returns the part of an alarm's key that names the store. The output of one job may wait for
-   * several stores, and each store gets its own log line.
+   * Returns the suffix for the key by which a logged alarm is remembered. A job may write to
+   * several external stores, and each store that delays its output should get its own log line. The
+   * suffix therefore names the store. It is empty for all other kinds of alarm.
    */
   private static String store(Alarm alarm) {
     return alarm.kind() == AlarmKind.OUTPUT_WAITS ? " " + alarm.what() : "";

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Explains the alarms of processes that are unreachable because their TLS certificates have
- * expired. This class has no side effects.
+ * Adds the cause to the alarm about an unreachable agent or coordinator, if that cause is an
+ * expired TLS certificate. This class has no side effects.
  */
 public final class Certificates {
   private static final Map<AlarmKind, String> SILENT =

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * healthy, but it is replaced because its messages arrive too late.
  *
  * @param leaders the number of leaders that started in the last minute
- * @param latestMillis the longest delay of another coordinator's message that this replica saw in
- *     that minute
- * @param what the problem, its cause and the remedy, for people
+ * @param latestMillis the longest delay with which a message from another coordinator reached this
+ *     replica in that minute
+ * @param what a readable description of the problem, its cause and the remedy
  */
 public record Churn(int leaders, long latestMillis, String what) {
   /**

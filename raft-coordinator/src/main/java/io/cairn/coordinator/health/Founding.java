@@ -13,8 +13,9 @@ import java.util.TreeSet;
 
 /**
  * Decides whether a new cluster may be bootstrapped. That is allowed only if <em>every</em> member
- * reports that its log is empty. A majority is not enough, because an unreachable member may hold
- * the log of an existing cluster, which the others have lost. This class has no side effects.
+ * reports that its log is empty. A majority is not enough. The members with empty logs may have
+ * lost their disks, while an unreachable member still holds the log of an existing cluster. This
+ * class has no side effects.
  */
 public final class Founding {
   private Founding() {}

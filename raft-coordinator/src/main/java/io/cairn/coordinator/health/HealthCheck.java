@@ -23,16 +23,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the health of the cluster. It makes a linearizable read, and then asks every replica for
- * its state hash at the index of that read.
+ * Checks the health of the cluster. A check makes a linearizable read. It then asks every replica
+ * for the hash of its state at the log index of that read, so that the replicas can be compared.
  *
- * <p>A check ends within {@link Limits#judgement}, even if coordinators hang. It ends at once if no
- * majority is running. Requests that arrive before a round begins share that round.
+ * <p>A check ends within {@link Limits#judgement}, even if coordinators hang. It ends early if no
+ * majority is running. One execution of the check is called a <em>round</em>. All requests that are
+ * waiting when a round begins share its result.
  */
 public final class HealthCheck {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The longest wait for another replica. A healthy one applies entries within milliseconds. */
+  /**
+   * The longest wait for another replica's answer. That replica may first have to apply some log
+   * entries, but a healthy one does so within milliseconds.
+   */
   private static final Duration ANSWER = Duration.ofMillis(1_300);
 
   private static final Duration SHORTEST = Duration.ofMillis(150);
@@ -126,9 +130,9 @@ public final class HealthCheck {
   }
 
   /**
-   * Makes a linearizable read that fails as soon as it is certain that no majority is running. On a
-   * busy machine a replica waits a long time for a leader, and that wait is pointless if the other
-   * processes are gone.
+   * Makes a linearizable read. The read fails early if it becomes certain that no majority is
+   * running. On a busy machine, it would otherwise wait a long time for a leader that cannot be
+   * elected.
    */
   private CompletableFuture<ClusterState> confirm() {
     CompletableFuture<ClusterState> read = cluster.replica().readLinearizable().copy();
@@ -191,7 +195,7 @@ public final class HealthCheck {
       ClusterMember member, @Nullable JsonNode status, @Nullable Throwable failure) {
     if (failure == null && status != null) {
       long now = System.currentTimeMillis();
-      long theirs = status.path("wallMillis").asLong(now); // older releases do not send it
+      long theirs = status.path("wallMillis").asLong(now); // older releases do not send this field
       return new Answer(member, status, "", theirs - now);
     }
     String why =

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The result of one round of {@link HealthCheck}. It builds each of its HTTP replies only once. */
+/**
+ * The result of one run of {@link HealthCheck}. Several requests may share the result, so each of
+ * its HTTP replies is built only once.
+ */
 final class HealthReport {
   private final Cluster cluster;
   private final ReplicaStatus self;
@@ -31,8 +34,8 @@ final class HealthReport {
   private @Nullable Reply membersReply;
 
   /**
-   * Evaluates the answers of the coordinators. {@code confirmed} says whether a majority took part
-   * in the round.
+   * Evaluates the answers of the coordinators. {@code confirmed} says whether the check began with
+   * a successful linearizable read, which proves that a majority is available.
    */
   HealthReport(
       Cluster cluster,
@@ -55,13 +58,15 @@ final class HealthReport {
     alarms.addAll(Links.alarms(answers, now));
     Founding.alarm(cluster.members().selfId(), answers)
         .ifPresent(
-            founding -> { // an unreachable member has not started yet, so it is not lost
+            // The cluster is not bootstrapped yet, so members that do not answer have probably not
+            // been started. They do not count as lost.
+            founding -> {
               Set<AlarmKind> lost = Set.of(AlarmKind.NO_LEADER, AlarmKind.COORDINATOR);
               alarms.removeIf(alarm -> lost.contains(alarm.kind()));
               alarms.add(founding);
             });
-    // A refused registration replaces an expired certificate as the cause, because an agent can get
-    // as far as registering only with a valid certificate.
+    // Apply refused registrations after expired certificates, so that the refusal wins as the
+    // cause. An agent needs a valid certificate to attempt a registration at all.
     List<Alarm> explained = Certificates.explained(answers, disks.explained(answers, alarms));
     explained = Refusals.explained(answers, explained, now);
     this.verdict = RankedAlarms.of(UploadTroubles.explained(answers, explained));

@@ -23,14 +23,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Tracks the problems that keep the output of jobs from arriving. The leader detects and remembers
- * them. The coordinator that runs a health check turns the leader's list into alarms. This class is
- * not thread-safe.
+ * Tracks the problems that keep the output of jobs from reaching its destination. The leader
+ * detects and remembers these problems. During a health check, any coordinator can fetch the
+ * leader's list and turn it into alarms. This class is not thread-safe.
  */
 public final class JobTroubles {
   /**
-   * The maximum number of problems in a status answer to another coordinator. Each takes up to
-   * about 700 bytes.
+   * The maximum number of problems that are reported to another coordinator. Each takes up to about
+   * 700 bytes.
    */
   private static final int MOST = 300;
 
@@ -68,7 +68,8 @@ public final class JobTroubles {
   /**
    * Updates the problems of all jobs that have not ended, and forgets the other jobs.
    *
-   * @param nowMillis the time by a monotonic clock, as in all methods of this class
+   * @param nowMillis the time by a monotonic clock. The other methods with this parameter need the
+   *     same clock
    * @param wallMillis the time in milliseconds since 1970
    */
   public void judge(
@@ -113,8 +114,8 @@ public final class JobTroubles {
 
   /**
    * Returns an alarm for each problem in the coordinators' answers. These alarms are shown even if
-   * the job has other alarms, because no other alarm names the affected server. A problem is left
-   * out if only a newer release knows its kind.
+   * the job has other alarms, because only they name the external server that is involved. A newer
+   * release may report kinds of problems that this release does not know, and those are left out.
    *
    * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */

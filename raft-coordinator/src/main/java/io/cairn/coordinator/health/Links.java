@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reports pairs of agents that cannot connect to each other. Only the leader learns of them, from
- * heartbeats. This class is thread-safe.
+ * Reports pairs of agents that cannot connect to each other. Agents list their failed connections
+ * in their heartbeats, so only the leader knows of them. This class is thread-safe.
  */
 public final class Links {
   private static final int MOST = 100;
@@ -23,8 +23,8 @@ public final class Links {
   private final FailedLinks heard;
 
   /**
-   * A failed connection, as it is reported to the other coordinators. {@code address} is the
-   * address of {@code to}.
+   * A failed connection between two agents, as it is reported to the other coordinators. {@code
+   * address} is where the agent {@code from} tried to reach the agent {@code to}.
    */
   record LinkJson(String from, String to, String address, long forMillis, String why) {}
 

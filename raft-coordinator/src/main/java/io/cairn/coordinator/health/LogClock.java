@@ -4,9 +4,9 @@ import java.util.function.LongSupplier;
 
 /**
  * The current time according to the Raft log. The timestamps in the replicated state come from the
- * leader's clock, which may differ from this coordinator's clock, and that difference must not
- * cause an alarm. Each log entry carries a time. Between entries, this clock advances with the
- * local monotonic clock. This class is thread-safe.
+ * leader's clock, which may differ from this coordinator's clock. That difference must not cause an
+ * alarm, so this class follows the leader's time, which each log entry carries. Between entries,
+ * the time advances with the local monotonic clock. This class is thread-safe.
  */
 final class LogClock {
   private final LongSupplier nanoClock;

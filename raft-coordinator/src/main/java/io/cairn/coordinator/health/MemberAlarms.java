@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberAlarms {
   /**
-   * The largest tolerated clock difference. A smaller difference bothers no user, and could not be
-   * measured reliably, because the measurement includes the network delay.
+   * The largest tolerated difference between the clocks of two coordinators. A smaller difference
+   * bothers no user. It also could not be measured reliably, because the measurement includes the
+   * network delay.
    */
   private static final long MAX_CLOCK_MILLIS = 2_000;
 
@@ -27,10 +28,10 @@ final class MemberAlarms {
    * Returns the alarms, in no particular order.
    *
    * @param members the health of each member
-   * @param answers the answers from which that health was derived
-   * @param churn a report of too frequent leader changes, or null if there is none
-   * @param confirmed whether a majority took part in the check; if so, missing answers do not mean
-   *     that the majority is lost
+   * @param answers the status that each member has reported, from which its health was derived
+   * @param churn a report that the leader changes too often, or null if it does not
+   * @param confirmed whether a linearizable read has just succeeded. If so, a majority is
+   *     available, even if most members failed to report their status
    * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */
   static List<Alarm> of(
@@ -52,7 +53,8 @@ final class MemberAlarms {
             .count();
     long spare = (members.size() - 1) / 2 - silent;
     boolean lost = spare < 0 && !confirmed;
-    // An isolated replica may believe for a while that the last leader still leads.
+    // Do not rely on the roles alone. An isolated replica may believe for a while that the last
+    // leader still leads.
     if (lost || members.stream().noneMatch(member -> member.role().equals("LEADER"))) {
       alarms.add(
           Alarm.critical(AlarmKind.NO_LEADER, "cluster", "no coordinator leads")
@@ -160,8 +162,8 @@ final class MemberAlarms {
   }
 
   /**
-   * Adds alarms for unwritable disks. The Raft log can still be written until its preallocated
-   * space is used up, and then the coordinator halts.
+   * Adds alarms for disks that cannot be written. Such a coordinator keeps running until the
+   * preallocated space of its Raft log is used up, and then it halts.
    */
   private static void ofDisks(
       List<ReplicaComparison.MemberHealth> members,
@@ -182,8 +184,9 @@ final class MemberAlarms {
   }
 
   /**
-   * Returns the reported problem. The result is null if there is none, or if the coordinator's
-   * release does not report it.
+   * Returns the problem that a coordinator has reported in the named field of its status. The
+   * result is null if there is no problem, or if the coordinator runs a release that lacks the
+   * field.
    */
   private static @Nullable JsonNode trouble(ReplicaComparison.Answer answer, String with) {
     JsonNode status = answer.status();
@@ -192,8 +195,8 @@ final class MemberAlarms {
   }
 
   /**
-   * Adds alarms for the blob store. The alarm is critical if the leader is affected, because the
-   * leader then completes no checkpoint.
+   * Adds alarms for coordinators that cannot reach the blob store. The alarm is critical if the
+   * leader is affected, because the leader then cannot complete any checkpoint.
    */
   private static void ofStore(
       List<ReplicaComparison.MemberHealth> members,

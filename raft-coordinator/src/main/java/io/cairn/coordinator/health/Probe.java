@@ -17,12 +17,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Regularly tests the blob store or this coordinator's disk. Normal work would reveal a problem too
- * late. A leader uses the store only for checkpoints, and a follower does not use it at all. The
- * Raft log does not notice a full disk at first, because it writes into preallocated space.
+ * Regularly tests the blob store or this coordinator's disk. Without such tests, a problem would be
+ * noticed too late. A leader uses the store only for checkpoints, and a follower does not use it at
+ * all. The Raft log does not notice a full disk at first, because it writes into preallocated
+ * space.
  *
- * <p>A store's client or a disk may hang for minutes. So the test runs on its own thread, and a
- * test that takes too long counts as a problem too. Any thread may read the result.
+ * <p>A call to the store or the disk may hang for minutes. So the test runs on its own thread, and
+ * a test that takes too long counts as a problem too. Any thread may read the result.
  */
 public final class Probe {
   private static final long PAUSE_MILLIS = 2_000;
@@ -34,18 +35,21 @@ public final class Probe {
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   /**
-   * The number of consecutive failures that count as a problem of the store. A single failure may
-   * be caused by a NameNode failover.
+   * The number of consecutive failed tests after which the store counts as having a problem. A
+   * single failure may just be caused by a failover of the HDFS NameNode.
    */
   private static final int FAILURES_OF_STORE = 2;
 
   /**
-   * The size of the test file. It is large enough to need a data block, because some file systems
-   * store tiny files in their metadata.
+   * The size of the test file. Some file systems store tiny files in their metadata, so the file
+   * must be large enough to need a data block.
    */
   private static final int DISK_BYTES = 16 * 1024;
 
-  /** The minimum free space. With less, the test file may fit while the next snapshot does not. */
+  /**
+   * The minimum free space. With less space, the test file may still fit although the next Raft
+   * snapshot would not.
+   */
   private static final long LEAST_FREE_BYTES = 1 << 20;
 
   private final Question question;
@@ -85,8 +89,8 @@ public final class Probe {
 
   /** Creates a probe that looks for one small file in a blob store. The probe is not started. */
   public static Probe ofStore(BlobStore store, LongSupplier nanoClock) {
-    // If another disk is mounted in the store's place, no call fails, but all files are gone. So a
-    // file that disappears counts as a problem too.
+    // If a different disk is mounted at the store's path, no call fails, but all files are gone. So
+    // it also counts as a problem if the file disappears.
     boolean[] wasThere = {false};
     Question question =
         () -> {
@@ -143,14 +147,15 @@ public final class Probe {
     begun();
     try {
       ended(question.ask());
-    } catch (IOException | RuntimeException e) { // clients of stores throw both kinds
+      // the client libraries of stores throw unchecked exceptions too
+    } catch (IOException | RuntimeException e) {
       ended(reasonOf(e));
     }
   }
 
   /**
-   * Makes the probe report a problem permanently. The reported cause is the test's own failure if
-   * there is one, or else {@code why}.
+   * Makes the probe report a problem permanently. If the test itself fails, its error is reported
+   * as the cause. Otherwise, {@code why} is reported.
    */
   public void failedForGood(String why) {
     synchronized (this) {

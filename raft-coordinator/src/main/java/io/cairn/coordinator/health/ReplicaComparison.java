@@ -13,8 +13,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the other replicas with this one at a common log index. This class has no side effects.
- * It reads this replica's recent state hashes from the Raft group.
+ * Compares the state of the other replicas with the state of this replica. Two states are compared
+ * by their hashes at the same log index. This class reads this replica's recent hashes from the
+ * Raft group, and has no side effects.
  */
 public final class ReplicaComparison {
   private static final ObjectMapper LENIENT =
@@ -26,7 +27,7 @@ public final class ReplicaComparison {
     OK,
     /** The replica has not applied the committed entries, although it was given time. */
     LAGS,
-    /** The replica answers, but the two replicas no longer have a hash for a common index. */
+    /** The replica answers, but there is no log index for which both replicas still have a hash. */
     NOT_COMPARED,
     /** The replica's log is empty, and it waits for the leader to send entries. */
     EMPTY,
@@ -42,10 +43,10 @@ public final class ReplicaComparison {
    * The health of one replica.
    *
    * @param role LEADER, FOLLOWER or NOT_VOTING
-   * @param lag the number of entries that it has yet to apply, as seen from the coordinator that
-   *     answers
-   * @param stateHash the hash of its state; empty if unknown
-   * @param detail an explanation for people; empty if the replica is healthy
+   * @param lag the number of entries that the replica has yet to apply, measured against the log of
+   *     the coordinator that runs the comparison
+   * @param stateHash the hash of the replica's state; empty if unknown
+   * @param detail a readable explanation; empty if the replica is healthy
    */
   public record MemberHealth(
       String id,
@@ -62,9 +63,11 @@ public final class ReplicaComparison {
       String detail) {}
 
   /**
-   * A coordinator's answer from {@link ReplicaRoute}, or the reason why it gave none.
+   * The status that a coordinator has reported through {@link ReplicaRoute}, or the reason why it
+   * did not answer.
    *
-   * @param clockAheadMillis how far its clock was ahead of the local clock when the answer arrived
+   * @param clockAheadMillis how far that coordinator's clock was ahead of the local clock when the
+   *     answer arrived
    */
   record Answer(
       ClusterMember member, @Nullable JsonNode status, String failure, long clockAheadMillis) {
@@ -73,8 +76,9 @@ public final class ReplicaComparison {
     }
 
     /**
-     * Returns the rows of the named list from all answers. An older release may lack the list, and
-     * a newer one may send more fields.
+     * Collects the elements of the named JSON array from all answers. An older release may not send
+     * the array at all, and a newer release may add fields to its elements. Both cases are
+     * tolerated.
      */
     static <R> List<R> rows(List<Answer> answers, String list, Class<R> type) {
       List<R> rows = new ArrayList<>();
@@ -182,8 +186,8 @@ public final class ReplicaComparison {
       return "LEADER";
     }
     List<HostPort> voters = self.voters();
-    // After a start, no voters are known until the first entry is applied. Until then all members
-    // count as voters.
+    // After this replica starts, it knows no voters until it has applied its first entry. Until
+    // then, all members count as voters.
     return voters.isEmpty() || voters.contains(member.raft()) ? "FOLLOWER" : "NOT_VOTING";
   }
 }

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers {@code GET /replica} with this replica's own status, without asking other coordinators.
- * The other coordinators use it for their health checks. A caller may ask for the state hash at a
- * log index, and the answer then waits briefly until that index is applied.
+ * The other coordinators call this route during their health checks. A caller may also ask for the
+ * hash of the state at a log index. The answer is then delayed briefly, until this replica has
+ * applied that index.
  */
 public final class ReplicaRoute {
   /**
@@ -38,8 +39,8 @@ public final class ReplicaRoute {
   private volatile boolean stuck;
 
   /**
-   * Creates the route. {@code observations} supplies the observations that only this coordinator
-   * can make, by their field names in the answer.
+   * Creates the route. {@code observations} supplies facts that only this coordinator can observe,
+   * such as a problem with its disk. Each key becomes the name of a field in the answer.
    */
   public ReplicaRoute(
       Cluster cluster, Map<String, Supplier<@Nullable Object>> observations, Executor executor) {
@@ -57,8 +58,8 @@ public final class ReplicaRoute {
   }
 
   /**
-   * Reports that this replica has stopped applying entries, so that callers no longer wait for an
-   * index.
+   * Records that this replica has stopped applying entries. From now on, answers do not wait for
+   * the requested index.
    */
   public void markStuck() {
     stuck = true;

@@ -24,10 +24,13 @@ public final class StandstillAlarms {
   public record StandstillJson(String job, long forMillis, String why) {}
 
   /**
-   * Returns the alarms with those for stalled jobs added. A job keeps only its most informative
-   * alarm. A critical alarm takes precedence over the stall, and the stall takes precedence over a
-   * warning. The stall also replaces the alarm that no checkpoint completes, because that alarm
-   * names a waiting task and not the cause.
+   * Returns the given alarms plus the alarms for stalled jobs. Each job keeps only its most
+   * informative alarm. An existing critical alarm wins over the stall, and the stall wins over a
+   * warning.
+   *
+   * <p>There is one exception: the stall also wins over the critical alarm for missing checkpoints.
+   * That alarm names only a task that is waiting, whereas the stall names the task that causes the
+   * wait.
    *
    * @param answers the answers of all coordinators
    * @param alarms the alarms of the jobs so far

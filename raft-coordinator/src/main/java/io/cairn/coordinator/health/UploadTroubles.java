@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Adds the cause to a checkpoint alarm if the blob store refuses the checkpoint's uploads. Tasks
- * keep retrying, so the replicated state only shows that they are uploading. The leader learns the
- * cause from heartbeats. This class has no side effects.
+ * Adds the cause to the alarm about a late or missing checkpoint, if the blob store refuses that
+ * checkpoint's uploads. Tasks keep retrying a failed upload, so the replicated state shows only
+ * that they are still uploading. The leader learns the actual error from the agents' heartbeats.
+ * This class has no side effects.
  */
 public final class UploadTroubles {
   private static final int MOST = 100;

@@ -80,8 +80,8 @@ public final class AccessControl {
   }
 
   /**
-   * Returns a check of whether the request's credentials are still valid. A token may be revoked
-   * while a stream is open.
+   * Returns a function that checks whether the request's credentials are still valid. Long-lived
+   * event streams need it, because a token may be revoked while a stream is open.
    */
   public BooleanSupplier stillKnown(Request request) {
     String authorization = request.getHeaders().get(HttpHeader.AUTHORIZATION);

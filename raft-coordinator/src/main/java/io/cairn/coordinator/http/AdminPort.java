@@ -60,8 +60,9 @@ public final class AdminPort {
   }
 
   private static ServerConnector secure(Server server, HttpConfiguration http, Tls tls) {
-    // Clients may use other host names, through a tunnel or a mapped port. So it is left to the
-    // client to check the host name against the certificate.
+    // Turn off Jetty's check of the requested host name. A client that connects through a tunnel or
+    // a mapped port may use a name that is not in the certificate. Verifying the name is left to
+    // the client.
     http.addCustomizer(new SecureRequestCustomizer(false));
     SslContextFactory.Server contexts = new SslContextFactory.Server();
     contexts.setSslContext(tls.context(Peers.ANY));
@@ -101,8 +102,8 @@ public final class AdminPort {
     }
 
     /**
-     * Returns whether the peer disconnected during the handshake, as port probes and clients that
-     * time out do.
+     * Returns whether the peer disconnected during the handshake. That is normal for a port probe,
+     * and for a client that has timed out.
      */
     private static boolean isGone(Throwable failure) {
       Throwable cause = failure.getCause();

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class AuditLog {
   /**
-   * The maximum number of characters of a request's body that a line holds. The rest is cut off.
+   * The maximum number of characters that are logged from a request's body. The rest is cut off.
    */
   public static final int MAX_BODY = 4_096;
 

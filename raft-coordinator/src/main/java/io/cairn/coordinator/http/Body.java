@@ -35,9 +35,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON body of a command, which can be read into a record. Parsing is strict: a missing field,
- * an unknown field, a wrong type or a blank string gives status 400 with the field's name. Every
- * command may have {@code requestId} and {@code who} in addition to its own fields.
+ * The JSON body of a command, which can be read into a Java record. Parsing is strict. A missing
+ * field, an unknown field, a wrong type or a blank string causes a reply with status 400 that names
+ * the field. Besides its own fields, every command may have the two common fields {@code requestId}
+ * and {@code who}.
  */
 public final class Body {
   private static final int LONGEST_SHOWN = 80;
@@ -86,7 +87,10 @@ public final class Body {
     return new Body(call.body(), call.caller().principal());
   }
 
-  /** Warms up Jackson with a sample body, because Jackson takes 50 ms for its first record. */
+  /**
+   * Warms up Jackson with a sample body, because Jackson takes 50 ms the first time that it reads a
+   * Java record.
+   */
   public static void rehearse() {
     ObjectNode sample = object("{\"text\": \"a\", \"number\": 1, \"numbers\": {\"a\": 1}}");
     var unused = new Body(sample.toString(), Principal.ANYBODY).as(Sample.class);
@@ -118,7 +122,7 @@ public final class Body {
     return principal.isKnown() ? principal.name() : name("who", sender.who());
   }
 
-  /** Works like {@link #who}, but returns {@code unknown} if the sender gave no name. */
+  /** Works like {@link #who}, but returns the given fallback if the sender gave no name. */
   public String whoOr(String unknown) {
     return principal.isKnown() || !sender.who().isEmpty() ? who() : unknown;
   }
@@ -132,9 +136,9 @@ public final class Body {
   }
 
   /**
-   * Reads the command's own fields into a record.
+   * Reads the command's own fields into a Java record of the given type.
    *
-   * @throws IllegalArgumentException when a record's constructor refuses them
+   * @throws IllegalArgumentException if the record's constructor rejects the values
    */
   public <R extends Record> R as(Class<R> type) {
     return read(own, type);

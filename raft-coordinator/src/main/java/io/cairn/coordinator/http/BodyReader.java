@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.io.Content;
 
 /**
- * Reads a small request body without blocking a thread. The size is limited, whatever the headers
- * say.
+ * Reads a small request body without blocking a thread. The size limit applies to the bytes that
+ * actually arrive, whatever length the headers announce.
  */
 public final class BodyReader implements Runnable {
   private final Content.Source source;

@@ -33,8 +33,8 @@ public record Call(
   }
 
   /**
-   * Returns whether a person typed the job's name or id. If so, a query that matches two jobs is
-   * refused.
+   * Returns whether the job's name or id in the path was typed by a person. If so, the request is
+   * refused when that text is the id of one job and the name of another.
    */
   boolean fromPerson() {
     return query.containsKey("typed");

@@ -13,11 +13,13 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 
 /**
- * The sender of an HTTP request. Without authentication, the sender's own statement is believed.
+ * The sender of an HTTP request. If authentication is off, the name that the sender gives is taken
+ * on trust.
  *
  * @param address the address of the original client, as {@code host:port}
- * @param who the principal's name; without authentication, the value of the header {@value #WHO},
- *     which may be empty. A command can give the name in its field {@code who} instead
+ * @param who the principal's name. If authentication is off, this is the value of the header
+ *     {@value #WHO} and may be empty. The body of a command can give the name in its field {@code
+ *     who} instead
  * @param via the coordinator that forwarded the request; empty if the request came directly
  * @param contentType the content type of the body; empty if none was given
  * @param principal the authenticated identity and its role
@@ -74,8 +76,8 @@ public record Caller(
   }
 
   /**
-   * Returns the principal on whose behalf a coordinator asks, or the coordinator itself if the
-   * header names none.
+   * Returns the principal on whose behalf a coordinator has forwarded the request. If the header
+   * names no valid principal, the result is the coordinator itself.
    */
   private static Principal named(String header, Principal coordinator) {
     Matcher matcher = NAMED.matcher(header);
@@ -99,7 +101,10 @@ public record Caller(
     return field == null || field.getValue() == null ? "" : field.getValue();
   }
 
-  /** Returns the text in a form that can be sent in a header again. */
+  /**
+   * Escapes and shortens the text, so that it can be put into a header when the request is
+   * forwarded.
+   */
   private static String plain(String text) {
     String plain = VisibleText.ascii(text);
     return plain.length() > MAX_LENGTH ? plain.substring(0, MAX_LENGTH) : plain;

@@ -14,14 +14,17 @@ import org.eclipse.jetty.http.HttpException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Translates exceptions into HTTP errors and into short texts for people. */
+/** Translates exceptions into HTTP errors and into short, readable texts. */
 public final class Failures {
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
   /** The text for a refused connection, which means that the process is not running. */
   public static final String REFUSED = "connection refused";
 
-  /** The JDK's message when the peer, or a proxy in front of it, closes the connection at once. */
+  /**
+   * The message of the JDK's HTTP client when the connection is closed before any response arrives.
+   * Either the peer or a proxy in front of it may have closed the connection.
+   */
   private static final String NO_BYTES = "header parser received no bytes";
 
   private Failures() {}

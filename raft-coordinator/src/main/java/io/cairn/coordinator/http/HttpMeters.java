@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 /** Counts and times HTTP requests. This class is thread-safe. */
 public final class HttpMeters {
   /**
-   * The methods that get their own label. A client can send any method name, so all others share
-   * one label.
+   * The HTTP methods that get their own value of the {@code method} label. All other methods share
+   * one value, because a client could otherwise create any number of time series.
    */
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PATCH", "DELETE");
 

@@ -9,13 +9,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the job that a request's path names. {@code 7} and {@code job-7} are ids, and anything else
- * is a name.
+ * Finds the job that a request's path refers to. Texts such as {@code 7} and {@code job-7} are job
+ * ids. Any text can also be a job's name.
  *
  * <p>One job may have the name {@code 7} or {@code job-7} while another job has the id 7. The same
- * text then matches two jobs. A command that picked one of them could stop the wrong job, so it is
- * refused. {@code id:7} and {@code name:7} are never ambiguous, because a name cannot contain a
- * colon.
+ * text then matches two jobs. Picking one of them could stop the wrong job, so a command with such
+ * a text is refused. {@code id:7} and {@code name:7} are never ambiguous, because a name cannot
+ * contain a colon.
  */
 public final class JobLookup {
   private static final String PREFIX = "job-";
@@ -26,8 +26,8 @@ public final class JobLookup {
   private static final String NAME = "name:";
 
   /**
-   * The value of the query parameter {@code operator} that selects no operator. It is not a valid
-   * operator id.
+   * The value of the query parameter {@code operator} that selects none of the job's operators. No
+   * real operator can have this id.
    */
   private static final String NO_OPERATOR = "-";
 
@@ -54,24 +54,26 @@ public final class JobLookup {
   }
 
   /**
-   * Returns the job for a program's query, and prefers the id to the name. The program took the id
-   * from a list of jobs, and must not fail when another job is given that number as its name.
+   * Returns the job for a query that a program sent. If the text matches both an id and a name, the
+   * id wins. A program takes its ids from the list of jobs, and must not start failing when another
+   * job gets the same number as its name.
    */
   static JobState findIdFirst(ClusterState state, String typed) {
     JobState byId = byId(state, typed);
     return known(byId == null ? byName(state, typed) : byId, typed);
   }
 
-  /** Returns the job that the path of a query names. */
+  /** Returns the job that a query refers to in its path. */
   public static JobState asked(ClusterState state, Call call) {
     String typed = call.segment(1);
     return call.fromPerson() ? find(state, typed) : findIdFirst(state, typed);
   }
 
   /**
-   * Returns a filter that selects the operators whose tasks are included in the answer. The
-   * parameter {@code operator} selects one operator, or none if it is {@code -}. Without the
-   * parameter, all operators are selected. The filter matters because a job may have 10,000 tasks.
+   * Returns a filter for the job's operators. The answer lists only the tasks of the operators that
+   * pass the filter, which matters because a job may have 10,000 tasks. The query parameter {@code
+   * operator} selects one operator, or none if its value is {@code -}. Without the parameter, all
+   * operators are selected.
    */
   public static Predicate<OperatorNode> operators(Call call, JobGraph graph) {
     String id = call.query().get("operator");
@@ -96,7 +98,10 @@ public final class JobLookup {
     return found;
   }
 
-  /** Parses a number that is at least 1, or fails with status 400 and the field's name. */
+  /**
+   * Parses a number that is at least 1. Any other text causes a reply with status 400 that names
+   * the field.
+   */
   public static long positive(String field, String text) {
     try {
       long number = Long.parseLong(text);

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json implements JsonSerializable {
   /**
-   * The JSON writer. The records of other packages have no Jackson annotations, so the rules for
-   * omitting their fields are configured here.
+   * The JSON writer. Some Java records from other packages are serialized directly, but have no
+   * Jackson annotations. The rules for omitting their empty fields are therefore configured here.
    */
   private static final ObjectMapper WRITER =
       JsonMapper.builder()
@@ -42,7 +42,10 @@ public final class Json implements JsonSerializable {
 
   private final byte[] bytes;
 
-  /** The text for embedding. It is created on first use. */
+  /**
+   * This value in the form that Jackson needs to embed it in another value. It is created on first
+   * use.
+   */
   private volatile @Nullable SerializedString embedded;
 
   private Json(byte[] bytes) {

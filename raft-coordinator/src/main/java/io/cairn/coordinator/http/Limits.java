@@ -18,20 +18,20 @@ public final class Limits {
   public static final Duration CONSENSUS = Duration.ofMillis(2900);
 
   /**
-   * The time limit for work whose length depends on the blob store's content. It is only a
-   * backstop, because such work has its own limits.
+   * The time limit for requests whose duration depends on how much the blob store holds. It is only
+   * a backstop, because the code that serves such requests has its own limits.
    */
   public static final Duration WORK = Duration.ofMinutes(30);
 
   /**
-   * The number of threads that write uploaded jars. A second pool of the same size fetches jars
-   * from other clusters' stores.
+   * The number of threads that write uploaded jars to the blob store. A second pool of the same
+   * size fetches jars from the blob stores of other clusters.
    */
   public static final int JAR_THREADS = 2;
 
   /**
-   * The maximum number of concurrent jar uploads. Each has an open file in the blob store, for
-   * which HDFS buffers up to 5 MiB.
+   * The maximum number of concurrent jar uploads. Each upload keeps a file open in the blob store,
+   * and HDFS buffers up to 5 MiB per open file.
    */
   public static final int JARS_COMING = 16;
 
@@ -43,14 +43,14 @@ public final class Limits {
 
   public static final Duration JAR_SPEED_OVER = Duration.ofSeconds(60);
 
-  /** The maximum number of rows of a list in one answer. */
+  /** The maximum number of items that a list in an answer may have. */
   public static final int MAX_ROWS = 1000;
 
   private static final int PATIENCES = 3;
 
   /**
-   * The maximum time that is added to the time limit of a health check on busy machines. Users
-   * should have the result within 10 s, including the CLI's own time.
+   * The most by which the time limit of a health check is extended on busy machines. Users should
+   * have the result within 10 s, including the time that the CLI itself needs.
    */
   private static final Duration MOST_LONGER = Duration.ofSeconds(3);
 
@@ -72,7 +72,10 @@ public final class Limits {
     return CONSENSUS.plus(longer.compareTo(MOST_LONGER) < 0 ? longer : MOST_LONGER);
   }
 
-  /** Returns how much longer than usual an answer may take at present. */
+  /**
+   * Returns how much longer than usual an answer may take at present. The result is zero unless
+   * delayed messages have raised the election timeout.
+   */
   public static Duration longer(ReplicatedState replica) {
     return replica.lateness().extra().multipliedBy(PATIENCES);
   }

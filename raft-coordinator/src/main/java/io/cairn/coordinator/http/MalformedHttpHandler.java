@@ -35,8 +35,8 @@ final class MalformedHttpHandler extends ErrorHandler {
   }
 
   /**
-   * Maps 501 and 505 to 400, because an unknown encoding or HTTP version is also the client's
-   * fault.
+   * Returns the status for the reply. Jetty's 501 and 505 become 400, because an unknown encoding
+   * or HTTP version is the client's fault.
    */
   private static int statusOf(int jettys) {
     return jettys < 400 || jettys == 501 || jettys == 505 ? 400 : jettys;

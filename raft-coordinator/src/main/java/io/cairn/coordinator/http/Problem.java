@@ -18,7 +18,7 @@ public record Problem(String type, String title, int status, String detail, Stri
 
   private static String title(int status) {
     return switch (status) {
-      case 413 -> "Content Too Large"; // Jetty has older names for these two
+      case 413 -> "Content Too Large"; // Jetty has outdated names for 413 and 500
       case 500 -> "Internal Server Error";
       default -> HttpStatus.getMessage(status);
     };

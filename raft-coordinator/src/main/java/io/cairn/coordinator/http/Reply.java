@@ -30,17 +30,20 @@ public record Reply(int status, String contentType, ByteBuffer content) {
     return UTF_8.decode(content()).toString();
   }
 
-  /** Returns status 200 with the view as JSON. */
+  /** Returns a reply with status 200 whose body is the given object, serialized as JSON. */
   public static Reply ok(Object view) {
     return ok(Json.of(view));
   }
 
-  /** Returns status 200 with JSON that is already serialized. */
+  /** Returns a reply with status 200 whose body is already serialized. */
   public static Reply ok(Json json) {
     return new Reply(200, JSON_TYPE, json.bytes());
   }
 
-  /** Returns status 202, which means that the work continues and the client should ask again. */
+  /**
+   * Returns a reply with status 202, which means that the work continues and the client should ask
+   * again.
+   */
   public static Reply accepted(Object view) {
     return new Reply(202, JSON_TYPE, Json.of(view).bytes());
   }

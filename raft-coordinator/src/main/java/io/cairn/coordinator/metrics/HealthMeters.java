@@ -20,12 +20,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The metrics about the output, the watermarks and the dropped records of jobs. They come from
- * heartbeats, so only the leader shows them. They are refreshed for each scrape, under the lock of
- * the metrics page.
+ * The metrics about the output, the watermarks and the dropped records of jobs. The values come
+ * from the agents' heartbeats, so only the leader exports them. They are refreshed for each scrape,
+ * while {@link Metrics} holds its lock.
  */
 public final class HealthMeters {
-  /** The value of a metric that is not known, as in the other metrics of jobs. */
+  /**
+   * The value that is exported when the real value is unknown. The other job metrics use the same
+   * convention.
+   */
   private static final long UNKNOWN = -1;
 
   private final Reports reports;
@@ -40,7 +43,7 @@ public final class HealthMeters {
     /** Returns what a job's tasks have recently reported. */
     JobProgress of(JobState job);
 
-    /** Returns the problems that keep a job's output from arriving. */
+    /** Returns the problems that keep a job's output from reaching its destination. */
     List<Trouble> troubles(JobState job);
   }
 

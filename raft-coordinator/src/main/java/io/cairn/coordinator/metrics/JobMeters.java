@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The metrics of jobs and agents. They come from the replicated state, so they are equal on all
- * replicas at the same index. They are refreshed from a single state for each scrape, under the
- * lock of the metrics page.
+ * The metrics of jobs and agents. They come from the replicated state, so all replicas export the
+ * same values at the same log index. For each scrape, all of them are refreshed from the same
+ * version of that state, while {@link Metrics} holds its lock.
  */
 public final class JobMeters {
   /**
-   * The maximum number of jobs that get their own metrics, with about 20 series each. Jobs that
-   * have not ended are chosen first, and newer jobs are preferred to older ones.
+   * The maximum number of jobs that get their own metrics. Each such job adds about 20 time series.
+   * Jobs that have not ended are chosen first, and newer jobs are preferred to older ones.
    */
   static final int MAX_JOBS = 200;
 
@@ -43,8 +43,8 @@ public final class JobMeters {
     }
     jobs = MultiGauge.builder("cairn.jobs").description("Jobs by state").register(registry);
     agents = MultiGauge.builder("cairn.agents").description("Agents by state").register(registry);
-    // "slots" is the older name of this metric. Agents report their own slots under that name too,
-    // so summing it over all processes would count each slot more than once.
+    // Prefer "cluster.slots". The older name "slots" is also the name under which each agent
+    // reports its own slots, so a sum over all processes would count each slot more than once.
     for (String name : List.of("cluster.slots", "slots")) {
       metrics.gauge(name, "Slots of the REGISTERED agents", () -> slots(state));
     }
@@ -85,7 +85,10 @@ public final class JobMeters {
     agents.register(rows(AgentStatus.values(), byAgentStatus), true);
   }
 
-  /** Returns a row for every status, so that a series does not vanish when its count is 0. */
+  /**
+   * Returns one gauge value for every status, so that a time series does not vanish when its count
+   * is 0.
+   */
   private static <E extends Enum<E>> List<MultiGauge.Row<?>> rows(E[] all, Map<E, Integer> counts) {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
     for (E each : all) {

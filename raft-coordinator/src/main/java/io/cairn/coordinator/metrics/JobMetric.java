@@ -110,8 +110,8 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
   }
 
   /**
-   * Creates a metric of the checkpoint interval. Its value is -1 if no periodic checkpoints are
-   * taken or none has completed yet.
+   * Creates a metric that is derived from the job's checkpoint schedule. The metric's value is -1
+   * if the job takes no periodic checkpoints, or if no checkpoint has completed yet.
    */
   private static JobMetric ofPace(String shown, String what, ToDoubleFunction<Pace> value) {
     return new JobMetric(

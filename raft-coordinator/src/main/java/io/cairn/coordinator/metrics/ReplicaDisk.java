@@ -35,8 +35,8 @@ record ReplicaDisk(long logBytes, long snapshotIndex, long snapshotBytes, long s
         }
       }
     } catch (IOException none) {
-      // No snapshot exists or the directory cannot be listed. A metric must not disturb the
-      // replica.
+      // No snapshot exists, or the directory cannot be listed. Report no snapshot instead of
+      // failing, because a metric must not disturb the replica.
     }
     long written = newest == null ? 0 : modifiedMillis(newest);
     return new ReplicaDisk(

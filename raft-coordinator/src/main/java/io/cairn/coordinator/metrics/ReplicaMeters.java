@@ -16,10 +16,13 @@ import java.util.function.Function;
 
 /**
  * The metrics of one replica: its leader, the progress of its log, and its disk usage. They are
- * read for each scrape, under the lock of the metrics page.
+ * read for each scrape, while {@link Metrics} holds its lock.
  */
 public final class ReplicaMeters {
-  /** The minimum time between two scans of the files, because scrapes may be frequent. */
+  /**
+   * The minimum time between two scans of the replica's directory, so that frequent scrapes do not
+   * load the disk.
+   */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long RECENT = TimeUnit.MINUTES.toMillis(1);
@@ -48,7 +51,7 @@ public final class ReplicaMeters {
    * Registers the metrics.
    *
    * @param directory the directory of the replica's log and snapshots
-   * @param ages returns the ages of the changes in a state
+   * @param ages tells how long ago the leader changes in a given state happened
    */
   public static void register(
       Metrics metrics,

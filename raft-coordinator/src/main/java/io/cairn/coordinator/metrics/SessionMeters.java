@@ -21,7 +21,8 @@ public final class SessionMeters {
         "bytes",
         "Size of the agents' messages that are received but not fully processed yet",
         () -> load.get().waitingBytes());
-    // The counter refers to its source only weakly. The gauges above keep the source alive.
+    // A FunctionCounter holds only a weak reference to the supplier. The gauges above keep the
+    // supplier from being garbage collected.
     FunctionCounter.builder("cairn.sessions.push.backs", load, l -> l.get().pushBacks())
         .description("How often reading from an agent's connection was paused for backpressure")
         .register(metrics.registry());

@@ -18,13 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * Wraps a replica, and times its proposals and reads from the call to the answer. The time is
- * recorded on the threads that complete the futures, not on the apply thread. The replica's own
- * thread rules apply.
+ * Wraps a replica, and measures how long its proposals and reads take. The durations are recorded
+ * on the threads that complete the futures, not on the apply thread. This class is as thread-safe
+ * as the wrapped replica.
  */
 public final class TimedProposals implements ReplicatedState {
   /**
-   * The histogram's buckets. They range from a commit on a fast disk to the length of an election.
+   * The upper bounds of the histogram's buckets. The smallest fits a commit on a fast disk, and the
+   * largest fits a wait for an election.
    */
   private static final Duration[] BOUNDS =
       LongStream.of(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 5_000)

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param edges all edges of the job, in graph order
  */
 public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
-  /** The maximum number of load bars per operator. Sixteen are enough to show data skew. */
+  /**
+   * The maximum number of bars in the dashboard's chart of an operator's load. Each bar stands for
+   * one task or a group of tasks. Sixteen bars are enough to show data skew.
+   */
   static final int MAX_BARS = 16;
 
   /**
@@ -108,9 +111,9 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
   /**
    * Derives the rate of each edge, because agents count records per task and not per edge.
    *
-   * <p>If only one edge into an operator has an unknown rate, that rate is the operator's input
-   * rate minus the rates of its other edges. Otherwise, if an edge is the only one that leaves an
-   * operator, its rate is that operator's output rate.
+   * <p>Two rules are applied until they yield nothing new. If the rates of all other edges into an
+   * operator are known, the remaining edge carries the rest of that operator's input. Otherwise, if
+   * an operator has only one outgoing edge, that edge carries the operator's whole output.
    */
   private static List<EdgePace> edges(JobGraph graph, Map<String, OperatorPace> paces) {
     Map<Edge, Double> known = new HashMap<>();

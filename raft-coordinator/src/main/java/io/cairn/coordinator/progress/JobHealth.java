@@ -14,15 +14,17 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health metrics of a job, summed up per operator: waiting output, unreachable input, and late,
- * future and bad records. {@link TroubleRules} decides which of these values are a problem. All
- * lists are in graph order. This class has no side effects.
+ * The health metrics of a job, aggregated per operator. They cover output that has not been
+ * delivered, input that cannot be read, and problematic records. {@link TroubleRules} decides which
+ * of these values deserve an alarm. All lists are in the order of the job's graph. This class has
+ * no side effects.
  *
  * @param sinks the sinks that deliver their output in the background
  * @param unreachableInputs the sources that cannot read their input
  * @param lateRecords a count for each operator that has dropped late records
  * @param futureRecords a count for each source that has read timestamps far ahead of the clock
- * @param badRecords a count for each operator that has skipped bad records or written dead letters
+ * @param badRecords a count for each operator that has skipped records that it could not process,
+ *     or has written them as dead letters
  */
 public record JobHealth(
     List<Sink> sinks,
@@ -58,7 +60,7 @@ public record JobHealth(
   public record UnreachableInput(String operator, String why, long forMillis) {}
 
   /**
-   * The number of late, future or bad records over all tasks of an operator.
+   * The number of problematic records of one kind, summed over all tasks of an operator.
    *
    * @param total the number since the tasks started
    * @param perSecond the rate over roughly the last ten seconds

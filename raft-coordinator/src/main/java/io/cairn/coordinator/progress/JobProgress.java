@@ -27,8 +27,9 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
   static final long STILL_MILLIS = 20_000;
 
   /**
-   * A task is stalled only if its pause is also this many times longer than the longest call of
-   * user code that the task has made before.
+   * A second condition for a stall, which spares tasks whose user code is always slow. The time
+   * without progress must be at least this multiple of the task's longest earlier call into user
+   * code.
    */
   private static final int STALL_FACTOR = 3;
 
@@ -42,10 +43,10 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
   private static final int BACKPRESSURE_PERCENT = 20;
 
   /**
-   * The task that limits the speed of the job.
+   * The bottleneck, which is the task that limits the speed of the job.
    *
-   * @param backpressured the upstream task that is most affected by the backpressure, or null if
-   *     the bottleneck is a source or no upstream task is waiting
+   * @param backpressured the upstream task that is most affected by the backpressure. It is null if
+   *     the bottleneck is a source, or if no upstream task is waiting.
    */
   public record Slowest(int task, @Nullable Integer backpressured) {}
 
@@ -63,16 +64,16 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     int slowest = busiest();
     TaskPace pace = tasks.get(slowest);
     int busy = pace == null ? -1 : pace.recent().busyPercent();
-    // If there is backpressure, use the lower threshold. A task that works in bursts can cause
-    // backpressure without being saturated.
+    // If there is backpressure, the busiest task counts as the bottleneck at a lower load. A task
+    // that works in bursts can cause backpressure without being saturated.
     return busy >= (hasBackpressure() ? WORKING_PERCENT : BUSY_PERCENT)
         ? Optional.of(new Slowest(slowest, backpressuredBy(slowest)))
         : Optional.empty();
   }
 
   /**
-   * Returns the number of the busiest task, or -1 if there is none yet. Sources that emit nothing
-   * are ignored, because they may look busy while they only wait for input in {@code poll}.
+   * Returns the number of the busiest task, or -1 if no task has reported yet. Sources that emit
+   * nothing are ignored, because they may look busy while they only wait for input in {@code poll}.
    */
   public int busiest() {
     int busiest = -1;
@@ -89,7 +90,10 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return busiest;
   }
 
-  /** Returns the total output rate of the sources, or empty until a source has reported twice. */
+  /**
+   * Returns the total output rate of the sources. A rate needs two reports, so the result is empty
+   * until a source has reported twice.
+   */
   public OptionalDouble recordsPerSecond() {
     double sum = 0;
     boolean known = false;
@@ -153,7 +157,10 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return before;
   }
 
-  /** Returns the read and unread input of all sources together, or null if none reports it. */
+  /**
+   * Returns how much input all sources together have read and how much is left. The result is null
+   * if no source reports these amounts.
+   */
   public TaskCounters.@Nullable Input input() {
     long read = 0;
     long left = 0;
@@ -201,8 +208,8 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
 
   /** Returns the job's stall and the task that causes it, or empty if the job is not stalled. */
   public Optional<Standstill> standstill() {
-    // First look for user code that does not return, then for a source that does not read although
-    // input is available.
+    // First look for user code that does not return. Then look for a source that reads nothing
+    // although input is available.
     Optional<Standstill> found =
         longest(
             task -> is(task, Doing.WORKING) && (!graph.isSource(task) || hasLeft(task)),
@@ -218,8 +225,8 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     }
     Optional<Standstill> waits =
         longest(this::waitsForNothing, "has been backpressured for %s by tasks that are idle");
-    // The receivers may be idle because they wait for the barrier of a source that is stuck in
-    // poll. In that case the source is the cause.
+    // The downstream tasks may be idle because they wait for a checkpoint barrier from a source
+    // that is stuck in poll. In that case the source is the cause.
     return waits.isEmpty()
         ? waits
         : longest(
@@ -261,7 +268,10 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return input != null && input.left() > 0;
   }
 
-  /** Returns whether the task is blocked by backpressure although all its receivers are idle. */
+  /**
+   * Returns whether the task is blocked by backpressure although all tasks that it sends to are
+   * idle.
+   */
   private boolean waitsForNothing(int task) {
     if (!is(task, Doing.BLOCKED)) {
       return false;

@@ -14,8 +14,8 @@ public final class ProgressText {
 
   /**
    * Returns a line such as {@code clean/0 is busy 99 % at 950 records/s and backpressures city/0,
-   * which has read 41 % of its input; caught up in 5 min}. The line is empty if no task has
-   * reported yet.
+   * which has read 41 % of its input; caught up in 5 min}. Here, {@code clean/0} and {@code city/0}
+   * are the names of tasks. The line is empty if no task has reported yet.
    */
   public static String of(JobProgress job) {
     if (job.tasks().isEmpty()) {
@@ -34,8 +34,8 @@ public final class ProgressText {
   }
 
   /**
-   * Returns the first trouble that delays the job's output. If there is none, returns the line of
-   * {@link #of(JobProgress)}.
+   * Describes the first of the given problems that delays the job's output. If none does, the
+   * result is that of {@link #of(JobProgress)}.
    */
   public static String of(JobProgress job, List<Trouble> troubles) {
     return troubles.stream()

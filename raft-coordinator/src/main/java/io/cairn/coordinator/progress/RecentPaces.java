@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the progress of each job over the last ten minutes, so that a dashboard page can draw a
- * chart as soon as it is opened. Every coordinator keeps this history in memory, because any of
- * them may become the leader.
+ * Keeps the progress of each job over the last ten minutes, as a series of chart points. A
+ * dashboard page can therefore draw a chart as soon as it is opened. Every coordinator keeps this
+ * history in memory, because any of them may become the leader.
  *
  * <p>This class is thread-safe. With 1,000 jobs, 60 points per job and about 40 bytes per point, it
  * needs 2.4 MB.

@@ -17,8 +17,9 @@ import java.util.function.Predicate;
  */
 public final class ReportedProgress {
   /**
-   * Limits memory use: 65,536 tasks with three reports of about 150 bytes each need 30 MB. The
-   * error texts of sinks come on top of that.
+   * The maximum number of tracked tasks, which limits memory use. Three reports of about 150 bytes
+   * are kept per task, so 65,536 tasks need 30 MB. The error messages that sinks report need
+   * additional memory.
    */
   static final int MAX_TASKS = 1 << 16;
 
@@ -36,7 +37,7 @@ public final class ReportedProgress {
 
   /**
    * The latest report of a task and two earlier ones. Rates are computed between {@code first} and
-   * {@code last}.
+   * {@code last}. When {@code middle} is old enough, it becomes the new {@code first}.
    */
   private record Reports(TaskCounters first, TaskCounters middle, TaskCounters last, long atNanos) {
     Reports next(TaskCounters now, long nanos) {

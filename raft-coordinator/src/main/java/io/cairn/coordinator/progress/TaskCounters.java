@@ -6,14 +6,16 @@ import org.jspecify.annotations.Nullable;
  * The metrics that an agent reports for a task in a heartbeat. The counters are totals since the
  * task started processing. The busy, blocked and idle times add up to the task's running time.
  *
- * @param attempt the attempt in which the task started. All counters restart with a new attempt.
+ * @param attempt the number of the job's execution attempt in which the task started. When the task
+ *     is restarted in a later attempt, all counters begin again at zero.
  * @param read the number of records read, which is 0 for a source
  * @param emitted the number of records emitted
  * @param busyMillis the time spent processing
  * @param blockedMillis the time spent blocked by backpressure
  * @param idleMillis the time spent waiting for input
  * @param still how long the task has made no progress
- * @param input the read and unread input of a source that reports them, otherwise null
+ * @param input how much input the task has read and how much is left. It is null unless the task is
+ *     a source that reports these amounts.
  * @param time the task's watermark, or null if the task does not use event time
  * @param queuePercent how full the task's input buffers are
  * @param health the task's problems with reading input and delivering output
@@ -34,13 +36,14 @@ public record TaskCounters(
   /**
    * The watermark of a task.
    *
-   * @param millis milliseconds since the epoch, or {@link #UNKNOWN}, {@link #IDLE_WITHOUT_RECORDS}
-   *     or {@link #ENDED}
+   * @param millis milliseconds since the epoch, or one of the special values {@link #UNKNOWN},
+   *     {@link #IDLE_WITHOUT_RECORDS} and {@link #ENDED}
    * @param heldBy the upstream task with the lowest watermark, or -1 if the task determines its own
    *     watermark
-   * @param split for a source, the split with the lowest watermark. It may be empty.
-   * @param idle whether all input of the task is idle, so that the task holds back no other
-   *     watermark
+   * @param split for a source, the name of the split with the lowest watermark. The name may be
+   *     empty.
+   * @param idle whether all input of the task is idle. If so, the task does not hold back the
+   *     watermarks of downstream tasks.
    * @param futureAllowed whether the task is a source that is allowed to have timestamps in the
    *     future
    */
@@ -54,7 +57,10 @@ public record TaskCounters(
     /** The task's input has ended. */
     public static final long ENDED = Long.MAX_VALUE;
 
-    /** Creates the watermark of an active input that should not have timestamps in the future. */
+    /**
+     * Creates the watermark of a task that is not idle and is not allowed to have timestamps in the
+     * future.
+     */
     public Time(long millis, int heldBy, String split) {
       this(millis, heldBy, split, false, false);
     }
@@ -78,7 +84,8 @@ public record TaskCounters(
   /**
    * How long the task's thread has neither read nor emitted a record.
    *
-   * @param longestMillis the duration of the longest earlier call of user code on that thread
+   * @param longestMillis the longest time that this thread has previously spent in one call into
+   *     user code
    */
   public record Still(long millis, Doing doing, long longestMillis) {
     /** The value for a task that is making progress. */

@@ -34,9 +34,10 @@ public record TaskHealth(
    * @param pausedMillis how long output has been waiting without the store accepting any of it
    * @param waitingBytes the size of the undelivered output, or negative if the sink does not report
    *     it
-   * @param deliveredRecords the records delivered in this attempt, or negative if the sink does not
-   *     report them
-   * @param lastError the error of the call that is being retried, or empty if there is none
+   * @param deliveredRecords the number of records delivered since the task last started, or
+   *     negative if the sink does not report it
+   * @param lastError the error of the call to the store that is being retried, or empty if there is
+   *     none
    */
   public record Delivery(
       String store,
@@ -50,8 +51,8 @@ public record TaskHealth(
   public record InputTrouble(String why, long forMillis) {}
 
   /**
-   * The number of late, future or bad records in this attempt, and the time since the last such
-   * record.
+   * Counts the problematic records of one kind since the task last started, and gives the time
+   * since the last such record.
    */
   public record Tally(long total, long agoMillis) {
     /** The tally of no records. */

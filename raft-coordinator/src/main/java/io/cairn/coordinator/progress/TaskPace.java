@@ -16,13 +16,13 @@ public record TaskPace(TaskCounters now, Recent recent, TaskHealth before) {
    * The rates of a task over the interval between two heartbeats.
    *
    * @param overMillis the length of the interval. It is 0 if the task has reported only once, and
-   *     the other components are then meaningless.
+   *     the other values are then meaningless.
    * @param readPerSecond the records read per second
    * @param emittedPerSecond the records emitted per second
    * @param busyPercent the share of time spent processing
    * @param blockedPercent the share of time spent blocked by backpressure
-   * @param leftPerSecond the change of the source's lag per second, or null if it is unknown. It is
-   *     negative while the source catches up.
+   * @param leftPerSecond for a source, the change of its lag per second, or null if that is
+   *     unknown. The value is negative while the source catches up.
    */
   public record Recent(
       long overMillis,
@@ -32,7 +32,10 @@ public record TaskPace(TaskCounters now, Recent recent, TaskHealth before) {
       int blockedPercent,
       @Nullable Double leftPerSecond) {}
 
-  /** Computes the rates between two reports from the same run of a task. */
+  /**
+   * Computes the rates between two reports of a task. The task must not have restarted between
+   * them.
+   */
   static TaskPace between(TaskCounters before, TaskCounters now) {
     double millis = Math.max(1, now.allMillis() - before.allMillis());
     double seconds = millis / 1_000;

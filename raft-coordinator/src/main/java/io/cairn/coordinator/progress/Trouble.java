@@ -1,15 +1,15 @@
 package io.cairn.coordinator.progress;
 
 /**
- * A problem that delays the output of a running job or makes it incomplete. The leader raises an
- * alarm for each one.
+ * A problem that delays the output of a running job or makes that output incomplete. The leader
+ * raises an alarm for each such problem.
  *
  * @param operator the affected operator, or empty if the problem affects the whole job
- * @param critical whether output is failing to arrive right now
+ * @param critical whether output is failing to reach its destination right now
  * @param what a short description, which stays the same as long as the problem lasts
  * @param why the cause or the last error
  * @param forMillis how long the problem has lasted, or 0 if that is unknown
- * @param cure what the user can do about it
+ * @param cure what the user can do about the problem
  */
 public record Trouble(
     Kind kind,

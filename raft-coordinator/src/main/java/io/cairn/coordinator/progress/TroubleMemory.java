@@ -5,15 +5,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Remembers each trouble of a job for a short time after it was last detected. This keeps an alarm
- * raised while the job restarts and its counters begin again at zero. It also keeps the alarm
- * raised when a failing store briefly accepts some output.
+ * Remembers each {@link Trouble} of a job for a short time after it was last detected. A trouble is
+ * a problem, such as a sink that cannot write to its external store, for which an alarm is raised.
+ * Remembering it keeps the alarm raised while the job restarts and its counters begin again at
+ * zero. The alarm also stays raised when a failing store briefly accepts some output.
  *
- * <p>This class is immutable. All its methods take the time from a monotonic clock.
+ * <p>This class is immutable. All times that are passed to it must come from one monotonic clock.
  */
 public final class TroubleMemory {
   /**
-   * How long a trouble is remembered. A restarted sink needs less time than this to notice that its
+   * How long a trouble is remembered. This is long enough for a restarted sink to notice that its
    * store is still unavailable.
    */
   static final long KEPT_MILLIS = 10_000;

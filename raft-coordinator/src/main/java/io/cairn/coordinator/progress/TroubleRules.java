@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Detects the {@link Trouble troubles} of a job from its health metrics and watermarks. This class
+ * Detects the {@link Trouble troubles} of a job from its health metrics and watermarks. A trouble
+ * is a problem that delays the job's output or makes it incomplete, and each trouble raises an
+ * alarm. In this class, a <em>store</em> is the external system to which a sink writes. This class
  * has no side effects.
  *
  * <p>The threshold that ends a trouble is lower than the threshold that starts it. A value near the
@@ -17,10 +19,11 @@ import java.util.regex.Pattern;
  */
 public final class TroubleRules {
   /**
-   * Output that has waited this long raises an alarm. The goal is an alarm within 30 s of the last
-   * delivery. New output appears up to one checkpoint interval later, commonly 10 s, and reporting
-   * takes another 3 s. Together with this threshold, that makes 25 s. A normal database restart is
-   * shorter than this threshold.
+   * Output that has waited this long for its store raises an alarm. The goal is to raise the alarm
+   * within 30 s of the last successful delivery. The sink has new output at most one checkpoint
+   * interval after that delivery, commonly 10 s. That output then waits for these 12 s, and
+   * reporting the wait takes another 3 s, which makes 25 s in total. A normal database restart is
+   * shorter than this threshold, and so raises no alarm.
    */
   static final long OUTPUT_WAITS_MILLIS = 12_000;
 
@@ -28,15 +31,15 @@ public final class TroubleRules {
   static final long OUTPUT_RECOVERED_MILLIS = 5_000;
 
   /**
-   * A source that has been unable to read for this long raises an alarm. The time counts from when
-   * the source notices that its server is gone, which takes a few seconds.
+   * A source that has been unable to read for this long raises an alarm. The time starts when the
+   * source notices that its server is gone, which may be a few seconds after the actual failure.
    */
   static final long INPUT_UNREACHABLE_MILLIS = 10_000;
 
   /**
-   * A watermark that has not advanced for this long raises an alarm. The threshold is as long as
-   * several idle timeouts. Even timestamps that are rounded to whole minutes advance the watermark
-   * within this time.
+   * A watermark that has not advanced for this long raises an alarm. The threshold is several times
+   * the usual timeout after which a silent split counts as idle. It is also long enough for
+   * timestamps that are rounded to whole minutes to advance the watermark.
    */
   static final long WATERMARK_STALLED_MILLIS = 60_000;
 
@@ -44,8 +47,9 @@ public final class TroubleRules {
   static final long WATERMARK_AHEAD_MILLIS = 60_000;
 
   /**
-   * How long an alarm lasts after a late, future or bad record. Monitoring systems poll at least
-   * once in this time.
+   * How long an alarm stays raised after a record was late, had a timestamp in the future, or could
+   * not be processed. Monitoring systems poll at least once in this time, so they do not miss the
+   * alarm.
    */
   static final long RECENT_MILLIS = 5 * 60_000;
 
@@ -87,8 +91,9 @@ public final class TroubleRules {
 
   /**
    * Checks whether a sink's output is waiting too long. Each checkpoint releases one batch of
-   * output, and even a healthy store needs time for a large batch. A store that accepts output
-   * therefore counts as too slow only if it falls a whole checkpoint interval behind.
+   * output, and even a healthy store needs time for a large batch. As long as a store keeps
+   * accepting output, it therefore counts as too slow only if it falls a whole checkpoint interval
+   * behind.
    */
   private void sink(Sink sink, long checkpointMillis) {
     boolean had = had(Kind.OUTPUT_WAITS, sink.operator());
@@ -145,8 +150,9 @@ public final class TroubleRules {
   }
 
   /**
-   * Checks a watermark that does not advance. The trouble is only a warning if the responsible
-   * source is reading records, because their timestamps may simply be coarse.
+   * Checks a watermark that does not advance. If the source that holds it back is reading records,
+   * the trouble is a warning instead of a critical alarm. The timestamps of those records may
+   * simply be coarse.
    */
   private void stall(Watermarks.Stall stall) {
     String source = job.graph().operatorOf(stall.source()).id();
@@ -170,8 +176,8 @@ public final class TroubleRules {
   }
 
   /**
-   * Checks for a watermark ahead of the clock. The trouble is only a warning unless late records
-   * are being dropped, because a job may generate future dates on purpose.
+   * Checks whether a watermark is ahead of the clock. That is critical if late records are being
+   * dropped. Otherwise it is only a warning, because a job may generate future dates on purpose.
    */
   private void ahead(long nowMillis) {
     int task = Watermarks.foremostUnexpected(job);

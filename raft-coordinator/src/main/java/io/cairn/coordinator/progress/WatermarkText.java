@@ -11,15 +11,18 @@ import java.util.OptionalLong;
  * Describes a job's watermark in one line, and names the split that holds it back. This class has
  * no side effects.
  *
- * <p>Each task reports which upstream task has the lowest watermark. Following these references
- * from the task with the lowest watermark leads to the source and split that the job is waiting
- * for.
+ * <p>Each task reports which of its upstream tasks has the lowest watermark. This class starts at
+ * the task with the lowest watermark in the whole job, and follows those reports upstream. It
+ * thereby reaches the source and the split that the job is waiting for.
  */
 public final class WatermarkText {
   private static final DateTimeFormatter FORMAT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
 
-  /** A watermark less than this far ahead of the clock is attributed to clock skew. */
+  /**
+   * If a watermark is ahead of the clock by less than this, the difference is treated as clock
+   * skew.
+   */
   private static final long SAME_MILLIS = 1_000;
 
   private WatermarkText() {}
@@ -58,8 +61,8 @@ public final class WatermarkText {
   }
 
   /**
-   * Returns the job's watermark in milliseconds since the epoch, or empty if the job has none, has
-   * none yet, or has reached the end of its input.
+   * Returns the job's watermark in milliseconds since the epoch. The result is empty if the job
+   * does not use event time, has no watermark yet, or has reached the end of its input.
    */
   public static OptionalLong millis(JobProgress job) {
     Time time = Watermarks.timeOf(job, least(job));

@@ -62,9 +62,10 @@ public final class Watermarks {
   }
 
   /**
-   * Returns the task with the highest watermark among those that should not be ahead of the clock,
-   * or -1 if there is none. If any source is allowed to be ahead, only the other sources are
-   * considered, because downstream tasks may then be ahead too.
+   * Returns the task with the highest watermark, or -1 if there is none. Tasks that may
+   * legitimately be ahead of the clock are ignored. A source can be configured to allow future
+   * timestamps, and the tasks downstream of it may then be ahead too. So if the job has such a
+   * source, only its other sources are considered.
    */
   static int foremostUnexpected(JobProgress job) {
     Set<Integer> allowed = new HashSet<>();

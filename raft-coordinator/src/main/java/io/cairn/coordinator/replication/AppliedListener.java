@@ -5,8 +5,8 @@ import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 
 /**
- * Is notified of each batch of events that this replica applies, including those replayed after a
- * start.
+ * Is notified of each batch of events that this replica applies. A batch is the content of one Raft
+ * log entry. The batches that are replayed when the replica starts are reported too.
  *
  * <p>The methods are called on the apply thread, in log order. They must not block, and should only
  * enqueue work. Batches that are covered by a loaded snapshot are not reported individually. {@link

@@ -3,7 +3,10 @@ package io.cairn.coordinator.replication;
 import io.cairn.coordinator.checkpoint.event.Event;
 import java.util.List;
 
-/** Recognizes the log entries that advance a checkpoint. Some failpoints fire only for those. */
+/**
+ * Recognizes the Raft log entries that advance a checkpoint. Some failpoints, which let tests
+ * inject a fault at a chosen place in the code, fire only for such entries.
+ */
 final class CheckpointEntries {
   private CheckpointEntries() {}
 

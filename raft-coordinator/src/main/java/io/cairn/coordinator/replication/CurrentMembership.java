@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Provides the current list of coordinators as this replica knows it. The list comes from the
- * configuration file until the log records the members, and after that it comes only from the log.
- * This class is thread-safe and does not block.
+ * Provides the current list of coordinators as this replica knows it. At first, the list comes from
+ * the configuration file. Once the members have been recorded in the Raft log, the list comes only
+ * from the log. This class is thread-safe and does not block.
  */
 public final class CurrentMembership {
   private final Membership configured;
@@ -77,8 +77,8 @@ public final class CurrentMembership {
   }
 
   /**
-   * Parses a member's addresses. A member with an invalid address is unreachable anyway, so it is
-   * skipped. An exception here would stop the replica.
+   * Parses a member's addresses, and returns empty if one of them is invalid. Such a member is
+   * unreachable anyway, and throwing an exception would stop this replica.
    */
   private static Optional<ClusterMember> parse(MemberState member) {
     try {

@@ -20,20 +20,22 @@ import org.slf4j.LoggerFactory;
  *
  * <p>When a process ends, the kernel closes its connections and refuses new ones. Neither sign is
  * proof on its own: a connection can break between live processes, and a port can refuse
- * connections while messages arrive by another route. The leader counts as dead if both happen and
- * no message from it has arrived since. A slow or partitioned leader does not refuse connections.
+ * connections while messages arrive by another route. The leader therefore counts as dead only if
+ * both signs appear and the leader has sent no message since the connection closed. A leader that
+ * is merely slow or partitioned does not refuse connections.
  *
- * <p>This class also checks whether a leader that timed out is in fact alive. If so, the election
- * timeout was too short and is increased.
+ * <p>When a silent leader has been replaced after a timeout, this class also checks whether that
+ * leader is in fact alive. If so, the election timeout was too short and is increased.
  *
- * <p>Probing can be slow, so it runs on a separate thread. This class is thread-safe.
+ * <p>Both checks probe the leader, which means that they try to connect to its Raft port. Probing
+ * can be slow, so it runs on a separate thread. This class is thread-safe.
  */
 final class DeathCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DeathCheck.class);
 
   /**
-   * The maximum number of probes of the port. One is not enough, because a dying process may close
-   * its listening socket after its connections.
+   * The maximum number of times that the leader's port is probed. One probe is not enough, because
+   * a dying process may close its connections first and its listening socket only later.
    */
   private static final int ATTEMPTS = 10;
 
@@ -99,7 +101,10 @@ final class DeathCheck implements AutoCloseable {
     return led.leader();
   }
 
-  /** Starts probing the leader, because the connection of some coordinator has closed. */
+  /**
+   * Records that a connection from another coordinator has closed. That coordinator may have been
+   * the leader, so this method starts probing the leader.
+   */
   void connectionLost() {
     Led now = led;
     watch.connectionLost(nanoClock.getAsLong());

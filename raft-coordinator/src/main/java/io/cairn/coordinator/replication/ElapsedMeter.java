@@ -4,9 +4,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the time that passes between the leader's batches. Each batch records that time in the
- * log. Fractions of a millisecond are carried over to the next batch. The {@link Proposer}'s lock
- * guards this class.
+ * Measures the time that passes between two batches of events that the leader appends to the Raft
+ * log. Each batch carries this time, and the replicated state adds up these times to decide when
+ * timeouts expire. Fractions of a millisecond are carried over to the next batch. The {@link
+ * Proposer}'s lock guards this class.
  */
 final class ElapsedMeter {
   private final LongSupplier nanoClock;
@@ -25,7 +26,10 @@ final class ElapsedMeter {
     givenBackMillis = 0;
   }
 
-  /** Returns the whole milliseconds since the previous call, and consumes them. */
+  /**
+   * Returns the whole milliseconds that have passed since the previous call, plus any time that was
+   * given back.
+   */
   long take() {
     long passed = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - sinceNanos);
     sinceNanos += TimeUnit.MILLISECONDS.toNanos(passed);
@@ -34,7 +38,10 @@ final class ElapsedMeter {
     return total;
   }
 
-  /** Adds back the time of a batch that definitely did not reach the log. */
+  /**
+   * Gives back the time that was taken for a batch which definitely did not reach the log. The next
+   * batch will include this time.
+   */
   void giveBack(long millis) {
     givenBackMillis += millis;
   }

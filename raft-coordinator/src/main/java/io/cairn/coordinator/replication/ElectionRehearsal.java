@@ -8,10 +8,10 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 
 /**
- * Warms up the election code by asking another coordinator for its vote in term 0. Such a request
- * has no effect once any leader has existed. In a new process, the first vote request and the first
- * response take ten times as long as later ones, so without the warm-up a real election would be
- * slow. This class is thread-safe.
+ * Warms up the election code by asking another coordinator for its vote in term 0. Once the cluster
+ * has had a leader, term 0 is outdated, so such a request has no effect. In a new process, the
+ * first vote request and the first response take ten times as long as later ones. Without the
+ * warm-up, the first real election would therefore be slow. This class is thread-safe.
  */
 final class ElectionRehearsal {
   private final String group;

@@ -9,10 +9,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the election timers of one jraft node fire. A follower's timer fires when its {@link
- * LeaderWatch} says that an election is due. A candidate waits for votes for a random time of up to
- * the current {@link Patience}. After two failed elections, that wait doubles with each further
- * one. This class is thread-safe.
+ * Decides when the election timers of one jraft node fire. A follower's timer fires when the node's
+ * {@link LeaderWatch} says that an election is due. A candidate's timer, the vote timer, limits how
+ * long the candidate waits for votes. This wait is random, and normally no longer than the current
+ * election timeout, which {@link Patience} supplies. From the second failed election in a row, each
+ * failure doubles the minimum wait. This class is thread-safe.
  */
 final class ElectionTimes {
   private static final int MAX_DOUBLINGS = 5;
@@ -33,7 +34,8 @@ final class ElectionTimes {
   /**
    * Creates the timing for one node.
    *
-   * @param rank supplies the number of replicas that start an election before this one
+   * @param rank supplies this replica's rank. Replicas start their elections one after another, and
+   *     the rank is the number of replicas whose turn comes earlier.
    */
   ElectionTimes(LeaderWatch watch, IntSupplier rank, LongSupplier nanoClock) {
     this.watch = watch;

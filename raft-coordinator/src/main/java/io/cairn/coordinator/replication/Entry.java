@@ -23,20 +23,27 @@ record Entry(
     implements Closure {
 
   /**
-   * Returns whether the batch consists only of acks. The leader can then apply it without decoding
-   * the entry's bytes. Other batches are decoded as on the followers, because text from users might
-   * change when it is encoded as UTF-8.
+   * Returns whether the batch consists only of checkpoint acks. The leader can apply such a batch
+   * directly from memory. For any other batch, the leader decodes the entry's bytes just as the
+   * followers do. The reason is that text from users might change when it is encoded as UTF-8, and
+   * all replicas must apply the same text.
    */
   boolean isAcks() {
     return batch.events().stream().allMatch(Event.Acked.class::isInstance);
   }
 
-  /** Returns whether this is the first entry of its term, which makes the leader ready. */
+  /**
+   * Returns whether this is the first entry of its term. The leader may act only after it has
+   * applied that entry.
+   */
   boolean isOpening() {
     return proposals.get(0).opening();
   }
 
-  /** Reports that the entry was applied. The apply thread calls this after the listeners. */
+  /**
+   * Reports that the entry was applied. The apply thread calls this method after it has notified
+   * the listeners of the replicated state.
+   */
   void applied(List<Outcome> outcomes) {
     if (ended.compareAndSet(false, true)) {
       proposer.onApplied(this, outcomes);

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Implements {@link ReplicaGroup} with jraft. This class is thread-safe. */
 final class JraftGroup implements ReplicaGroup {
   /**
-   * How long adding a replica is retried. jraft gives up after one election timeout without a
-   * response, which is too short for a process that has just started or is on a busy machine.
+   * How long this class keeps trying to add a replica. jraft itself gives up if the new replica
+   * does not respond within one election timeout. That is too short for a process that has just
+   * started or that runs on a busy machine.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -35,9 +36,9 @@ final class JraftGroup implements ReplicaGroup {
   private volatile @Nullable ReplicaStatus lastStatus;
 
   /**
-   * A requested change, with the deadline for a new replica to respond. Before a voter is removed,
-   * the check for live replicas runs twice, with a pause in between. {@code sure} is true for the
-   * second check.
+   * A requested change of the voters, with the deadline by which a new replica must respond. Before
+   * a voter is removed, this class checks twice that enough replicas are alive, with a pause in
+   * between. {@code sure} is true for the second check.
    */
   private record Change(
       Optional<HostPort> removing, Optional<HostPort> adding, long deadlineNanos, boolean sure) {
@@ -71,7 +72,8 @@ final class JraftGroup implements ReplicaGroup {
       return new ReplicaStatus(term, 0, 0, 0, List.of());
     }
     try {
-      // Read the index first, so that its hash has already been recorded.
+      // Read the applied index before looking up the hash. The hash for that index is then certain
+      // to have been recorded.
       long applied = current.getLastAppliedLogIndex();
       long hash = hashes.at(applied).orElse(0);
       ReplicaStatus status =
@@ -79,9 +81,9 @@ final class JraftGroup implements ReplicaGroup {
       lastStatus = status;
       return status;
     } catch (IllegalStateException failed) {
-      // A failed jraft node throws an exception, but the other coordinators still ask for its
-      // status, so return the last known one. Never return an old empty status, because the others
-      // might then bootstrap a new cluster.
+      // A jraft node that has failed throws this exception. The other coordinators still ask for
+      // its status, so return the last known status. But never return an outdated status that shows
+      // an empty log, because the others might then bootstrap a new cluster.
       ReplicaStatus last = lastStatus;
       if (last == null || last.isEmpty()) {
         throw failed;
@@ -102,7 +104,8 @@ final class JraftGroup implements ReplicaGroup {
     if (!changed.isEmpty() || current.getLastLogIndex() == 0) {
       return changed;
     }
-    // jraft reports only changes of the voters. If there was none, the initial members still vote.
+    // jraft reports the voters only when they change. If they have never changed, the voters are
+    // still the initial members.
     return fsm.members().members().stream().map(ClusterMember::raft).toList();
   }
 

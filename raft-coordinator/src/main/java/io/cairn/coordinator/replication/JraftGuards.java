@@ -5,8 +5,9 @@ import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.cairn.coordinator.replication.disk.LogOptions;
 
 /**
- * Installs the process-wide settings of jraft and its network library Bolt, which keep them in
- * static tables. This must happen before the first node or connection is created.
+ * Installs the process-wide settings of jraft and of its network library Bolt. Both libraries keep
+ * these settings in static tables. The settings must be installed before the first node or
+ * connection is created.
  */
 final class JraftGuards {
   private static boolean installed;
@@ -19,8 +20,9 @@ final class JraftGuards {
       return;
     }
     LogOptions.install();
-    // Bolt chooses the deserializer by a byte in the peer's message. Number 1 is Hessian, which can
-    // instantiate any class. jraft's messages are protobuf and never need it.
+    // A byte in the peer's message tells Bolt which deserializer to use. The value 1 selects
+    // Hessian, which can instantiate any class. jraft's messages are protobuf and never need
+    // Hessian, so disable it.
     SerializerManager.addSerializer(RefusingSerializer.HESSIAN, new RefusingSerializer());
     if (!(RpcFactoryHelper.rpcFactory() instanceof RaftRpcClients)) {
       throw new IllegalStateException(

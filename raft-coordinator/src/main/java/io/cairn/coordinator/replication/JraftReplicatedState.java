@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link ReplicatedState} with SOFAJRaft. Create an instance, subscribe the listeners,
- * and then {@linkplain #start start} it. It cannot be restarted after it is closed.
+ * and then {@linkplain #start start} the instance. It cannot be restarted after it is closed.
  *
- * <p>Besides jraft's own threads, it has three: one appends entries (see {@link Proposer}), one
- * completes futures, and one writes snapshots.
+ * <p>Besides jraft's own threads, an instance has three threads: one appends entries (see {@link
+ * Proposer}), one completes futures, and one writes snapshots.
  */
 public final class JraftReplicatedState implements ReplicatedState {
   private static final String GROUP = "cairn";
@@ -65,7 +65,8 @@ public final class JraftReplicatedState implements ReplicatedState {
   private volatile @Nullable LinearizableReads reads;
 
   /**
-   * Creates a replica that will listen on its member's Raft address, without TLS.
+   * Creates a replica without TLS. It will listen on the Raft address that the settings give for
+   * this coordinator.
    *
    * @param faults is called when this replica has to halt
    */
@@ -76,7 +77,8 @@ public final class JraftReplicatedState implements ReplicatedState {
   /**
    * Creates a replica, which is not started yet.
    *
-   * @param bind the address to listen on, which may differ from the member's Raft address
+   * @param bind the address to listen on, which may differ from the Raft address that the other
+   *     replicas connect to
    * @param tls if present, secures all connections with other replicas
    * @param faults is called when this replica has to halt
    */
@@ -158,7 +160,10 @@ public final class JraftReplicatedState implements ReplicatedState {
     }
   }
 
-  /** Passes on what the Raft port learns about the leader and about this replica's snapshot. */
+  /**
+   * Receives the events of the Raft server. It forwards news about the leader to {@link
+   * LeaderLookout}, and failures to read this replica's snapshot to {@link UnreadableSnapshot}.
+   */
   private final class Incoming implements RaftRpc.Events {
     @Override
     public void heard(long term, String peer) {
@@ -189,7 +194,8 @@ public final class JraftReplicatedState implements ReplicatedState {
 
     @Override
     public void onLeaderLost(Term term) {
-      // Nothing to do. The lookout learns of the next leader from its messages.
+      // Nothing to do. LeaderLookout learns who leads next when that leader's first message
+      // arrives.
     }
   }
 
@@ -373,8 +379,8 @@ public final class JraftReplicatedState implements ReplicatedState {
   }
 
   /**
-   * Creates a thread whose uncaught exceptions halt the replica. Otherwise, callers would wait
-   * forever for its work.
+   * Creates a thread that halts the replica if an exception is not caught. If the thread just died,
+   * callers would wait forever for its results.
    */
   private static Thread criticalThread(Runnable task, String name, FaultHandler faults) {
     Thread thread = Daemons.of(name, task);

@@ -33,7 +33,7 @@ final class JraftStorages extends DefaultJRaftServiceFactory {
     return files;
   }
 
-  /** Returns the record of why a storage failed to open. */
+  /** Returns the object in which each storage records why it failed to open. */
   Refusals refusals() {
     return refusals;
   }

@@ -3,8 +3,8 @@ package io.cairn.coordinator.replication;
 import java.time.Duration;
 
 /**
- * Describes how much the messages of other replicas are delayed, and the resulting election
- * timeout.
+ * Describes how much the messages from other replicas are delayed. It also gives the current
+ * election timeout, which grows with these delays.
  *
  * @param patience the current election timeout
  * @param extra how much the current timeout exceeds the configured one. This is zero in a healthy
@@ -23,8 +23,9 @@ public record Lateness(Duration patience, Duration extra, Duration latest) {
   private static final int LATE = 3;
 
   /**
-   * Returns whether delays may have caused a false timeout. That is the case if the timeout has
-   * grown, or if one delay was longer than a third of the timeout.
+   * Returns whether the delays are so long that a live peer may have been mistaken for a dead one.
+   * That is the case if the election timeout has grown, or if one delay was longer than a third of
+   * that timeout.
    */
   public boolean isUnusual() {
     return !extra.isZero() || latest.multipliedBy(LATE).compareTo(patience) > 0;

@@ -17,12 +17,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Wires together the components that detect the loss of a replica's leader. It passes messages and
- * closed connections to {@link LeaderWatch} and {@link DeathCheck}. It also creates the jraft
- * timers and options that act on their results. This class is thread-safe.
+ * Wires together the classes with which a replica detects that it has lost its leader. It tells
+ * {@link LeaderWatch} and {@link DeathCheck} about each message from a leader and about each closed
+ * connection. It also creates jraft's timers and node options, which follow the conclusions of
+ * those two classes. This class is thread-safe.
  */
 final class LeaderLookout implements AutoCloseable {
-  /** The connect timeout of a probe. A reachable machine responds within milliseconds. */
+  /**
+   * The connect timeout for testing whether the leader's port is still open. A reachable machine
+   * responds within milliseconds.
+   */
   private static final int PROBE_MILLIS = 200;
 
   private final NodeId node;
@@ -34,7 +38,7 @@ final class LeaderLookout implements AutoCloseable {
   private final DeathCheck deaths;
 
   /**
-   * Creates the lookout for a node, which must not have been created yet.
+   * Creates the lookout for a jraft node. The lookout must be created before that node.
    *
    * @param voters supplies the current Raft addresses of all members
    */
@@ -107,7 +111,10 @@ final class LeaderLookout implements AutoCloseable {
     };
   }
 
-  /** Returns how many replicas, not counting the last leader, start an election before this one. */
+  /**
+   * Returns this replica's rank. Replicas start their elections one after another, and the rank is
+   * the number of replicas whose turn comes earlier. The most recent leader is not counted.
+   */
   private int rank() {
     return rankOf(self);
   }
@@ -141,8 +148,8 @@ final class LeaderLookout implements AutoCloseable {
   }
 
   /**
-   * Returns whether the connection was refused. A missing route or a timeout can throw the same
-   * exception type, so only the message tells them apart.
+   * Returns whether the connection was refused. A missing route or a timeout can cause the same
+   * type of exception, so only the exception's message identifies a refusal.
    */
   private static boolean isRefusal(ConnectException e) {
     return String.valueOf(e.getMessage()).contains("refused");

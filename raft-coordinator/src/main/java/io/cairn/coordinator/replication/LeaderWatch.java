@@ -4,12 +4,15 @@ import io.cairn.process.Patience;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when a follower should start an election. That is when the leader has sent nothing for
- * longer than the {@link Patience}, or immediately when {@link DeathCheck} has proved it dead.
+ * Decides when a follower should start an election. An election is due when the leader has sent
+ * nothing for longer than the adaptive election timeout, which {@link Patience} supplies. It is due
+ * without that wait when {@link DeathCheck} has proved that the leader is dead.
  *
- * <p>To avoid split votes, each replica has a rank. A replica delays its election by its rank
- * multiplied by a fixed spread. After granting a pre-vote, a replica gives that candidate time to
- * win. While a replica is a candidate itself, it denies pre-votes to replicas of a later rank.
+ * <p>To avoid split votes, the replicas take turns. A replica's <em>rank</em> is the number of
+ * replicas whose turn comes earlier. Each replica delays its election by its rank multiplied by a
+ * short interval, the <em>spread</em>. After granting a pre-vote, a replica gives that candidate
+ * time to win. While a replica is a candidate itself, it denies pre-votes to replicas whose turn
+ * comes later.
  *
  * <p>This class is thread-safe and does not read a clock itself. All times are nanoseconds of one
  * monotonic clock.
@@ -57,7 +60,10 @@ public final class LeaderWatch {
     return patience;
   }
 
-  /** Records that this replica is the leader of a term. The result is as for {@link #heard}. */
+  /**
+   * Records that this replica is the leader of a term. The return value has the same meaning as
+   * that of {@link #heard}.
+   */
   public synchronized boolean leads(long ofTerm, long now) {
     ownTerm = Math.max(ownTerm, ofTerm);
     return heard(ofTerm, now);
@@ -82,7 +88,9 @@ public final class LeaderWatch {
     boolean givenUp = term > 0 && term != deadTerm && silence >= patience.nanos(now);
     for (long skipped = term + 2; term > 0 && skipped < Math.min(ofTerm, term + 6); skipped++) {
       patience.wasTooShort(
-          now); // One term without a leader is a normal split vote. More indicate a busy machine.
+          // One term without a leader is a normal split vote. Several such terms indicate a busy
+          // machine.
+          now);
     }
     term = ofTerm;
     return givenUp;
@@ -99,10 +107,10 @@ public final class LeaderWatch {
   }
 
   /**
-   * Records the result of probing the port of a term's leader.
+   * Records the result of trying to connect to the leader of the given term.
    *
-   * @return whether the leader is dead: a connection has closed, the leader's port refuses
-   *     connections, and the leader has sent nothing since
+   * @return whether the leader is dead. That is the case if a connection has closed since the
+   *     leader's last message, and the leader's port now refuses connections.
    */
   public synchronized boolean probed(long ofTerm, ProbeResult result, long now) {
     return ofTerm == term && isRefused(result) && died(now);
@@ -111,7 +119,7 @@ public final class LeaderWatch {
   /**
    * Records a pre-vote request from another replica. Such a request means that the other replica
    * has lost the leader. If this replica has also seen a connection close since the leader's last
-   * message, the leader counts as dead without a probe.
+   * message, the leader counts as dead, and its port need not be tested.
    */
   public synchronized void asked(long now) {
     var unused = died(now);
@@ -164,15 +172,19 @@ public final class LeaderWatch {
     }
   }
 
-  /** Returns whether this replica is currently a candidate, so that later ranks have to wait. */
+  /**
+   * Returns whether this replica is currently a candidate. If so, the replicas whose turn comes
+   * later have to wait.
+   */
   public synchronized boolean insists(long now) {
     return now - stoodNanos <= attemptNanos(now);
   }
 
   /**
-   * Returns the time until this replica should start an election, which is 0 or less if it is due.
+   * Returns the time until this replica should start an election. The result is 0 or less if the
+   * election is already due.
    *
-   * @param rank the number of replicas that start an election before this one
+   * @param rank the number of replicas whose turn comes before that of this replica
    */
   public synchronized long untilDueNanos(long now, int rank) {
     return Math.max(dueNanos(now, rank) - now, yieldedForNanos(now));
@@ -200,7 +212,8 @@ public final class LeaderWatch {
 
   /**
    * Returns the pause before this replica repeats its pre-vote request. The request must be
-   * repeated because the other replicas deny it until they too have noticed the leader's loss.
+   * repeated because the other replicas deny it until they too have noticed that the leader is
+   * gone.
    */
   public synchronized long againNanos(long now) {
     return isGivenUpAsDead()

@@ -3,10 +3,10 @@ package io.cairn.coordinator.replication;
 import java.util.Optional;
 
 /**
- * A replica's view of who the leader is. It may already be out of date when it is read.
+ * A replica's view of who the leader is. The view may already be out of date when it is read.
  *
- * @param readyTerm the term in which this replica leads and has applied its first entry, or empty
- *     if it is not the leader or not ready yet
+ * @param readyTerm the term in which this replica is the leader, or empty if it is not the leader
+ *     or is not ready yet. A leader is ready once it has applied the first log entry of its term.
  * @param leaderId the configured id of the leader, or empty if the leader is unknown
  * @param currentTerm the latest term that this replica knows, which is 0 before the first election
  */

@@ -6,7 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks who the leader is and notifies the {@link LeadershipListener}s.
+ * Tracks who the leader is and notifies the {@link LeadershipListener}s. A newly elected leader
+ * becomes <em>ready</em>, and may act, once it has applied the first log entry of its term.
  *
  * <p>Only the apply thread reports changes. Any thread may call {@link #view}.
  */

@@ -13,16 +13,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs linearizable reads with Raft's ReadIndex protocol. A read waits until a quorum has
- * confirmed the leader, and this replica has applied everything that the leader had committed.
+ * Performs linearizable reads with Raft's ReadIndex protocol. Each read waits for a
+ * <em>confirmation</em>, which has two steps. First a quorum confirms that the leader is still in
+ * office. Then this replica applies everything that the leader had committed.
  *
  * <p>Concurrent reads share one confirmation, provided that the confirmation began after all those
- * reads arrived. During an election, a read is retried until its time limit.
+ * reads arrived. During an election, a read is retried until it reaches its time limit.
  */
 final class LinearizableReads {
   /**
-   * The default time limit of a read. It is longer than the longest measured election (0.7 s) and
-   * shorter than the 3 s that a request may take.
+   * The default time limit of a read. It is longer than the longest measured election (0.7 s). It
+   * is shorter than the 3 s that are allowed for the HTTP request which needs the read.
    */
   static final Duration LIMIT = Duration.ofMillis(2500);
 
@@ -36,8 +37,9 @@ final class LinearizableReads {
   static final SharedRounds.Pace PACE = new SharedRounds.Pace(Duration.ofMillis(50), 10);
 
   /**
-   * A read with less time left than this is not retried. Its short deadline would also apply to all
-   * reads that share its confirmation, and could make them fail.
+   * A failed read is not retried if less than this time remains until its deadline. Otherwise that
+   * close deadline would also apply to all reads that share the next confirmation, and could make
+   * them fail.
    */
   static final Duration SHORTEST = Duration.ofMillis(250);
 
@@ -51,9 +53,9 @@ final class LinearizableReads {
   @FunctionalInterface
   interface ReadIndex {
     /**
-     * Starts a confirmation and calls {@code then} exactly once within the time limit. The status
-     * is OK once this replica has applied everything that the leader had committed, and a quorum
-     * has confirmed that leader after this call.
+     * Starts a confirmation, and calls {@code then} exactly once within the time limit. An OK
+     * status means two things: a quorum has confirmed the leader since this call began, and this
+     * replica has applied everything that the leader had committed.
      *
      * @throws RuntimeException if the log is closed. {@code then} is not called in that case.
      */

@@ -80,13 +80,17 @@ final class LogStateMachine extends StateMachineAdapter {
     return members;
   }
 
-  /** Returns the voters of the latest Raft configuration, or an empty list if it never changed. */
+  /**
+   * Returns the voters of the latest Raft configuration. The list is empty if jraft has not
+   * reported any change of the configuration.
+   */
   List<HostPort> voters() {
     return voters;
   }
 
   /**
-   * Records that the node has opened. Errors now halt this replica instead of failing its start.
+   * Records that the jraft node has opened. Until now, an error made the start fail. From now on,
+   * an error halts this replica.
    */
   synchronized void opened() {
     open = true;
@@ -95,7 +99,7 @@ final class LogStateMachine extends StateMachineAdapter {
     }
   }
 
-  /** Returns the reason why a snapshot could not be loaded, if that has happened. */
+  /** Returns the reason why a snapshot could not be loaded, or empty if no load has failed. */
   Optional<Refusal> refusal() {
     return Optional.ofNullable(refusal);
   }
@@ -112,7 +116,8 @@ final class LogStateMachine extends StateMachineAdapter {
         applyOne(entries);
       } catch (Throwable broken) { // After any failure, continuing would make this replica diverge.
         String what = "entry " + entries.getIndex() + " of term " + entries.getTerm();
-        if (broken instanceof CorruptEntry) { // Its message is complete, so omit the stack trace.
+        // The exception's message says everything, so omit the stack trace.
+        if (broken instanceof CorruptEntry) {
           faults.halt(what + " cannot be applied: " + broken.getMessage(), null);
         } else {
           faults.halt(what + " cannot be applied: " + broken, broken);
@@ -182,7 +187,9 @@ final class LogStateMachine extends StateMachineAdapter {
       refusal = Refusal.of("the snapshot in " + reader.getPath() + " cannot be read", e);
     }
     LOG.error("snapshot refused: {}", refusal);
-    return false; // At start-up, the node then fails to open. Later, jraft calls onError.
+    // During start-up, this result makes the node fail to open. At any later time, it makes jraft
+    // call onError.
+    return false;
   }
 
   @Override
@@ -212,7 +219,10 @@ final class LogStateMachine extends StateMachineAdapter {
     leadership.following(id.orElse(null), context.getTerm());
   }
 
-  /** Retries looking up the leader's id. A new member's id may appear only later in the log. */
+  /**
+   * Tries again to find the leader's id from its address, if that failed before. When a new member
+   * leads, this replica may not yet have applied the log entry that gives that member's id.
+   */
   private void nameLeader() {
     LeaderChangeContext context = unnamed;
     if (context != null && idOf(context).isPresent()) {

@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds, removes and replaces coordinators. It runs on the leader and allows one change at a time.
  *
- * <p>Raft's own configuration lists the voters, but only by their Raft addresses. Their ids and
- * other addresses are recorded by events in the log. Every voter must have such a record. A new
- * member is therefore recorded before it becomes a voter, and an old member stops voting before its
- * record is removed. Each step is idempotent, so an interrupted change can simply be requested
- * again, even after the leader has crashed.
+ * <p>Raft's own configuration lists the voters, but only by their Raft addresses. So each member
+ * also has a <em>description</em> with its id and all its addresses, which is written to the log as
+ * an event. Every voter must have a description. A new member is therefore described before it
+ * becomes a voter, and an old member stops voting before its description is removed. Each step is
+ * idempotent, so an interrupted change can simply be requested again, even after the leader has
+ * crashed.
  *
- * <p>This class is thread-safe and does not block. Its futures fail like those of {@link
- * ReplicaGroup}.
+ * <p>This class is thread-safe and does not block. Its futures fail with the same exceptions as
+ * those of {@link ReplicaGroup}.
  */
 public final class MembershipChanges {
   private final ReplicatedState replica;
@@ -49,17 +50,26 @@ public final class MembershipChanges {
     this.members = members;
   }
 
-  /** Adds a coordinator that is running with an empty log, or updates a member's addresses. */
+  /**
+   * Adds a coordinator, which must already be running and must have an empty log. If the
+   * coordinator is already a member, this method updates its addresses.
+   */
   public CompletableFuture<Void> add(Order order, ClusterMember member) {
     return runExclusively(List.of("add", member), () -> addNow(order, member, described(member)));
   }
 
-  /** Removes a coordinator, whether it is running or not. A leader first transfers leadership. */
+  /**
+   * Removes a coordinator, whether it is running or not. If that coordinator is the leader, it
+   * first transfers leadership.
+   */
   public CompletableFuture<Void> remove(Order order, String id) {
     return runExclusively(List.of("remove", id), () -> removeNow(order, id, Optional.empty()));
   }
 
-  /** Replaces a coordinator, whether it is running or not, with a new one in a single step. */
+  /**
+   * Replaces a coordinator with a new one in a single step. The old coordinator need not be
+   * running.
+   */
   public CompletableFuture<Void> replace(Order order, String id, ClusterMember by) {
     if (id.equals(by.id())) {
       return failed(Reason.INVALID, "the new coordinator needs an id of its own, not " + id);
@@ -68,8 +78,8 @@ public final class MembershipChanges {
   }
 
   /**
-   * Returns whether the log records this member with these addresses. A new member receives no log
-   * entries until it is recorded.
+   * Returns whether the log describes this member with exactly these addresses. A new member
+   * receives no log entries until it has been described.
    */
   public boolean described(ClusterMember member) {
     return stateOf(member).equals(replica.state().members().present().get(member.id()));
@@ -166,7 +176,10 @@ public final class MembershipChanges {
                     new NotLeaderException(id + " hands leadership over before it is removed")));
   }
 
-  /** Records the new member in the log. The first change also records the configured members. */
+  /**
+   * Writes the new member's description to the log. The first membership change also describes the
+   * members that were listed in the configuration file.
+   */
   private CompletableFuture<Void> describe(Order order, Optional<ClusterMember> adding) {
     MemberDirectory directory = replica.state().members();
     List<Event> events = new ArrayList<>();
@@ -184,8 +197,8 @@ public final class MembershipChanges {
   }
 
   /**
-   * Removes a new member's record again if the change is refused, so that the refused coordinator
-   * is not listed as a member.
+   * Removes a new member's description again if the change is refused, so that the refused
+   * coordinator is not listed as a member.
    */
   private CompletableFuture<Void> undoing(
       Order order, ClusterMember member, boolean described, CompletableFuture<Void> change) {

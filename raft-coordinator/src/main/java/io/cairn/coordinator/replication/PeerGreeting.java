@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Connects to the other coordinators as soon as a replica starts. The first connection of a new
- * process takes 300 ms, which is too slow to do during an election. Unreachable peers are retried
- * for a while. After that, jraft connects to them on demand.
+ * Connects to the other coordinators as soon as a replica starts. A new process needs 300 ms to
+ * open its first connection, and an election should not have to wait that long. Unreachable peers
+ * are retried for a while. After that, jraft connects to them on demand.
  *
- * <p>One thread calls {@link #run}, and {@link #stop} ends it.
+ * <p>One thread calls {@link #run}. Calling {@link #stop} makes that method return.
  */
 final class PeerGreeting implements Runnable {
   private static final int ATTEMPTS = 20;

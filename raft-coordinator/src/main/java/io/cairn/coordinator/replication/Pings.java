@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Opens connections to other coordinators by sending pings, on threads that hold none of jraft's
- * locks.
+ * Opens connections to other coordinators by sending them pings. The pings are sent by separate
+ * threads, which hold none of jraft's locks.
  *
  * <p>Bolt, jraft's network library, makes one connection attempt at a time per address. Every
- * caller waits for that attempt, regardless of its own timeout. The attempt takes 5 s if the
- * machine does not respond, plus any DNS lookup. jraft makes such calls while it holds its node's
- * lock, which would block all elections and commits.
+ * caller waits until that attempt ends, even if the caller's own timeout is shorter. If the machine
+ * does not respond, the attempt takes 5 s plus the time for a DNS lookup. jraft connects while it
+ * holds its node's lock, so without this class such a wait would block all elections and commits.
  *
  * <p>There is at most one ping in flight per address, which limits the number of threads. This
  * class is thread-safe.

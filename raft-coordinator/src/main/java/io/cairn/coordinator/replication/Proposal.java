@@ -31,7 +31,9 @@ record Proposal(
     return new Proposal(copy, opening, roughBytes(copy), new CompletableFuture<>());
   }
 
-  @SuppressWarnings("ReferenceEquality") // An equal but distinct list is merely counted twice.
+  // Comparing lists by identity is safe here. At worst, two equal lists are both counted, and the
+  // estimate is too high.
+  @SuppressWarnings("ReferenceEquality")
   private static long roughBytes(List<Event> events) {
     long bytes = 0;
     List<SegmentPath> counted = List.of();

@@ -20,36 +20,44 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the leader's proposals into log entries. Proposals that queue up while earlier entries
- * are in flight share the next entry. If the log is idle, a single proposal is appended at once.
+ * Batches the leader's proposals into Raft log entries. A proposal is a list of events that one
+ * caller wants applied. Proposals that queue up while earlier entries are in flight share the next
+ * entry. If the log is idle, a single proposal is appended at once. Each term begins with an
+ * <em>opening</em> proposal, which announces the new leader.
  *
  * <p>One thread executes {@link #run} and does all appending, so entries keep the order of the
  * queue. Any thread may call the other methods. This object's lock guards all state.
  */
 final class Proposer implements Runnable {
-  /** The maximum number of uncommitted entries. Measurements showed that more only add latency. */
+  /**
+   * The maximum number of uncommitted entries. In measurements, a higher limit only added latency.
+   */
   static final int MAX_ENTRIES_IN_FLIGHT = 64;
 
   /**
    * The maximum number of events in one entry. Batching spreads an entry's fixed cost over its
-   * events. Acks that refer to the same segment need only about 20 bytes each, so 2,048 of them
-   * take 40 KiB.
+   * events. Checkpoint acks whose state is stored in the same file need only about 20 bytes each,
+   * so 2,048 such acks take 40 KiB.
    */
   static final int MAX_EVENTS_PER_ENTRY = 2_048;
 
   /**
-   * The approximate maximum size of an entry, which is a quarter of the Raft port's frame limit. A
-   * single proposal may be larger, up to the size of one message from an agent.
+   * The approximate maximum size of an entry. It is a quarter of the largest frame that the Raft
+   * port accepts. An entry that holds only one proposal may be larger, up to the size of one
+   * message from an agent.
    */
   static final long MAX_BYTES_PER_ENTRY = 4L << 20;
 
   /**
-   * The maximum size of all uncommitted entries: 64 entries of 256 KiB each. jraft splits its
-   * requests at 256 KiB.
+   * The maximum total size of the uncommitted entries. It allows 64 entries of 256 KiB each, which
+   * is the size at which jraft splits its requests.
    */
   static final long MAX_BYTES_IN_FLIGHT = 16L << 20;
 
-  /** The capacity of the queue: 32 full entries, or about a second's work for the slowest log. */
+  /**
+   * The capacity of the queue, in events. This many events fill 32 entries, and take about a second
+   * to append when the log is at its slowest.
+   */
   static final int MAX_QUEUED_EVENTS = 65_536;
 
   private static final long BUSY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -91,7 +99,10 @@ final class Proposer implements Runnable {
     this.busyUntilNanos = nanoClock.getAsLong();
   }
 
-  /** Starts a term as leader. Only the opening proposal is accepted until {@link #ready}. */
+  /**
+   * Starts a term as leader and queues the opening proposal. All other proposals are refused until
+   * {@link #ready} is called.
+   */
   synchronized void begin(Term term, List<Event> opening) {
     leading = term;
     ready = false;
@@ -169,7 +180,8 @@ final class Proposer implements Runnable {
   }
 
   /**
-   * Completes the proposals of an applied entry. Each entry calls this or {@link #onFailed} once.
+   * Completes the proposals of an applied entry. For each entry, either this method or {@link
+   * #onFailed} is called exactly once.
    */
   void onApplied(Entry entry, List<Outcome> outcomes) {
     release(entry);
@@ -191,7 +203,8 @@ final class Proposer implements Runnable {
     if (busy) {
       backOff(entry);
       if (entry.isOpening()) {
-        return; // The opening proposal was queued again, unless the term has ended.
+        // Do not fail the opening proposal. backOff has queued it again, unless the term has ended.
+        return;
       }
     }
     String what = "term " + entry.term() + ": " + status.getErrorMsg();
@@ -208,8 +221,8 @@ final class Proposer implements Runnable {
 
   /**
    * Returns whether jraft rejected the entry before it reached the log. jraft uses the same error
-   * code for such a rejection and for lost leadership, so this method has to compare messages. If
-   * the message is not recognized, the outcome is treated as unknown.
+   * code for such a rejection and for lost leadership, so this method has to look at the error's
+   * text. If the text is not recognized, the outcome is treated as unknown.
    */
   private static boolean refusedAtOnce(Status status) {
     String text = String.valueOf(status.getErrorMsg());
@@ -296,7 +309,10 @@ final class Proposer implements Runnable {
     notifyAll();
   }
 
-  /** Returns a proposal's share of the queue. An empty proposal counts as one event. */
+  /**
+   * Returns how much of the queue's capacity a proposal uses, in events. An empty proposal counts
+   * as one event.
+   */
   private static int weight(Proposal proposal) {
     return Math.max(1, Batch.count(proposal.events()));
   }

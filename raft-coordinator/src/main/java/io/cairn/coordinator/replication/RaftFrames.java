@@ -27,12 +27,12 @@ import org.slf4j.LoggerFactory;
  */
 final class RaftFrames implements CommandDecoder {
   /**
-   * The maximum size of a frame's body. The largest legitimate request holds 512 KiB of entries
-   * followed by one agent report of 4 MiB, which is well below this limit.
+   * The maximum size of a frame's body. The largest legitimate request is well below this limit. It
+   * holds 512 KiB of log entries, followed by one more entry with a 4 MiB report from an agent.
    */
   static final int MAX_BODY_BYTES = 16 << 20;
 
-  /** The time limit from a frame's first byte to its last. */
+  /** The time within which the rest of a frame must arrive after its first byte. */
   static final int DEADLINE_SECONDS = 10;
 
   // Bolt's command codes are 0 (heartbeat), 1 (request) and 2 (response).

@@ -12,9 +12,10 @@ import com.alipay.remoting.rpc.protocol.RpcProtocol;
 import io.cairn.protocol.channel.Complaints;
 
 /**
- * Replaces all protocols of Bolt, jraft's network library, with a checked variant of its protocol
- * version 1. Bolt selects the protocol by a connection's first byte. Version 1 is decoded through
- * {@link RaftFrames}, and every other first byte is rejected.
+ * Restricts Bolt, jraft's network library, to version 1 of its wire protocol. Bolt selects a
+ * protocol by the first byte of a connection, so this class registers itself for every possible
+ * byte. If the byte selects version 1, {@link RaftFrames} checks each frame before it is decoded.
+ * Any other byte closes the connection.
  */
 final class RaftProtocol implements Protocol {
   private final Protocol bolt;

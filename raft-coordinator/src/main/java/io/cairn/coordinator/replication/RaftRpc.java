@@ -22,9 +22,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The server that receives the Raft messages of the other coordinators. Unlike jraft's default
- * server, it binds only one address and omits jraft's administration calls, which have no
- * authentication.
+ * The server that receives the Raft messages of the other coordinators. It differs from jraft's
+ * default server in two ways. It binds only one address, and it does not serve jraft's
+ * administration calls, which have no authentication.
  */
 final class RaftRpc implements AutoCloseable {
   private static final int THREADS = 4;
@@ -61,7 +61,10 @@ final class RaftRpc implements AutoCloseable {
       return VoteRequests.Candidates.WELCOME;
     }
 
-    /** Called when another coordinator requests this replica's snapshot and it cannot be read. */
+    /**
+     * Called when another coordinator requests this replica's snapshot, but the snapshot cannot be
+     * read.
+     */
     default void snapshotUnreadable(String why) {}
   }
 
@@ -77,7 +80,8 @@ final class RaftRpc implements AutoCloseable {
       throws ReplicaStartException {
     ProtobufMsgFactory.load();
     Endpoint endpoint = JraftAddresses.endpoint(advertised);
-    // jraft's own pools have no queue, so they would reject a fifth concurrent message.
+    // Use a pool with a queue. jraft's own pools have none, so they would reject a message whenever
+    // all four threads are busy.
     ExecutorService executor =
         ThreadPoolUtil.newBuilder()
             .poolName("raft-rpc-" + bind.port())
@@ -102,8 +106,8 @@ final class RaftRpc implements AutoCloseable {
             events.connectionLost();
           }
         });
-    // Bolt keeps accepting connections for a moment after its shutdown. A peer would keep such a
-    // dead connection and never reach a restarted replica, so close it.
+    // Bolt keeps accepting connections for a moment after its shutdown. Close them, because a peer
+    // would keep using such a dead connection even after this replica has restarted.
     AtomicBoolean closed = new AtomicBoolean();
     bolt.addConnectionEventProcessor(
         ConnectionEventType.CONNECT,

@@ -26,25 +26,27 @@ import org.slf4j.LoggerFactory;
  * background by {@link Pings}.
  *
  * <p>During an election, jraft connects to each coordinator three times in a row: for the pre-vote,
- * for the vote, and to start replicating. If a peer's machine is down, each attempt would wait for
- * the full connect timeout. With this client, only the first one waits. This class is thread-safe.
+ * for the vote, and to start replicating. If a peer's machine is down, jraft's own client waits for
+ * the full connect timeout all three times. This client waits only the first time. This class is
+ * thread-safe.
  */
 final class RaftRpcClient extends BoltRpcClient {
   private static final Logger LOG = LoggerFactory.getLogger(RaftRpcClient.class);
 
   /**
-   * How long a peer is remembered as unreachable. This covers one election, and is short enough to
-   * find a restarted peer quickly.
+   * How long a peer is remembered as unreachable. The time is long enough to cover one election,
+   * and short enough that a restarted peer is found quickly.
    */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
-   * The minimum timeout for AppendEntries requests. jraft would abandon a heartbeat after half an
-   * election timeout, so the delay of a slow peer would never be measured.
+   * The minimum timeout for AppendEntries requests. With its own timeout, jraft would abandon a
+   * heartbeat after half an election timeout. The response time of a slower peer could then never
+   * be measured.
    */
   private static final long ANSWER_MILLIS = Patience.LONGEST.toMillis() / 2;
 
-  /** The time limit for connecting and pinging. After it, the next attempt may start. */
+  /** The time limit for connecting and pinging. When it expires, the next attempt may start. */
   private static final long PING_MILLIS = 1_000;
 
   private final Pings pings = new Pings(this::ping);
@@ -159,8 +161,9 @@ final class RaftRpcClient extends BoltRpcClient {
   }
 
   /**
-   * Wraps the callback of a snapshot download, so that jraft does not mistake a disk error on the
-   * leader for one on this replica.
+   * Wraps the callback of a snapshot download. If the leader reports a disk error, the wrapper
+   * changes the error code, so that jraft does not conclude that this replica's own disk has
+   * failed.
    */
   private record Copying(Endpoint from, InvokeCallback callback) implements InvokeCallback {
     @Override

@@ -13,9 +13,10 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the ReadIndex requests of followers, with the index that they must have applied before
- * serving a read. It rejects a request while the voters are changing, for the reason given in
- * {@link SteadyVoters}. This class is thread-safe.
+ * Answers the ReadIndex requests of followers. The answer is the log index that the follower must
+ * have applied before it serves a read. Requests are rejected while the set of voters is changing,
+ * because jraft could then confirm an outdated leader (see {@link SteadyVoters}). This class is
+ * thread-safe.
  */
 final class ReadRequests extends ReadIndexRequestProcessor {
   private final Executor executor;

@@ -12,13 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Allows a rebuilt replica to vote again once it has caught up. A replica that started with an
- * empty disk may have lost earlier votes and acknowledged entries, so it must not vote at first.
+ * Allows a rebuilt replica to vote again once it has caught up. A replica is rebuilt when it starts
+ * with an empty disk and copies the log from the others. It may have forgotten the votes that it
+ * cast and the entries that it acknowledged, so it must not vote at first.
  *
  * <p>The replica has caught up when a linearizable read succeeds. A majority has then confirmed the
- * leader, and this replica has every entry that it ever helped to commit. No candidate of that
- * leader's term or an earlier term can still win with this replica's vote. See
- * docs/decisions/0024-votes-after-a-rebuild.md.
+ * leader, and this replica has every entry that it ever helped to commit. Its forgotten votes no
+ * longer matter either, because no other candidate can still win the confirmed leader's term or an
+ * earlier term. See docs/decisions/0024-votes-after-a-rebuild.md.
  *
  * <p>This class is thread-safe and does its work on the given executor.
  */
@@ -73,7 +74,10 @@ final class Rebuilding {
     return false;
   }
 
-  /** Allows the replica to vote. Returns false if that cannot be recorded on disk. */
+  /**
+   * Allows the replica to vote, by removing the marker on disk that forbids voting. Returns false
+   * if the marker cannot be removed.
+   */
   boolean cleared() {
     try {
       mark.clear();

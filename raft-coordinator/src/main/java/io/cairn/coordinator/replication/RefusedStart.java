@@ -13,7 +13,10 @@ import java.nio.file.Path;
 final class RefusedStart {
   private RefusedStart() {}
 
-  /** Uses the reason that a storage has recorded, or the thrown exception if there is none. */
+  /**
+   * Builds the error from the reason that was recorded when the log, the vote or a snapshot failed
+   * to open. If no reason was recorded, the error is built from the thrown exception.
+   */
   static ReplicaStartException of(
       ReplicationSettings settings, Refusals refusals, Exception thrown) {
     Refusal refusal = refusals.first().orElseGet(() -> from(thrown));
@@ -35,7 +38,7 @@ final class RefusedStart {
     if (thrown instanceof IOException e) {
       return Refusal.of("the disk cannot be used", e);
     }
-    // jraft gives no reason and no storage has refused. So the log and the snapshot are each
+    // jraft gives no reason, and no damaged file was reported. So the log and the snapshot are each
     // intact, but do not match each other.
     return new Refusal(Refusal.Kind.DAMAGED, "the replica does not open: " + what);
   }

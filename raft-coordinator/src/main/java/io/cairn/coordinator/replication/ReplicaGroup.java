@@ -32,19 +32,19 @@ public interface ReplicaGroup {
   CompletableFuture<Void> change(Optional<HostPort> removing, Optional<HostPort> adding);
 
   /**
-   * Asks another replica to take over leadership. The future completes when the request is sent,
-   * and fails like that of {@link #change}. If the other replica does not take over, this one
-   * remains the leader.
+   * Asks another replica to take over leadership. The future completes when the request has been
+   * sent. It fails with the same exceptions as the future of {@link #change}. If the other replica
+   * does not take over, this replica remains the leader.
    *
    * @param raft the new leader's address, or empty to choose the most up-to-date replica
    */
   CompletableFuture<Void> transferLeadership(Optional<HostPort> raft);
 
   /**
-   * Bootstraps a new cluster with the given voters. Each of them must be empty and must be given
-   * the same list.
+   * Bootstraps a new cluster with the given voters. Every voter must have an empty log, and this
+   * method must be called on each voter with the same list.
    *
-   * @return false if this replica is not empty or not running
+   * @return false if this replica already has a log or is not running
    */
   boolean found(List<HostPort> voters);
 }

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jraft options of one replica, with adaptive timeouts and the TLS settings. jraft calls the
- * timeout getters every time that it needs a value, so it always gets the current values from
- * {@link LeaderWatch}.
+ * The jraft options of one replica, including its TLS settings and its adaptive timeouts. jraft
+ * does not cache the timeouts, but calls their getters whenever it needs them. The getters can
+ * therefore return the current values from {@link LeaderWatch}.
  */
 final class ReplicaOptions extends NodeOptions {
   /** The usual connect timeout. It is short so that a dead host does not delay an election. */
@@ -51,13 +51,16 @@ final class ReplicaOptions extends NodeOptions {
     return watch.patience();
   }
 
-  /** Returns whether the endpoint is that of a leader which is proved dead and not yet replaced. */
+  /**
+   * Returns whether the endpoint belongs to a leader that has been proved dead and has no successor
+   * yet.
+   */
   boolean isKnownDead(Endpoint endpoint) {
     return watch.knowsOfDeath()
         && leader.get().equals(Optional.of(JraftAddresses.address(endpoint)));
   }
 
-  /** Attaches these options to their node, once it has been opened. */
+  /** Attaches these options to their node. Call this method once the node has been opened. */
   void of(NodeImpl opened) {
     node = opened;
   }
@@ -73,8 +76,9 @@ final class ReplicaOptions extends NodeOptions {
   }
 
   /**
-   * Returns how long a leader stays in office without responses from a majority. This is longer
-   * than the election timeout, so that the followers decide when to replace a leader.
+   * Returns how long a leader stays in office without responses from a majority. This time is
+   * longer than the election timeout. The followers therefore decide when to replace a leader,
+   * before that leader would step down by itself.
    */
   @Override
   public int getLeaderLeaseTimeoutMs() {

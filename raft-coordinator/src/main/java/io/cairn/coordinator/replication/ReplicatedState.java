@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The cluster state, replicated through the Raft log. All replicas have the same state at the same
- * log index. All methods are thread-safe and do not block.
+ * The cluster state, replicated through the Raft log. The state changes by applying events, and the
+ * events of one log entry form a <em>batch</em>. All replicas have the same state at the same log
+ * index. All methods are thread-safe and do not block.
  *
- * <p>The replica's own threads complete the returned futures. Attach slow work with an {@code
- * Async} method and your own executor.
+ * <p>The returned futures are completed on the replica's own threads. To run slow work after a
+ * future completes, use one of the future's {@code Async} methods with your own executor.
  */
 public interface ReplicatedState extends AutoCloseable {
   /** Returns the latest state that this replica has applied. It may lag behind the leader's. */
@@ -45,8 +46,8 @@ public interface ReplicatedState extends AutoCloseable {
   CompletableFuture<List<Outcome>> propose(Term term, List<Event> events);
 
   /**
-   * Returns a state that includes every change that any replica confirmed before this call. The
-   * future fails with {@link NotLeaderException} if there is no leader or no quorum.
+   * Returns a state that includes every change that was acknowledged by any replica before this
+   * call. The future fails with {@link NotLeaderException} if there is no leader or no quorum.
    */
   CompletableFuture<ClusterState> readLinearizable();
 

@@ -7,16 +7,16 @@ import java.time.Duration;
 /**
  * The settings with which a replica starts.
  *
- * @param membership the configured coordinators. Once the log records the members, the log takes
- *     precedence.
+ * @param membership the coordinators that the configuration file lists. Once the members have been
+ *     recorded in the Raft log, the log takes precedence.
  * @param directory the directory for the log, the vote and the snapshots. No other process may use
  *     it.
  * @param bootstrap whether this replica may help to create a new cluster. If not, a replica with an
  *     empty log neither votes nor starts elections, and waits to receive the log from the others.
- * @param electionTimeout the minimum time without a message from the leader after which a follower
- *     starts an election
+ * @param electionTimeout the lower limit of the election timeout. A follower starts an election
+ *     when the leader has been silent for longer than the election timeout.
  * @param longestElectionTimeout the upper limit of the election timeout. {@link Patience} chooses
- *     the actual value between the two.
+ *     the actual timeout between the two limits.
  * @param maxElectionDelay the time by which the elections of the followers are staggered
  * @param snapshotInterval the time between snapshots, or zero for no periodic snapshots
  */
@@ -29,8 +29,8 @@ public record ReplicationSettings(
     Duration maxElectionDelay,
     Duration snapshotInterval) {
   /**
-   * The election timeout of a healthy cluster, which is ten heartbeats. In measurements, it caused
-   * no false election over several hours.
+   * The election timeout of a healthy cluster, which equals ten heartbeat intervals. In
+   * measurements over several hours, it caused no unnecessary election.
    */
   public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(300);
 

@@ -10,13 +10,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets concurrent callers share one remote request, called a round. A round serves all callers who
- * arrived before it began, and no caller who arrived later. Rounds are rate-limited: after a pause,
- * a few rounds may begin at once, and further rounds begin at a fixed interval. Rounds may overlap,
- * so a stuck round does not block later callers.
+ * Lets concurrent callers share one remote request, called a round. A round serves the callers who
+ * were waiting when it began. It never serves a caller who arrived later. Rounds are rate-limited.
+ * After an idle period, a burst of a few rounds may begin without waiting, and further rounds begin
+ * at a fixed interval. Rounds may overlap, so a stuck round does not block later callers.
  *
- * <p>Sharing is safe for linearizable reads. A write that was confirmed before the read arrived was
- * also committed before the round began, so the round includes it.
+ * <p>Sharing is safe for linearizable reads. If a write was acknowledged before a read arrived,
+ * that write was also committed before the read's round began. The round's result therefore
+ * includes the write.
  *
  * <p>This class is thread-safe and does not block.
  *
@@ -74,7 +75,7 @@ public final class SharedRounds<T> {
   }
 
   /**
-   * Joins the next round that begins, and returns a separate future for its result.
+   * Joins the next round that begins. Each caller gets its own future for the round's result.
    *
    * @param deadlineNanos the caller's deadline. The earliest deadline of all callers applies to the
    *     whole round.

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A jraft timer whose thread sleeps until a task is due. jraft's own timer wakes a thousand times a
- * second, and each replica has five of them. A {@link Pace} can override the delays that jraft
- * requests.
+ * A jraft timer whose thread sleeps until a task is due. It replaces jraft's own timer, which wakes
+ * a thousand times a second even when idle. That cost adds up, because each replica has five
+ * timers. Each timer has a {@link Pace}, a policy that can override the delays that jraft requests.
  *
  * <p>One thread runs all tasks. This class is thread-safe.
  */
@@ -98,7 +98,10 @@ final class SleepingTimer implements Timer {
       future = on.schedule(this, nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Unschedules the task so that it can be rescheduled. Returns false if that is too late. */
+    /**
+     * Unschedules the task so that it can be rescheduled. Returns false if the task has already
+     * begun or has been cancelled.
+     */
     private synchronized boolean takeBack() {
       return !begun && !cancelled && future != null && future.cancel(false);
     }

@@ -119,8 +119,9 @@ final class SnapshotFiles {
   }
 
   /**
-   * Returns the checksum of a snapshot's index, term and members. jraft stores them without a
-   * checksum, and would discard the whole log if the term were corrupted.
+   * Returns the checksum of a snapshot's index, term and members. jraft itself stores these values
+   * without a checksum. If the stored term were corrupted unnoticed, jraft would discard the whole
+   * log.
    */
   private static ByteString checksum(SnapshotMeta meta) {
     CRC32C crc = new CRC32C();

@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 
 /**
  * Serves the leader's snapshot to a follower. If the leader cannot read its snapshot, jraft
- * responds with the error EIO. The follower would mistake that for a failure of its own disk and
- * halt. It would halt again after every restart. This class therefore changes the error code and
- * lets the leader handle the problem. This class is thread-safe.
+ * responds with the error EIO. The follower would mistake that error for a failure of its own disk
+ * and would halt, again after every restart. This class therefore changes the error code and lets
+ * the leader handle the problem. This class is thread-safe.
  */
 final class SnapshotRequests extends GetFileRequestProcessor {
   private final Consumer<String> unreadable;

@@ -34,8 +34,9 @@ final class StateHashes implements AppliedListener {
   }
 
   /**
-   * Returns the state hash at an index, which is the hash after the last batch up to that index.
-   * The caller must make sure that this replica has applied the index.
+   * Returns the hash of the state at a log index. Not every log entry changes the state, so the
+   * result is the latest hash that was recorded at or before that index. The caller must make sure
+   * that this replica has applied the index.
    *
    * @return the hash, or empty if the index is too old
    */

@@ -29,10 +29,12 @@ record SteadyVoters(NodeImpl node, LogId since) {
   }
 
   /**
-   * Runs {@code then} if the voters are unchanged, and {@code otherwise} if not. The check runs on
-   * the executor to avoid a deadlock. jraft holds a second lock while it reports a confirmed read.
-   * The check needs the node's lock, and the thread that holds the node's lock may be waiting for
-   * that second lock.
+   * Runs {@code then} if the voters are unchanged, and {@code otherwise} if they have changed.
+   *
+   * <p>The check runs on the executor, because it could deadlock on the calling thread. jraft holds
+   * its lock for pending reads while it reports a confirmed read, and the check also needs the
+   * node's lock. Another thread may hold the node's lock while it waits for the lock for pending
+   * reads.
    */
   void ifStill(Executor executor, Runnable then, Consumer<Status> otherwise) {
     try {

@@ -17,15 +17,16 @@ import org.slf4j.LoggerFactory;
  * Answers vote and pre-vote requests, including those from candidates that this replica does not
  * know as members.
  *
- * <p>jraft denies pre-votes to unknown candidates. A replica that was offline while a member was
- * replaced would then reject the new member. If the leader died at that point, the two live
- * replicas could not elect a new one. Raft requires servers to vote for candidates outside their
- * configuration (D. Ongaro, Consensus: Bridging Theory and Practice, 2014, section 4.1). A removed
- * member still cannot disrupt the cluster, because the usual checks for a live leader and an
- * up-to-date log apply to it.
+ * <p>By itself, jraft denies pre-votes to unknown candidates. Suppose that one of three replicas is
+ * offline while another is replaced. After its return, that replica would reject the new member. If
+ * the leader died at that point, the two live replicas could not elect a new leader. Raft therefore
+ * requires servers to vote for candidates outside their configuration (D. Ongaro, Consensus:
+ * Bridging Theory and Practice, 2014, section 4.1). A removed member still cannot disrupt the
+ * cluster, because its requests must pass the usual checks: no leader may be alive, and the
+ * candidate's log must be up to date.
  *
- * <p>This class also avoids split votes between two simultaneous candidates, as described in {@link
- * LeaderWatch}. It is thread-safe.
+ * <p>This class also avoids split votes between two simultaneous candidates, by making one of them
+ * wait (see {@link LeaderWatch}). This class is thread-safe.
  */
 final class VoteRequests extends RequestVoteRequestProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(VoteRequests.class);
@@ -38,8 +39,8 @@ final class VoteRequests extends RequestVoteRequestProcessor {
     Candidates WELCOME = (candidate, newer) -> false;
 
     /**
-     * Returns whether to deny this candidate's pre-vote for now. {@code newer} is true if its log
-     * is longer than this replica's.
+     * Returns whether to deny this candidate a pre-vote for now. {@code newer} is true if the
+     * candidate's log is longer than this replica's.
      */
     boolean mustWait(PeerId candidate, boolean newer);
 
