@@ -9,8 +9,9 @@ import io.cairn.api.Partitioning;
 import java.util.List;
 
 /**
- * Writes a job's plan as the {@code graph} of {@code POST /jobs}. A field that has its default
- * value is left out, because an older coordinator refuses every field that it does not know.
+ * Writes a job's plan as JSON, for the field {@code graph} of a {@code POST /jobs} request. A field
+ * that has its default value is left out, because an older coordinator refuses every field that it
+ * does not know.
  */
 public final class GraphJson {
   private static final String UNCHAINED = "unchained";
@@ -52,8 +53,8 @@ public final class GraphJson {
   }
 
   /**
-   * Removes the fields of edges that coordinators before release 0.4.0 refuse. The job runs the
-   * same without them.
+   * Removes the fields {@code unchained} and {@code side} from all edges, because coordinators
+   * before release 0.4.0 refuse these fields. The job runs the same without them.
    *
    * @param graph a result of {@link #of}, which is changed in place
    * @return whether the graph had such a field

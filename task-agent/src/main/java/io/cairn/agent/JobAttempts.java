@@ -4,8 +4,12 @@ import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RegionAttempt;
 
 /**
- * Reads from a job's view which of its attempts are still running. There may be several, because
- * failover regions restart independently. This class has no side effects.
+ * Reads from a job view which attempts of the job are still running. This class has no side
+ * effects.
+ *
+ * <p>A job view is the message in which the leading coordinator tells the agents the current state
+ * of a job. An attempt is one run of the tasks of a job; each restart begins a new attempt with a
+ * higher number. Several attempts may run at once, because failover regions restart independently.
  */
 public final class JobAttempts {
   private JobAttempts() {}
@@ -28,7 +32,10 @@ public final class JobAttempts {
     return view.getWholeAttempt() == 0 ? view.getAttempt() : view.getWholeAttempt();
   }
 
-  /** Returns whether the tasks of a failover region that started with this attempt may run. */
+  /**
+   * Returns whether the tasks of this failover region may run, given the attempt in which they were
+   * started.
+   */
   public static boolean mayRun(JobView view, int region, long attempt) {
     if (view.getEnded() || attempt > view.getAttempt()) {
       return !view.getEnded();

@@ -4,7 +4,7 @@ import io.cairn.process.ShortLine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes an exception in one line for people. This is needed because Hadoop puts whole stack
+ * Describes an exception in one human-readable line. This is needed because Hadoop puts whole stack
  * traces of its servers into its messages. The methods return even if a job's exception misbehaves;
  * see {@link Thrown}.
  */
@@ -17,7 +17,7 @@ public final class OneLine {
 
   /**
    * Returns the class name and the first line of the message, such as {@code IllegalStateException:
-   * no more}. If there is no message, it gives the place where the exception was thrown.
+   * no more}. If there is no message, the result names the place where the exception was thrown.
    */
   public static String of(Throwable thrown) {
     String name = Thrown.nameOf(thrown);
@@ -41,7 +41,7 @@ public final class OneLine {
             at.getClassName(), at.getMethodName(), at.getFileName(), at.getLineNumber());
   }
 
-  /** Returns the first line of the text that is not blank. */
+  /** Returns the text's first non-blank line. */
   public static String of(String text) {
     return ShortLine.cut(ShortLine.first(text), MAX_CHARS);
   }

@@ -1,6 +1,6 @@
 package io.cairn.agent;
 
-/** Formats the stack of a thread for people. */
+/** Formats the stack of a thread as human-readable text. */
 public final class Stacks {
   /**
    * The number of frames in a short description. At about 80 characters each, they fit into the 512

@@ -101,7 +101,8 @@ public final class Thrown {
       ClassLoader by =
           thrown.getClass().getMethod("getMessage").getDeclaringClass().getClassLoader();
       return by == null || by.equals(ClassLoader.getPlatformClassLoader());
-    } catch (ReflectiveOperationException | LinkageError e) { // its class cannot be fully loaded
+      // the exception's class cannot be fully loaded
+    } catch (ReflectiveOperationException | LinkageError e) {
       return false;
     }
   }
@@ -116,8 +117,9 @@ public final class Thrown {
   }
 
   /**
-   * One call of a method of the exception. A future cannot be used, because it would itself ask a
-   * thrown exception for its message.
+   * One call of a method of the job's exception. A future cannot be used for this: if the call
+   * threw another exception, the future would ask that exception for its message, and so run user
+   * code.
    */
   private static final class Question<T> implements Runnable {
     private final Callable<T> question;

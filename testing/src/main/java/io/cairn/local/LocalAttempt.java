@@ -27,9 +27,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * One attempt of a job in this process. The attempt starts from the beginning or from a checkpoint.
- * It runs until all output has been committed or a task has failed. {@link LocalJob} and {@code
- * JobTrial} are built on this class.
+ * One attempt to run a job in this process. Each restart of the job is a new attempt. An attempt
+ * starts from the beginning or from a checkpoint. It runs until all output has been committed or a
+ * task has failed. {@link LocalJob} and {@code JobTrial} are built on this class.
  */
 @Internal
 public final class LocalAttempt implements AutoCloseable {
@@ -47,7 +47,7 @@ public final class LocalAttempt implements AutoCloseable {
   /**
    * A run of a job, which may take several attempts.
    *
-   * @param run the name of the run; sinks use it in the names of what they write
+   * @param run the name of the run; sinks use it in the names of their files and transactions
    * @param directory the directory for the run's state and checkpoints
    * @param checkpointEvery the pause between two checkpoints
    */
@@ -124,7 +124,10 @@ public final class LocalAttempt implements AutoCloseable {
     checkpoints.failed(new TaskFailure(-1, "killed", false));
   }
 
-  /** Returns the newest completed checkpoint, which another attempt can restore, or 0 if none. */
+  /**
+   * Returns the newest completed checkpoint, or 0 if there is none. Another attempt can restore
+   * that checkpoint.
+   */
   public long newestCheckpoint() {
     return checkpoints.complete();
   }

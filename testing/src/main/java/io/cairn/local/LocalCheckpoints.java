@@ -40,7 +40,7 @@ final class LocalCheckpoints implements TaskListener {
   private @Nullable TaskFailure failure;
 
   /**
-   * Prepares the checkpoints of one attempt.
+   * Prepares the checkpoints for one start of the job's tasks.
    *
    * @param restored the checkpoint that the tasks restore, or 0 if there is none
    */
@@ -67,7 +67,7 @@ final class LocalCheckpoints implements TaskListener {
       take(tasks, false);
     }
     while (!take(tasks, true)) {
-      // A task has declined the final checkpoint. It keeps running, so try again.
+      // A task has declined the final checkpoint. The task keeps running, so try again.
     }
     int sinks = count(OperatorKind.SINK);
     await(

@@ -9,8 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The directories of a local run. A task keeps its state in a directory such as {@code
- * attempt-1/task-3}, and a snapshot in one such as {@code checkpoint-7/task-3}.
+ * The directories of a job that runs in this process. A task keeps its state in a directory such as
+ * {@code attempt-1/task-3}. It writes each snapshot to a directory such as {@code
+ * checkpoint-7/task-3}. The attempt is a number that grows with each restart of the job.
  */
 record LocalDirectories(Path root, long attempt) implements TaskDirectories {
   private Path ofCheckpoint(long checkpointId) {
@@ -48,7 +49,7 @@ record LocalDirectories(Path root, long attempt) implements TaskDirectories {
     try {
       Directories.delete(ofCheckpoint(checkpointId));
     } catch (IOException e) {
-      // The directory is deleted with the whole run later.
+      // The directory is deleted later, together with the root directory.
     }
   }
 }

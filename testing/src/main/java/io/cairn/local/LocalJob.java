@@ -27,9 +27,9 @@ import java.util.concurrent.ExecutionException;
  * }
  * }</pre>
  *
- * <p>The job runs on the same runtime, state store and channels as on an agent, and with as many
- * threads. A checkpoint is taken every second, so sinks commit as they do in a cluster. State and
- * checkpoints are kept in a temporary directory, which is deleted at the end.
+ * <p>The job runs on the same runtime, state store and channels as on an agent, and with the same
+ * number of threads. A checkpoint is taken every second, so sinks commit as they do in a cluster.
+ * State and checkpoints are kept in a temporary directory, which is deleted at the end.
  *
  * <p>The job is not restarted after a failure. The run ends with a {@link LocalJobException}.
  */
@@ -52,7 +52,8 @@ public final class LocalJob implements AutoCloseable {
   /**
    * Runs a job until its input has ended and its output is committed.
    *
-   * @param arguments the job's arguments, as {@code --set} gives them to {@code cairn job submit}
+   * @param arguments the job's arguments, like those that you pass to {@code cairn job submit} with
+   *     {@code --set}
    * @throws LocalJobException if a task fails
    * @throws io.cairn.api.JobDefinitionException if the job cannot be defined with these arguments
    * @throws IOException if the temporary directory cannot be written
@@ -62,7 +63,7 @@ public final class LocalJob implements AutoCloseable {
     run(job, arguments, CHECKPOINT_EVERY);
   }
 
-  /** Runs a job as {@link #run(Job, Map)} does, with another checkpoint interval. */
+  /** Runs a job as {@link #run(Job, Map)} does, but with the given checkpoint interval. */
   public static void run(Job job, Map<String, String> arguments, Duration checkpointEvery)
       throws LocalJobException, IOException, InterruptedException {
     try (LocalJob running = start(job, arguments, checkpointEvery)) {
@@ -71,8 +72,9 @@ public final class LocalJob implements AutoCloseable {
   }
 
   /**
-   * Starts a job and returns at once. Use it for a job whose input is unbounded, and end the job
-   * with {@link #drain} or {@link #close}. In either case, close it when you are done.
+   * Starts a job and returns at once. Use this method for a job whose input is unbounded, and end
+   * the job with {@link #drain} or {@link #close}. Even after {@code drain}, you must close the
+   * returned object.
    */
   public static LocalJob start(Job job, Map<String, String> arguments) throws IOException {
     return start(job, arguments, CHECKPOINT_EVERY);

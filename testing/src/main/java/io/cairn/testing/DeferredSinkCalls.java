@@ -7,8 +7,8 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Queues a sink's calls to its store until the test runs them. Some calls are run twice, as they
- * would be after a lost response.
+ * Queues a sink's calls to its external system until the test runs them. Some calls are run twice,
+ * as they would be after a lost response.
  */
 final class DeferredSinkCalls implements SinkCalls {
   private final Queue<Call> waiting = new ArrayDeque<>();
@@ -30,7 +30,7 @@ final class DeferredSinkCalls implements SinkCalls {
     return done;
   }
 
-  /** Makes all queued calls in order. A call that fails stays at the head of the queue. */
+  /** Runs all queued calls in order. A call that fails stays at the head of the queue. */
   void makeAll() throws Exception {
     for (Call next = waiting.peek(); next != null; next = waiting.peek()) {
       next.run();

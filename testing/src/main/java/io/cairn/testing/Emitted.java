@@ -15,14 +15,15 @@ final class Emitted<R> extends OperatorOutput<R> {
 
   private record One(String side, Object record) {}
 
-  /** Creates the output for an operator that the current thread calls. */
+  /** Creates an output. The operator must be called from the thread that calls this constructor. */
   Emitted() {
     super(new TestThread(Thread.currentThread()));
   }
 
   /**
-   * Identifies the test's thread. It ignores reports that another thread has emitted, because the
-   * output itself throws that error at the next checkpoint or at the end of the input.
+   * Identifies the test's thread. It ignores the error that is reported when a different thread
+   * emits. That is safe because the output itself throws that error at the next checkpoint or at
+   * the end of the input.
    */
   private record TestThread(Thread own) implements Caller {
     @Override

@@ -40,7 +40,10 @@ import java.util.stream.Stream;
 final class Instances<C extends TaskCode> {
   private static final int KEY_GROUPS = JobBuilder.DEFAULT_KEY_GROUPS;
 
-  /** The id that the code under test has in the job that surrounds it. */
+  /**
+   * The operator id of the code under test, within the minimal job that this class builds around
+   * it.
+   */
   static final String OPERATOR = "operator";
 
   private final StateResources resources = StateResources.ofDefaultSizes();
@@ -57,7 +60,7 @@ final class Instances<C extends TaskCode> {
   /**
    * Describes the instances to create.
    *
-   * @param attempt the number of the attempt, which grows with each restart
+   * @param attempt the number of this start of the instances; it grows with each restart
    * @param inherited what happens to restored states that the code does not declare
    * @param cluster the id of the cluster that the instances believe they run in
    */

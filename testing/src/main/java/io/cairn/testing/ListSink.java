@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class ListSink<T> implements Sink<T> {
   private final List<? super T> records;
 
-  /** Creates a sink for a list, which no other code may change. */
+  /** Creates a sink that adds its records to the given list. No other code may change that list. */
   public ListSink(List<? super T> records) {
     this.records = records;
   }

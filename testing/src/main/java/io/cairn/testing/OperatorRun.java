@@ -42,8 +42,8 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>With several instances, a record goes to the instance that owns its key. Records without a key
- * are distributed round robin. An exception from the operator is thrown by the method that called
- * the operator.
+ * are distributed round robin. If the operator throws, the exception comes out of the harness
+ * method that called the operator.
  *
  * <p>To test windows, joins, or steps such as {@code map}, use {@link StreamRun}.
  *
@@ -85,7 +85,7 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   /**
    * Opens one instance of a keyed operator, with empty state.
    *
-   * @param operator makes a new instance each time
+   * @param operator creates a new instance of the operator on each call
    * @param key returns the key of a record
    * @param keys the serializer of the keys
    */
@@ -131,7 +131,10 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     }
   }
 
-  /** Passes a record to the operator with the timestamp that a window or a join reads. */
+  /**
+   * Passes a record to the operator, together with a timestamp. Window and join operators read that
+   * timestamp.
+   */
   @Internal
   public void processAt(T record, long timestampMillis) throws Exception {
     int instance = ownerOf(record);
@@ -140,7 +143,9 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     owner.now(nowMillis);
     owner.record(record);
     if (keys.isEmpty()) {
-      fireTimers(); // without keys, this only emits the results of asynchronous calls
+      // An operator without keys has no timers, so this call only emits the results of asynchronous
+      // calls.
+      fireTimers();
     }
   }
 
@@ -157,8 +162,9 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   }
 
   /**
-   * Advances processing time, and fires the processing-time timers that are due. Also emits the
-   * results of {@link io.cairn.api.AsyncCalls} that have arrived. Processing time starts at 0.
+   * Advances processing time, and fires the processing-time timers that are due. If the operator
+   * uses {@link io.cairn.api.AsyncCalls}, this method also emits the results that have arrived.
+   * Processing time starts at 0.
    *
    * @param millis the new time, in milliseconds since 1970
    * @throws IllegalArgumentException if that is earlier than the current time
@@ -228,7 +234,10 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     return Optional.ofNullable(store.value(state, serializer).get());
   }
 
-  /** Returns the content of a value state that the operator has declared with a class. */
+  /**
+   * Returns the content of a value state for the key of a record. Use this overload if the operator
+   * has declared the state with a class instead of a serializer.
+   */
   public <V> Optional<V> value(String state, T record, Class<V> type) throws Exception {
     return value(state, record, Serializers.of(type));
   }

@@ -28,7 +28,8 @@ import java.util.function.Supplier;
  * <p>The test writes records, takes checkpoints, simulates failures and changes the parallelism, in
  * a random but repeatable order. A failure may come after a checkpoint has completed and before the
  * sink is notified. The sink must then commit when it is restored, and may be asked to commit the
- * same transaction again. A {@link SpoolingSink} is tested with and without spooling.
+ * same transaction again. A {@link SpoolingSink} is tested in both of its modes: calling its
+ * external system in the background, and calling it directly.
  *
  * <p>Records are compared with {@code equals}, in any order.
  */
@@ -41,7 +42,8 @@ public final class SinkContract {
   /**
    * Tests a sink whose destination is empty.
    *
-   * @param sink makes a new instance each time; all instances write to the same destination
+   * @param sink creates a new instance of the sink on each call; all instances write to the same
+   *     destination
    * @param record returns a different record for each number
    * @param visible reads the records that a consumer of the destination can see
    * @throws AssertionError if a record is missing, duplicated, or visible too early
@@ -133,7 +135,10 @@ public final class SinkContract {
     private long attempt = 1;
     private String last = "the start";
 
-    /** The queued calls to the store, for each instance that spools. */
+    /**
+     * The queued calls to the external system, with one queue for each instance that makes its
+     * calls in the background.
+     */
     private final List<DeferredSinkCalls> deferredCalls = new ArrayList<>();
 
     private final Random calls = new Random(2);

@@ -151,9 +151,10 @@ public final class SourceContract {
   /**
    * Tests a source.
    *
-   * @param source makes a new instance each time; all instances read the same input
+   * @param source creates a new instance of the source on each call; all instances read the same
+   *     input
    * @param records how many records to read, unless the input ends earlier
-   * @throws AssertionError if the source emits different records with failures than without
+   * @throws AssertionError if failures change the records that the source emits
    */
   public static <T> void check(Supplier<? extends Source<T>> source, int records) throws Exception {
     check(source, records, record -> record);

@@ -31,7 +31,8 @@ import java.util.function.IntPredicate;
  * agent. Time advances only when the test advances it. {@link StreamRun} is built on this class,
  * and Cairn's own randomized tests use it directly.
  *
- * <p>An exception from a task is thrown by the method that made the task work.
+ * <p>If a task throws, the exception comes out of the method of this class that was running the
+ * task.
  */
 @Internal
 public final class SteppedJob implements AutoCloseable {
@@ -39,9 +40,9 @@ public final class SteppedJob implements AutoCloseable {
   private static final Duration FLUSH_PAUSE = Duration.ofSeconds(1);
 
   /**
-   * The number of consecutive rounds without work after which the job counts as settled. One round
-   * is not enough, because a source needs separate rounds to be polled, to flush its records, and
-   * to send its watermark.
+   * The job has nothing left to do after this many consecutive rounds without work. In one round,
+   * every operator chain gets a turn. One round is not enough, because a source needs separate
+   * rounds to be polled, to flush its records, and to send its watermark.
    */
   private static final int IDLE_ROUNDS = 4;
 
@@ -105,7 +106,7 @@ public final class SteppedJob implements AutoCloseable {
   /** Lets all tasks work until none has anything left to do. */
   public void settle() throws Exception {
     for (int idle = 0; idle < IDLE_ROUNDS; idle++) {
-      // With a running clock, idle sources never stop sending idle markers, so their work must not
+      // After startClock, idle sources never stop sending idle markers, so their work must not
       // reset the count.
       if (work() && !clockRuns) {
         idle = 0;
@@ -123,9 +124,10 @@ public final class SteppedJob implements AutoCloseable {
   }
 
   /**
-   * Sets processing time, and lets it advance while tasks work from now on. It advances by 4
-   * seconds in {@link #settle}, and by up to 100 ms for each turn in {@link #work(Random)}. Use it
-   * to test idle inputs, and timestamps that lie in the future.
+   * Sets processing time. From now on, processing time also advances by itself while tasks work. It
+   * advances by 4 seconds in {@link #settle}. In {@link #work(Random)}, it advances by up to 100 ms
+   * each time an operator chain gets a turn. Use this method to test idle inputs, or timestamps
+   * that lie in the future.
    */
   public void startClock(long millis) {
     clockRuns = true;
@@ -228,7 +230,10 @@ public final class SteppedJob implements AutoCloseable {
     tasks.tell(Orders.NONE.settle(checkpoints, List.of()).complete(checkpoints));
   }
 
-  /** Simulates a failure. All tasks restore the last checkpoint, or start empty without one. */
+  /**
+   * Simulates a failure. All tasks restore the last checkpoint, or start with empty state if there
+   * is no checkpoint.
+   */
   public void fail() throws Exception {
     tasks.stop();
     tasks = start(job, InheritedStates.KEPT);

@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A test harness for a pipeline: a function from one stream to another, with any steps, windows and
- * operators in between. The pipeline runs in the test's thread, with the same tasks, channels and
- * state store as in a cluster. Time advances only when the test advances it.
+ * A test harness for a pipeline: a function from one stream to another, with any maps, filters,
+ * windows and operators in between. The pipeline runs in the test's thread, with the same tasks,
+ * channels and state store as in a cluster. Time advances only when the test advances it.
  *
  * <pre>{@code
  * static Stream<Views> hourly(Stream<Click> clicks) {
@@ -49,8 +49,8 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>Each method returns when the pipeline has processed everything that it can. An exception from
- * the pipeline is thrown by the method that made the pipeline work.
+ * <p>Each method returns when the pipeline has processed everything that it can. If the pipeline
+ * throws, the exception comes out of the harness method that was running it.
  *
  * @param <T> the records that the pipeline reads
  * @param <R> the records that it emits
@@ -89,8 +89,9 @@ public final class StreamRun<T, R> implements AutoCloseable {
    * @param serializer the serializer of the input records
    * @param pipeline builds the pipeline on the input stream; it may call {@link
    *     Stream#withWatermarks} on that stream
-   * @param sides the side outputs of the last operator that {@link #emitted(SideOutput)} is to
-   *     return; {@link DeadLetter#OUTPUT} collects the dead letters of all operators
+   * @param sides the side outputs that the test wants to read with {@link #emitted(SideOutput)}.
+   *     They must belong to the pipeline's last operator. The exception is {@link
+   *     DeadLetter#OUTPUT}, which collects the dead letters of all operators
    */
   public static <T, R> StreamRun<T, R> of(
       Serializer<T> serializer, Function<Stream<T>, Stream<R>> pipeline, SideOutput<?>... sides)

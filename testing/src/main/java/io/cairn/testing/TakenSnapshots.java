@@ -27,7 +27,8 @@ import java.util.Objects;
 
 /**
  * Provides the directories for one attempt of a {@link SteppedJob}, and collects the snapshots that
- * its tasks take. A later attempt restores its state from them.
+ * its tasks take. An attempt is one run of the job between restarts. A later attempt restores its
+ * state from these snapshots.
  */
 final class TakenSnapshots implements TaskDirectories, TaskListener {
   private final Path directory;
@@ -53,7 +54,10 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
     return taken.size() == job.graph().tasks();
   }
 
-  /** Returns a copy of the completed checkpoint, which the next checkpoint does not change. */
+  /**
+   * Returns a copy of this object once the checkpoint has completed. Later checkpoints do not
+   * change the copy.
+   */
   TakenSnapshots whole() {
     if (!isWhole()) {
       throw new IllegalStateException(

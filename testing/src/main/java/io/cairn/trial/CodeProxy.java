@@ -22,16 +22,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proxy between the runtime and the job's code in one task. It counts the calls, lets the trial
- * kill the task at one of them, throttles sources, and takes samples of the records.
+ * A proxy between the runtime and the job's code in one task. It is used by a {@link JobTrial},
+ * which tests a job under injected failures. The proxy counts the calls to the code, and lets the
+ * trial kill the task at one of them. It also throttles sources and takes samples of the records.
  *
  * <p>The proxy implements the same sub-interfaces of the job API as the code does, because the
- * runtime tests for some of them.
+ * runtime checks for some of them with {@code instanceof}.
  */
 final class CodeProxy implements InvocationHandler {
   /**
-   * The methods at which a task can be killed. The other methods are only queries, or {@code
-   * close}.
+   * The methods at whose calls a task can be killed. The methods that are left out are {@code
+   * close} and those that only return information.
    */
   private static final Set<String> KILLABLE =
       Set.of(
@@ -108,7 +109,8 @@ final class CodeProxy implements InvocationHandler {
       collect(of, type, interfaces);
     }
     if (code instanceof IdempotentWriter.Provider<?>) {
-      // Other sinks use this interface to write the records that their own stores refuse.
+      // This sink may be the dead-letter sink. Other sinks then use this interface to write the
+      // records that their own external systems refuse.
       interfaces.add(IdempotentWriter.Provider.class);
     }
     return (C)

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the output that a job has committed, as a consumer of that output would see it. Pass one to
- * {@link JobTrial#committedBy} if the trial cannot read the job's output by itself.
+ * Reads the output that a job has committed, as a consumer of that output would see it. Pass an
+ * implementation to {@link JobTrial#committedBy} if the trial cannot read the job's output by
+ * itself.
  */
 @FunctionalInterface
 public interface CommittedRecords {

@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 
 /**
- * Creates a new topic or table for each run of a trial, reads it back after the run, and removes
- * it. The connector of the job's sink does this work, through {@link ReadableOutput}.
+ * Creates a new topic or table for each run of a {@link JobTrial}, reads it back after the run, and
+ * removes it. The connector of the job's sink does this work, through {@link ReadableOutput}.
  */
 final class ConnectorOutputs implements IntFunction<String>, CommittedRecords {
   private final Job job;
@@ -27,7 +27,8 @@ final class ConnectorOutputs implements IntFunction<String>, CommittedRecords {
    * Prepares the outputs of one trial.
    *
    * @param argument the name of the job's argument that says where the job writes
-   * @param model the existing topic or table whose structure each new one copies
+   * @param model the existing topic or table that serves as the template; each new topic or table
+   *     gets the same structure
    */
   ConnectorOutputs(Job job, Map<String, String> arguments, String argument, String model) {
     this.job = job;

@@ -3,7 +3,10 @@ package io.cairn.trial;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out why the output of a run is wrong, and explains it to the author of the job. */
+/**
+ * Finds out why the output of a {@link JobTrial} run is wrong, and explains it to the author of the
+ * job.
+ */
 final class Diagnosis {
   private final Runs runs;
   private final Samples samples;
@@ -15,7 +18,10 @@ final class Diagnosis {
     this.baseline = baseline.outcome();
   }
 
-  /** Returns a line with the kills that cause the wrong output, and one with the likely reason. */
+  /**
+   * Returns up to two lines of text. The first names the injected task failures that cause the
+   * wrong output. The second gives the likely reason, if one is found.
+   */
   String why(Runs.Outcome wrong) throws Exception {
     boolean also = JobTrial.wrong(baseline, runs.run(List.of(), Samples.none())).isPresent();
     String since = also ? "the output sometimes differs even without failures" : failures(wrong);

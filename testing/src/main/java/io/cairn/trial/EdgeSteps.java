@@ -12,15 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The stateless steps that the job has put on one edge, such as {@code map} and {@code filter}. The
- * steps that Cairn adds for watermarks, timestamps and dead letters are left out.
+ * The stateless steps, such as {@code map} and {@code filter}, that lie on one edge of the job
+ * graph. The steps that Cairn adds for watermarks, timestamps and dead letters are left out.
  *
- * @param steps the steps in the order in which a record passes them
+ * @param steps the steps in the order in which a record passes through them
  * @param received the serializer of the records that the last step emits
  */
 record EdgeSteps(List<Step<?, ?>> steps, Serializer<?> received) {
 
-  /** The start of the schema of an edge that carries {@link io.cairn.api.Timestamped} records. */
+  /**
+   * If an edge carries {@link io.cairn.api.Timestamped} records, the schema of its serializer
+   * begins with this text.
+   */
   private static final String TIMESTAMPED = "timestamped(";
 
   static EdgeSteps of(JobPlan.Edge<?> edge) {

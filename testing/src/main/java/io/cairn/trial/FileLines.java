@@ -45,7 +45,7 @@ record FileLines(String argument) implements CommittedRecords {
     }
     for (List<String> firstLines : headers.values()) {
       if (firstLines.stream().distinct().count() > 1) {
-        lines.addAll(firstLines); // these files have no header, so their first lines are rows
+        lines.addAll(firstLines); // The first lines differ, so they are data and not a header.
       }
     }
     return lines;

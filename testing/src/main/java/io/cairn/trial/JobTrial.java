@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>If the output differs, the error names some of the records, the failure that causes the
- * difference, and the seed that repeats it. Where it can, it also names the source, operator, step
- * or sink that is likely to be wrong.
+ * difference, and the random seed that reproduces that failure. Where it can, it also names the
+ * source, operator, stateless step or sink that is likely to be wrong.
  *
  * <p>The job's input must be bounded. A few thousand records reveal as many mistakes as a million.
  * Dead letters are compared too, if the job writes them to files below its output directory.
@@ -86,7 +86,8 @@ public final class JobTrial {
    * afterwards.
    *
    * @param argument the name of the job's argument that names the topic or table
-   * @param model an existing topic or table whose structure the new ones copy; it is not changed
+   * @param model an existing topic or table that serves as the template for the structure of the
+   *     new ones; the template is not changed
    */
   public JobTrial outputLike(String argument, String model) {
     ConnectorOutputs places = new ConnectorOutputs(job, arguments, argument, model);
@@ -97,8 +98,8 @@ public final class JobTrial {
    * Configures the trial for output that the test reads itself.
    *
    * @param argument the name of the job's argument that says where the job writes
-   * @param place returns the value of that argument for the number of a run; no two runs may get
-   *     the same value
+   * @param place takes the number of a run, and returns the value of that argument for the run; no
+   *     two runs may get the same value
    * @param records reads the committed output of a run
    */
   public JobTrial committedBy(
@@ -110,8 +111,8 @@ public final class JobTrial {
   }
 
   /**
-   * Applies a function to the text of each record, and compares only its results. Use it to remove
-   * what may differ between runs, such as the current time.
+   * Applies a function to the text of each record, and compares only the function's results. Use
+   * this method to remove the parts that may differ between runs, such as the current time.
    */
   public JobTrial comparing(Function<String, String> relevant) {
     compared = relevant;
@@ -124,7 +125,10 @@ public final class JobTrial {
     return this;
   }
 
-  /** Makes only one run with failures, with the seed that an earlier error has named. */
+  /**
+   * Limits the trial to a single run with failures, which uses the given seed. Use this method to
+   * reproduce an error, with the seed that the error message names.
+   */
   public JobTrial seed(long seed) {
     firstSeed = seed;
     seeds = 1;
@@ -135,8 +139,8 @@ public final class JobTrial {
    * Runs the trial.
    *
    * @return a summary of the runs
-   * @throws AssertionError if the runs have not all committed the same output, or if the job has
-   *     failed or committed nothing
+   * @throws AssertionError if the runs have not all committed the same output. It is also thrown if
+   *     the job has failed by itself, or has committed nothing.
    */
   public Proof check() throws Exception {
     Runs.Settings settings = new Runs.Settings(arguments, ofEachRun, committed, compared);
@@ -216,8 +220,8 @@ public final class JobTrial {
   }
 
   /**
-   * Chooses the kills of a run at random. Each method is equally likely to be chosen, however often
-   * it is called.
+   * Randomly chooses the calls to the job's code at which tasks are killed during a run. Each
+   * method is equally likely to be chosen, however often it is called.
    */
   private static List<Kill> kills(Random random, Map<Kill.Call, Long> calls) {
     List<Kill.Call> all = List.copyOf(calls.keySet());
@@ -225,7 +229,7 @@ public final class JobTrial {
     int count = 1 + random.nextInt(MOST_FAILURES);
     for (int i = 0; i < count; i++) {
       Kill.Call call = all.get(random.nextInt(all.size()));
-      // A later attempt resumes from a checkpoint, so it makes fewer calls.
+      // After each kill the job resumes from a checkpoint, so fewer calls remain.
       long left = Math.max(1, calls.getOrDefault(call, 1L) / (i + 1));
       kills.add(new Kill(call, 1 + (long) (random.nextDouble() * left), random.nextBoolean()));
     }

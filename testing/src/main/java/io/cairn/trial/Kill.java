@@ -1,11 +1,13 @@
 package io.cairn.trial;
 
 /**
- * The moment at which a trial kills a task: just before or just after a call to the job's code.
+ * The moment at which a {@link JobTrial} kills a task: just before or just after a call to the
+ * job's code.
  *
- * @param call the method and the task
- * @param number which call of that method in the attempt it is, starting at 1
- * @param after whether the task is killed after the call, and not before it
+ * @param call the method that is called, and the task that calls it
+ * @param number how many times that method has been called since the job last started or restarted,
+ *     including this call
+ * @param after true if the task is killed after the call, false if it is killed before the call
  */
 record Kill(Call call, long number, boolean after) {
 

@@ -1,8 +1,8 @@
 package io.cairn.trial;
 
 /**
- * Aborts the call in which a trial has killed a task. It has no stack trace, because the kill is
- * intentional.
+ * Thrown to abort a call to the job's code when a {@link JobTrial} kills the calling task. The
+ * exception has no stack trace, because the kill is intentional.
  */
 final class KillException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -10,7 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Counts the calls to the job's code during an attempt, and kills the attempt at a chosen call.
+ * Counts the calls to the job's code during an attempt, and kills the attempt at a chosen call. An
+ * attempt is one run of the job's tasks, from a start or restart until they finish or are killed.
  * This class is thread-safe.
  */
 final class KillSwitch {
@@ -36,7 +37,7 @@ final class KillSwitch {
    *
    * @param kill the call at which the attempt is killed, or empty to let it finish
    * @param manyCheckpoints whether sources are throttled, so that there are many checkpoints
-   * @param end ends the attempt; it must not block
+   * @param end the callback that ends the attempt; it must not block
    */
   void begin(Optional<Kill> kill, boolean manyCheckpoints, Runnable end) {
     throttled = manyCheckpoints;
@@ -86,7 +87,10 @@ final class KillSwitch {
     return killed;
   }
 
-  /** Returns how often each method was called. The map is sorted, so that seeds are repeatable. */
+  /**
+   * Returns how often each method was called. The map is sorted, so that the same random seed
+   * always selects the same calls from it.
+   */
   Map<Kill.Call, Long> counted() {
     Map<Kill.Call, Long> counted = new TreeMap<>(ORDER);
     calls.forEach((call, number) -> counted.put(call, number.get()));

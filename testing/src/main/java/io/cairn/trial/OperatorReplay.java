@@ -27,7 +27,10 @@ record OperatorReplay(Maker maker, List<Samples.Timed> records, @Nullable Serial
     }
   }
 
-  /** Returns what the operator emits if it is restored from a checkpoint in mid-input. */
+  /**
+   * Returns what the operator emits if it fails once, and is restored from a checkpoint that was
+   * taken halfway through the input.
+   */
   List<Sample> withFailure() throws Exception {
     int middle = records.size() / 2;
     try (OperatorRun<Object, Object> run = maker.make()) {
@@ -47,7 +50,10 @@ record OperatorReplay(Maker maker, List<Samples.Timed> records, @Nullable Serial
     }
   }
 
-  /** Ends the input, which closes all windows. Returns the results, and then the dead letters. */
+  /**
+   * Ends the input, which closes all windows. Returns one list with the emitted records, followed
+   * by the dead letters.
+   */
   private List<Sample> finish(OperatorRun<Object, Object> run) throws Exception {
     run.timeReaches(Long.MAX_VALUE);
     run.endOfInput();

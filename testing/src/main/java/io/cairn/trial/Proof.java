@@ -40,7 +40,8 @@ public final class Proof {
   }
 
   /**
-   * Compares the expected output with that of a run outside the trial, such as one on a cluster.
+   * Compares the trial's output with the output of a run outside the trial, such as a run on a
+   * cluster.
    *
    * @param arguments the job's arguments in that run, which say where its output is
    * @return a description of the difference in a few lines, or empty if there is none

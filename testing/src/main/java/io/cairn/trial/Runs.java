@@ -23,7 +23,13 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-/** Runs the job of a trial any number of times. Each run writes its output to a new place. */
+/**
+ * Runs the job of a {@link JobTrial} any number of times. Each run writes its output to a new
+ * place.
+ *
+ * <p>A <em>kill</em> is a task failure that the trial injects. A run consists of one or more
+ * <em>attempts</em>: after each kill, a new attempt resumes from the newest checkpoint.
+ */
 final class Runs implements AutoCloseable {
   /** Checkpoints are taken as often as possible, because each one can reveal a mistake. */
   private static final Duration CHECKPOINT_EVERY = Duration.ofMillis(1);
@@ -50,7 +56,10 @@ final class Runs implements AutoCloseable {
       CommittedRecords committed,
       Function<String, String> compared) {
 
-    /** Returns the job's arguments for a run. A job that writes files gets {@code directory}. */
+    /**
+     * Returns the job's arguments for a run. If the job writes files, {@code directory} becomes its
+     * output directory.
+     */
     Map<String, String> of(int run, Path directory) {
       Map<String, String> all = new TreeMap<>(arguments);
       ofEachRun.forEach(
@@ -114,7 +123,8 @@ final class Runs implements AutoCloseable {
   /**
    * Runs the job to its end. After each kill, a new attempt resumes from the newest checkpoint.
    *
-   * @param kills one kill for each of the first attempts; later attempts are not killed
+   * @param kills the kills to inject, one per attempt and in order; once they are used up, no more
+   *     attempts are killed
    */
   Outcome run(List<Kill> kills, Samples samples) throws Exception {
     Started run = start(CHECKPOINT_EVERY, samples, operator -> false);
@@ -136,10 +146,10 @@ final class Runs implements AutoCloseable {
   }
 
   /**
-   * Returns the output of one sink that is visible before any checkpoint has completed. The run
+   * Returns the records that one sink makes visible before any checkpoint has completed. The run
    * takes only the final checkpoint, and is killed during it. The job's other sinks get no records.
    *
-   * @param kill a kill of the sink during that checkpoint
+   * @param kill names the sink, and the call during that checkpoint at which it is killed
    */
   List<String> withoutCheckpoint(Kill kill) throws Exception {
     String sink = kill.call().operator();
@@ -175,8 +185,8 @@ final class Runs implements AutoCloseable {
   }
 
   /**
-   * Prepares an attempt. Like an agent, it defines the job again, so that whatever the job's
-   * functions have kept in their fields is lost.
+   * Prepares an attempt. As an agent would, this method defines the job again, so that whatever the
+   * job's functions have kept in their fields is lost.
    */
   private LocalAttempt attempt(Started run, long attempt, long restored) throws IOException {
     JobDefinition definition = defined(run.arguments()).withCode(run.proxies());
@@ -192,8 +202,8 @@ final class Runs implements AutoCloseable {
   }
 
   /**
-   * Runs an attempt. Returns an empty string if the job has finished, the reason if it has failed,
-   * and nothing if it was killed on purpose.
+   * Runs an attempt. If the job has finished, the optional holds an empty string. If the job has
+   * failed, it holds the reason. If the attempt was killed on purpose, it holds no value.
    */
   private static Optional<String> end(LocalAttempt attempt, KillSwitch killSwitch)
       throws InterruptedException {

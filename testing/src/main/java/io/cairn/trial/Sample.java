@@ -14,8 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that a trial keeps, to replay it or to compare it. The record is kept in serialized form
- * where possible, so the job's code cannot change it later, and its class needs no {@code equals}.
+ * A record that a {@link JobTrial} keeps in order to replay or compare it. The record is kept in
+ * serialized form where possible. The job's code then cannot change the record later, and the
+ * record's class needs no {@code equals} method.
  */
 final class Sample {
   private final Supplier<Object> copy;
@@ -28,7 +29,10 @@ final class Sample {
     this.bytes = bytes;
   }
 
-  /** Keeps the record itself. Such samples are compared by their text. */
+  /**
+   * Creates a sample that holds the record itself instead of a copy. Such samples are compared by
+   * the record's {@code toString}.
+   */
   static Sample of(Object record) {
     return new Sample(() -> record, null);
   }

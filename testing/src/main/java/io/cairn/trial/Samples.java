@@ -13,8 +13,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first records that each operator has read during a run, and the first records that it has
- * emitted to stateless steps. {@link Suspects} replays them. This class is thread-safe.
+ * Keeps sample records from one run of a job, so that {@link Suspects} can replay them. For each
+ * operator, it keeps the first records that the operator has read. If stateless steps such as
+ * {@code map} follow the operator, it also keeps the first records that the operator has emitted to
+ * them. This class is thread-safe.
  */
 final class Samples {
   /**
@@ -26,7 +28,10 @@ final class Samples {
   private final Map<String, Buffer> inputs = new HashMap<>();
   private final Map<Port, Buffer> outputs = new HashMap<>();
 
-  /** A sampled record with its timestamp, which is only valid if the operator needs it. */
+  /**
+   * A sampled record together with its timestamp. The timestamp is meaningful only if the operator
+   * that read the record uses timestamps.
+   */
   record Timed(Sample sample, long timestampMillis) {}
 
   /**
@@ -128,7 +133,8 @@ final class Samples {
   }
 
   /**
-   * Returns the records that an operator has emitted to the steps that follow one of its outputs.
+   * Returns the sampled records of one output of an operator. Records are sampled only if stateless
+   * steps follow that output.
    */
   List<Sample> outputOf(String operator, String side) {
     return recordsIn(outputs.get(new Port(operator, side))).stream().map(Timed::sample).toList();

@@ -3,9 +3,10 @@ package io.cairn.trial;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Throttles a source, so that even a short input spans many checkpoints. Between two checkpoints,
- * the total number of polls may grow by only a quarter. So an input of 100 polls spans about 15
- * checkpoints, and an input of a million polls spans about 50.
+ * Throttles a source, so that even a short input spans many checkpoints. After each checkpoint, the
+ * source may be polled only about a quarter as many times as it has been polled so far. It must
+ * then wait for the next checkpoint. So an input of 100 polls spans about 15 checkpoints, and an
+ * input of a million polls spans about 50.
  */
 final class SourceThrottle {
   /** How long a throttled source pauses before it tries again. A checkpoint takes much longer. */

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers the values of the static fields of some classes and of their enclosing classes, to find
- * out later whether the job's code has changed one.
+ * Remembers the values of static fields, in order to find out later whether the job's code has
+ * changed any of them. It covers the fields of the given classes and of their enclosing classes.
  */
 final class StaticFields {
   private final Map<Field, String> before = new LinkedHashMap<>();

@@ -17,9 +17,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for the source, operator or step that makes the output of a job differ between runs. Each
- * one is run several times in isolation, on the records that it has read in the job. The first one
- * whose results vary is blamed, because everything downstream of it then receives varying input.
+ * Looks for the source, operator or stateless step (such as a {@code map}) that makes the output of
+ * a job differ between runs. Each candidate is replayed, which means that it is run several times
+ * in isolation, on the records that it has read in the job. The search goes from upstream to
+ * downstream. It blames the first candidate whose results vary, because everything downstream of it
+ * then receives varying input.
  *
  * <p>Code that throws an exception here is not blamed. It may depend on something that only the
  * whole job provides, such as an argument.
@@ -41,8 +43,8 @@ final class Suspects {
   /**
    * Prepares the search.
    *
-   * @param newPlan defines the job again, which resets the fields of its functions as a restart
-   *     does
+   * @param newPlan defines the job again; like a restart, that creates new instances of the job's
+   *     functions
    * @param jobClass the class of the job, whose static fields are watched
    */
   Suspects(Supplier<JobPlan> newPlan, Class<?> jobClass, Samples samples) {
@@ -117,7 +119,7 @@ final class Suspects {
      * Says what is wrong with the step, if its results vary.
      *
      * @param used the step instances that ran the first replay
-     * @param statics the static fields before the first replay
+     * @param statics the values that the static fields had before the first replay
      */
     Optional<String> mistake(EdgeSteps used, StaticFields statics) throws Exception {
       LockSupport.parkNanos(CLOCK_STEP_NANOS);
@@ -190,7 +192,10 @@ final class Suspects {
           code);
     }
 
-    /** Sinks are checked by {@link Diagnosis}, because only a whole run shows what is visible. */
+    /**
+     * Sinks are checked by {@link Diagnosis}, because only a whole run shows which records a sink
+     * makes visible.
+     */
     @Override
     public <T> Optional<String> sink(OperatorCode.OfSink<T> sink) {
       return Optional.empty();

@@ -3,8 +3,8 @@
  * process of a test: first without failures, then several times while its tasks are killed. Begin
  * with {@link io.cairn.trial.JobTrial}.
  *
- * <p>This package injects faults only around calls to the job's own code. It leaves the running of
- * attempts to {@code io.cairn.local}.
+ * <p>This package injects faults only around calls to the job's own code. The job itself is run by
+ * {@code io.cairn.local}.
  */
 @NullMarked
 package io.cairn.trial;

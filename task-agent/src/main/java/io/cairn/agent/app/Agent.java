@@ -52,8 +52,8 @@ public final class Agent implements AutoCloseable {
   private static final Duration STOP_TASKS_WITHIN = Duration.ofSeconds(12);
 
   /**
-   * How long a stopping agent waits for its uploads. This is shorter than the time for which other
-   * agents wait before they report a lost peer as a failure; see {@link PeerGrace}.
+   * How long a stopping agent waits for its uploads. Other agents wait longer than this before they
+   * report the loss of this agent as a failure; see {@link PeerGrace}.
    */
   private static final Duration FINISH_UPLOADS_WITHIN = Duration.ofSeconds(5);
 
@@ -67,8 +67,9 @@ public final class Agent implements AutoCloseable {
   private static final long KEEP_ALIVE_MILLIS = 50;
 
   /**
-   * How often the free disk space is checked. A task that fails on a full disk is placed again
-   * after a second at the earliest, so the full disk can be noticed by then.
+   * How often the free disk space is checked. After a task has failed on a full disk, at least a
+   * second passes before the leader places that task on an agent again. By then, a check can have
+   * noticed the full disk.
    */
   private static final long DISK_LOOK_MILLIS = 1_000;
 
@@ -117,7 +118,7 @@ public final class Agent implements AutoCloseable {
     whose.start();
     HostServices services = hostServices(store, cluster, directory, reporter, meters, faults);
     pipeline = services.pipeline();
-    resources.own(metrics); // closed before the objects that its gauges read
+    resources.own(metrics); // The metrics are closed before the objects that their gauges read.
     jobs = new HostedJobs(deploy -> AttemptHost.of(deploy, services), services.pipeline()::view);
     AgentSessionListener listener =
         new AgentSessionListener(cluster, jobs, services, history, faults, ended::complete);
@@ -143,7 +144,7 @@ public final class Agent implements AutoCloseable {
   /**
    * Starts an agent, which is ready when this method returns.
    *
-   * @param faults is told of broken invariants
+   * @param faults the handler that is called when an internal invariant is broken
    * @throws io.cairn.process.config.ConfigException if the configuration cannot be used, for
    *     example because the data directory or the address is taken
    * @throws IOException if a required resource cannot be opened
@@ -377,7 +378,7 @@ public final class Agent implements AutoCloseable {
               () -> {
                 if (isIdle()) {
                   // Check again after the work that is already queued on this thread, because the
-                  // last ack may not have reached the session yet.
+                  // last checkpoint ack may not have been handed to the session client yet.
                   thread.execute(
                       () -> {
                         if (isIdle()) {

@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
  * @param dataDir the data directory, which no other process may use
  * @param bind the address at which the data plane listens; port 0 means any free port
  * @param advertisedHost the host name under which other agents reach this agent
- * @param coordinators the session addresses of the coordinators, as {@code host:port}
+ * @param coordinators the addresses at which the coordinators accept sessions from agents, as
+ *     {@code host:port}
  * @param slots how many operator chains may run on this agent
  * @param uploadBytesPerSecond the limit for all uploads together, or 0 for no limit
  * @param stateMemory the memory for the keyed state of all tasks together
@@ -32,7 +33,8 @@ import java.util.regex.Pattern;
  * @param security the settings for authentication and authorization
  * @param logFormat the format of the lines on standard error
  * @param tls the TLS settings for all ports and connections; empty without TLS
- * @param faults creates errors with file and line for problems that appear only during the start
+ * @param faults creates the errors for invalid settings that are noticed only while the agent
+ *     starts; each error names the file and the line
  */
 public record AgentConfig(
     String id,
@@ -118,8 +120,8 @@ public record AgentConfig(
   }
 
   /**
-   * Refuses to listen on a non-loopback address without TLS and authentication, unless the
-   * configuration file explicitly allows that.
+   * Checks that every non-loopback address on which the agent listens is protected by TLS and
+   * authentication. The configuration file may explicitly waive this requirement.
    *
    * @throws ConfigException if an address is unsafe; the message says how to fix it
    */

@@ -15,8 +15,9 @@ public final class AgentMain {
   private AgentMain() {}
 
   /**
-   * Runs an agent until it gets SIGTERM or a coordinator refuses it for good. It prints one line on
-   * standard output when it is ready, and one line on standard error if it fails.
+   * Runs an agent until it gets SIGTERM or is permanently refused by a coordinator. The method
+   * prints one line on standard output when the agent is ready, and one line on standard error if
+   * the agent fails.
    *
    * @param configFile the YAML file; see {@link AgentConfig}
    * @return the process's exit code
@@ -27,7 +28,7 @@ public final class AgentMain {
       AgentConfig config = AgentConfig.read(configFile);
       config.logFormat().use(config.id());
       try (Agent agent = Agent.start(config, new HaltingFaultHandler(config.id()))) {
-        // On Ctrl-C and SIGTERM, too, the tasks must end before the process does.
+        // The tasks must end before the process does, even after Ctrl-C or SIGTERM.
         Thread hook = new Thread(() -> stop(agent), "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         System.out.println(

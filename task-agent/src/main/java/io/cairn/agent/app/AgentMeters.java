@@ -26,8 +26,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's metrics, which docs/metrics.md lists. Events are counted when they happen, and the
- * times of tasks are read at each scrape. This class is thread-safe.
+ * The agent's metrics, which docs/metrics.md lists. Events are counted when they happen, while the
+ * busy, idle and backpressured times of tasks are read at each scrape. This class is thread-safe.
  *
  * <p>Series with the labels {@code job_id} and {@code task} exist only for running tasks. Their
  * number is bounded by the agent's slots times the length of the longest operator chain.
@@ -65,8 +65,8 @@ final class AgentMeters {
   private record TaskKey(long jobId, String task) {}
 
   /**
-   * Returns the number of distinct attempts. One attempt has a separate runtime for each failover
-   * region.
+   * Returns the number of distinct attempts, which are the runs of jobs between restarts. The set
+   * may hold several runtimes of one attempt, because each failover region has its own runtime.
    */
   private static double attempts(Set<AttemptRuntime> running) {
     return running.stream().map(AttemptRuntime::attempt).distinct().count();
@@ -136,12 +136,18 @@ final class AgentMeters {
     metrics.append(ofJobs::page);
   }
 
-  /** Returns the registry for the metrics of user code, which are appended to the metrics page. */
+  /**
+   * Returns the registry for the metrics of user code. Those metrics are appended to the agent's
+   * metrics page.
+   */
   UserMetrics ofJobs() {
     return ofJobs;
   }
 
-  /** Registers the gauges of these components. The components must be closed after the metrics. */
+  /**
+   * Registers gauges that read the given objects. Those objects must stay open until the metrics
+   * have been closed.
+   */
   void watch(StateResources memory, SegmentUploader uploader, int slots) {
     metrics.gauge(
         "state.memory.budget",

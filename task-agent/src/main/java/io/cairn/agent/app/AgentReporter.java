@@ -20,7 +20,10 @@ import java.util.function.Consumer;
  */
 final class AgentReporter implements SnapshotReports {
 
-  /** The protocol's limit for a reason, in bytes of UTF-8. */
+  /**
+   * The protocol's limit for the text that explains a failure or a declined snapshot, in bytes of
+   * UTF-8.
+   */
   static final int MAX_REASON_BYTES = 512;
 
   private final AgentHistory history;
@@ -69,7 +72,10 @@ final class AgentReporter implements SnapshotReports {
     report(task, TaskPhase.TASK_PHASE_FAILED, damagedCheckpoint, reason, incurable);
   }
 
-  /** Records that user code does not respond or does not end. {@code stack} shows where it is. */
+  /**
+   * Records that user code does not respond or does not end. {@code stack} shows where its thread
+   * is stuck.
+   */
   void stuck(long jobId, long attempt, String state, String thread, String stack) {
     history.stuck(jobId, attempt, state, thread, stack);
   }
@@ -162,8 +168,8 @@ final class AgentReporter implements SnapshotReports {
   }
 
   /**
-   * Shortens a reason to the protocol's limit, without splitting a character. A suggested command
-   * at its end is kept whole.
+   * Shortens a reason to the protocol's limit, without splitting a character. If the reason ends
+   * with a command that the user is advised to run, that command is kept whole.
    */
   static String bounded(String reason) {
     String ending = Advice.in(reason).map(Advice::ending).orElse("");

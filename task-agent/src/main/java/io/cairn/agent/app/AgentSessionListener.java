@@ -31,19 +31,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects the agent's session with the rest of the agent. It stores the cluster's identity, passes
- * on deployments and job views, and supplies the content of heartbeats. It ends the process if a
- * coordinator refuses the agent for good.
+ * Connects the agent's session with the leading coordinator to the rest of the agent. This listener
+ * stores the cluster's identity, passes on deployments and job views, and supplies the content of
+ * heartbeats. It ends the process if a coordinator refuses the agent permanently. A job view is the
+ * message in which the leading coordinator tells the agents the current state of a job.
  *
- * <p>Only the agent's thread may use this class.
+ * <p>Only the agent's decision thread may use this class.
  */
 final class AgentSessionListener implements SessionListener {
 
   private static final Logger log = LoggerFactory.getLogger(AgentSessionListener.class);
 
   /**
-   * The maximum number of jobs in one heartbeat. It limits only the jobs that have snapshots but no
-   * tasks on this agent; those that do not fit are reported later.
+   * The maximum number of jobs in one heartbeat. Jobs with tasks on this agent are always reported,
+   * even beyond this limit. A job that has only snapshots here is reported later if it does not
+   * fit.
    */
   private static final int MAX_HOSTED = 1_000;
 
@@ -65,7 +67,7 @@ final class AgentSessionListener implements SessionListener {
   /**
    * Why the process must exit.
    *
-   * @param reason one line for people
+   * @param reason one human-readable line
    */
   record AgentEnd(int exitCode, String reason) {}
 

@@ -8,9 +8,10 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single thread that the agent cannot work without, such as the one that makes its decisions. An
- * exception on this thread is a broken invariant, so it goes to the fault handler instead of
- * vanishing in a future. Tasks that are submitted after the shutdown are dropped.
+ * An executor with a single thread that is essential to the agent, such as the thread that makes
+ * the agent's decisions. An exception on this thread means that an invariant is broken, so the
+ * exception goes to the fault handler instead of vanishing in a future. Work that is submitted
+ * after the shutdown is dropped.
  */
 final class AgentThread extends ScheduledThreadPoolExecutor {
 

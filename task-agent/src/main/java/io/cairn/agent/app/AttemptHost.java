@@ -32,12 +32,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this agent's tasks of one failover region in one attempt, from their deployment to their
- * end. Its state goes from PREPARING to RUNNING to STOPPED, or from either of the first two to
- * FAILED.
+ * Runs the tasks that one failover region has on this agent, for the duration of one attempt. An
+ * attempt is one run of the tasks of a job; each restart begins a new attempt with a higher number.
  *
- * <p>The agent's thread owns this object. Blocking work runs on worker threads, which hand their
- * results back to the agent's thread.
+ * <p>The state of a host normally goes from PREPARING to RUNNING to STOPPED. A failure during
+ * PREPARING or RUNNING leads to FAILED.
+ *
+ * <p>This object belongs to the agent's decision thread. Blocking work runs on worker threads,
+ * which hand their results back to the decision thread.
  */
 final class AttemptHost implements HostedJobs.Host {
 
@@ -89,7 +91,7 @@ final class AttemptHost implements HostedJobs.Host {
     this.tasks = tasksHere(deploy, region, services.agentId());
   }
 
-  /** Creates one host for each failover region that starts tasks on this agent. */
+  /** Creates one host for each failover region whose tasks the deployment starts on this agent. */
   static List<HostedJobs.Host> of(Deploy deploy, HostServices services) {
     SharedCode shared = new SharedCode(deploy.getJobId(), services.jars(), deploy.getSpec());
     Set<Integer> regions = new TreeSet<>();
@@ -129,7 +131,10 @@ final class AttemptHost implements HostedJobs.Host {
     var unused = after.thenRunAsync(this::prepare, services.workers());
   }
 
-  /** Checks the slots, loads the job's code and restores the state. It runs on a worker thread. */
+  /**
+   * Checks that enough slots are free, loads the job's code and restores the state. It runs on a
+   * worker thread.
+   */
   private void prepare() {
     int held = services.stuck().count();
     if (held > 0 && held + DeploymentSlots.on(services.agentId(), deploy) > services.slots()) {
@@ -197,8 +202,8 @@ final class AttemptHost implements HostedJobs.Host {
   }
 
   /**
-   * Continues after the tasks were started. Some may already be running, and one may already have
-   * failed.
+   * Continues after the worker thread has tried to start the tasks. Some tasks may already be
+   * running, and one may already have failed.
    */
   private void started(@Nullable AttemptRuntime started, String trouble) {
     starting = false;
@@ -347,7 +352,7 @@ final class AttemptHost implements HostedJobs.Host {
   /** Stops the tasks and removes their files, on a worker thread. */
   private void clear() {
     if (cleared || starting) {
-      return; // this is called again once all tasks are started
+      return; // If tasks are still being started, this method is called again afterwards.
     }
     cleared = true;
     AttemptRuntime ended = runtime;

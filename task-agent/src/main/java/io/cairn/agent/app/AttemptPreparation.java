@@ -37,8 +37,12 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.MDC;
 
 /**
- * Does the work that must precede the start of an attempt's tasks: it loads the job's code, runs
- * its definition and restores the state. It blocks, and runs on a worker thread.
+ * Does the work that must precede the start of an attempt's tasks. It loads the job's code, lets
+ * that code define the job's graph, and restores the state. The work blocks, so it runs on a worker
+ * thread.
+ *
+ * <p>An attempt is one run of the tasks of a job; each restart begins a new attempt with a higher
+ * number.
  */
 final class AttemptPreparation {
 
@@ -70,7 +74,8 @@ final class AttemptPreparation {
    * Runs all steps.
    *
    * @param cancelled is checked between the steps
-   * @return the runtime's specification and the job's code, which the caller must close
+   * @return the specification of the attempt and a reference to the job's code; the caller must
+   *     close that reference
    */
   Prepared prepare(BooleanSupplier cancelled) throws IOException, DeploymentException {
     SharedCode.Use use = shared.take();
@@ -202,8 +207,8 @@ final class AttemptPreparation {
           .meters()
           .restored(System.nanoTime() - begun, result.fetchedBytes(), result.reusedBytes());
       if (deploy.getRestoreRoot().isEmpty() && result.isStored()) {
-        // A savepoint never becomes the base of incremental checkpoints, because a user may delete
-        // its files at any time.
+        // Later incremental checkpoints may reuse the files of a restored checkpoint. They never
+        // reuse the files of a savepoint, because a user may delete those at any time.
         services
             .agentThread()
             .execute(

@@ -2,7 +2,7 @@ package io.cairn.agent.app;
 
 import org.jspecify.annotations.Nullable;
 
-/** Thrown if an attempt cannot be deployed on this agent. The message is shown to users. */
+/** Thrown if the tasks of a job cannot be deployed on this agent. The message is shown to users. */
 final class DeploymentException extends Exception {
   /** Means that no single task caused the failure. */
   static final int NO_TASK = -1;
@@ -24,8 +24,8 @@ final class DeploymentException extends Exception {
    * Creates the exception for a task that cannot be restored.
    *
    * @param task the number of the task that cannot be restored
-   * @param damagedCheckpoint the checkpoint if its files are certainly damaged, or 0 if a retry may
-   *     succeed
+   * @param damagedCheckpoint the checkpoint's id if its files are certainly damaged, or 0 if a
+   *     retry may succeed
    */
   DeploymentException(String message, @Nullable Throwable cause, int task, long damagedCheckpoint) {
     super(message, cause);

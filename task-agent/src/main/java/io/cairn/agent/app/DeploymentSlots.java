@@ -14,6 +14,8 @@ import java.util.Map;
  * Counts the slots that a deployment takes on one agent, by the same rule as the coordinators. From
  * format level {@value FormatLevel#CHAIN_SLOTS} on, an operator chain takes one slot. Below that
  * level, every task takes one. This class has no side effects.
+ *
+ * <p>The format level is the version of the data formats and rules that the cluster currently uses.
  */
 final class DeploymentSlots {
   private DeploymentSlots() {}

@@ -11,16 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the agent's disk is full or was full recently. Tasks that fail on a full disk free
- * their space, so the disk would look usable again at once. A full disk is therefore remembered for
- * a while, and the leader places tasks on other agents if it can. This class is thread-safe.
+ * Tracks whether the agent's disk is full or was full recently. When tasks fail because the disk is
+ * full, their files are deleted, so the disk would look usable again at once. A full disk is
+ * therefore remembered for a while, and the leader places tasks on other agents if it can. This
+ * class is thread-safe.
  */
 final class DiskSpace {
   private static final Logger log = LoggerFactory.getLogger(DiskSpace.class);
 
   /**
-   * A disk counts as full if its free space is less than this and also less than a twentieth of its
-   * size.
+   * A disk counts as full if its free space is less than this number of bytes, and also less than a
+   * twentieth of the disk's size.
    */
   static final long LEAST_BYTES = 1L << 30;
 

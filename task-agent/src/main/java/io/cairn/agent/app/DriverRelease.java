@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Deregisters the JDBC drivers of a job from the JVM. {@link DriverManager} shows a driver only to
  * classes whose loader can load that driver. So each {@link JobClassLoader} loads its own copy of
- * this class, which may therefore use only the JDK.
+ * this class. For that reason, this class may depend only on the JDK.
  */
 public final class DriverRelease implements Runnable {
   /** {@link JobLibraries} calls this constructor by reflection. */

@@ -12,8 +12,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * Finds the classes in a jar that define jobs. A jar may have thousands of classes, so only the few
- * whose class file mentions the interface {@code Job} are loaded.
+ * Searches a jar for the classes that define jobs. A jar may have thousands of classes, so only the
+ * few whose class file mentions the interface {@code Job} are loaded.
  */
 final class EntryClasses {
   private static final String SUFFIX = ".class";

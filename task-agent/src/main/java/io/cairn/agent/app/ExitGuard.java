@@ -27,8 +27,8 @@ final class ExitGuard {
 
   /**
    * The constant pool entries for the method names {@code exit} and {@code halt}. A class that
-   * calls one of these methods must contain its entry. Few other classes do, so most classes need
-   * not be parsed.
+   * calls one of these methods must contain the entry for that name. Few other classes contain
+   * either entry, so most classes need not be parsed.
    */
   private static final Map<String, byte[]> NAMES =
       Map.of("exit", name("exit"), "halt", name("halt"));
@@ -77,8 +77,8 @@ final class ExitGuard {
   }
 
   /**
-   * Redirects the calls to a method that is added to the class, so that the surrounding code stays
-   * unchanged.
+   * Adds a method that throws to the class, and redirects the calls of {@code exit} and {@code
+   * halt} to that method. The code around each call can thus stay unchanged.
    */
   private static final class Rewriter extends ClassVisitor {
     private String self = "";

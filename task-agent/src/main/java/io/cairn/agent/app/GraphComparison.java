@@ -18,7 +18,8 @@ final class GraphComparison {
   private GraphComparison() {}
 
   /**
-   * Describes the first difference for people, or returns an empty result if the graphs are equal.
+   * Describes the first difference in human-readable form, or returns an empty result if the graphs
+   * are equal.
    */
   static Optional<String> difference(JobGraph submitted, JobPlan defined) {
     if (submitted.getKeyGroups() != defined.keyGroups()) {

@@ -9,11 +9,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The services that all attempts on this agent share.
+ * The services that all attempts on this agent share. An attempt is one run of a job's tasks, until
+ * they are restarted.
  *
  * @param clusterId the id of the cluster that this agent belongs to
  * @param work the directory for the state of running tasks
- * @param workers the threads for blocking work, which let several attempts be prepared in parallel
+ * @param workers the threads for blocking work; they allow several attempts to be prepared in
+ *     parallel
  * @param restorers the threads that restore tasks; their number limits the parallel restores
  */
 record HostServices(

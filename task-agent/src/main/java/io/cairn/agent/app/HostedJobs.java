@@ -22,11 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the tasks on this agent in line with the deployments and job views that the coordinators
- * send. It works per failover region: it stops a region that must not run, and starts a region that
- * should run but does not.
+ * Starts and stops the tasks on this agent, as the deployments and job views from the coordinators
+ * require. It works per failover region: it stops each region that must not run, and starts each
+ * missing region that should run.
  *
- * <p>Only the agent's thread may use this class.
+ * <p>A job view is the message in which the leading coordinator tells the agents the current state
+ * of a job. An attempt is one run of the tasks of a job; each restart begins a new attempt with a
+ * higher number.
+ *
+ * <p>Only the agent's decision thread may use this class.
  */
 public final class HostedJobs {
 
@@ -49,15 +53,15 @@ public final class HostedJobs {
     /** Returns the number of the failover region, as in the deployment. */
     int region();
 
-    /** Returns the attempt with which the tasks start. */
+    /** Returns the number of the attempt that these tasks belong to. */
     long attempt();
 
     /** Returns how many tasks of the region the deployment places on this agent. */
     int taskCount();
 
     /**
-     * Prepares and starts the tasks once {@code after} has completed, which means that the tasks of
-     * the previous attempt have ended.
+     * Prepares and starts the tasks once {@code after} has completed. That future completes when
+     * the tasks of the previous attempt have ended.
      */
     void begin(CompletableFuture<Void> after);
 
@@ -81,8 +85,8 @@ public final class HostedJobs {
     }
 
     /**
-     * Returns the errors of sinks whose stores do not accept their output. Each error is listed
-     * once for each running checkpoint.
+     * Returns the errors of sinks that cannot write to their external systems. Each error is listed
+     * once for every checkpoint that is in progress.
      */
     default List<UploadProgress> waiting() {
       return List.of();
@@ -95,8 +99,8 @@ public final class HostedJobs {
   /**
    * Creates an instance without any jobs.
    *
-   * @param maker creates a host for each failover region that a deployment starts on this agent,
-   *     without starting it
+   * @param maker creates a {@link Host} for each failover region that a deployment starts on this
+   *     agent; it must not start the hosts
    * @param afterwards receives each view after the hosts have received it
    */
   public HostedJobs(Function<Deploy, List<Host>> maker, Consumer<JobView> afterwards) {
@@ -151,7 +155,10 @@ public final class HostedJobs {
     return !view.getEnded() && !held && attempt >= view.getAttempt();
   }
 
-  /** Returns the failover regions that keep running, each with its attempt. */
+  /**
+   * Returns the failover regions that the deployment does not restart, each with the attempt in
+   * which it keeps running.
+   */
   private static Map<Integer, Long> goingOn(Deploy deploy) {
     Map<Integer, Long> regions = new HashMap<>();
     for (TaskPlace place : deploy.getPlacesList()) {
@@ -221,7 +228,7 @@ public final class HostedJobs {
     return all().flatMap(host -> host.activity().stream()).toList();
   }
 
-  /** Returns the errors of sinks on this agent whose stores do not accept their output. */
+  /** Returns the errors of this agent's sinks that cannot write to their external systems. */
   public List<UploadProgress> waiting() {
     return all().flatMap(host -> host.waiting().stream()).toList();
   }

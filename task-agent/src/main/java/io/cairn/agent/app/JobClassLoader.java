@@ -69,7 +69,7 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
     return jobId;
   }
 
-  /** Returns a class with this name that any open loader has loaded. */
+  /** Searches all open loaders for a class with this name that has already been loaded. */
   static Optional<Class<?>> anyOpenWith(String name) {
     return OPEN.stream()
         .<Class<?>>map(loader -> loader.findLoadedClass(name))
@@ -92,8 +92,9 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
   }
 
   /**
-   * Loads a shared class from the agent. A class in slf4j's package that the agent does not have is
-   * loaded from the job's jar, because the job's logging bridges use that package name too.
+   * Loads a shared class from the agent. If the agent lacks a class of slf4j's package, that class
+   * is loaded from the job's jar. This is needed because the job's logging bridges use that package
+   * name too.
    */
   private Class<?> shared(String name) throws ClassNotFoundException {
     try {

@@ -16,17 +16,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A job's code, loaded and defined on this agent. It is closed when the attempt that uses it is
- * over.
+ * A job's loaded code, together with the job definition that this code has produced on this agent.
+ * It is closed when the tasks that use it have ended.
  *
  * @param loader the loader of all classes of the job
- * @param definition the job that the entry class defined, with the parallelism of the attempt
+ * @param definition the job that the entry class defined, with the parallelism at which it is
+ *     deployed now
  */
 record JobCode(JobClassLoader loader, JobDefinition definition, JobArguments arguments)
     implements AutoCloseable {
 
   /**
-   * Loads the entry class and lets it define the job.
+   * Loads the job's entry class, which implements {@link Job}, and lets it define the job.
    *
    * @throws DeploymentException if the code cannot be loaded, fails to define the job, or defines a
    *     graph that differs from the submitted one

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Manages what a job's libraries register in the JVM's global lists: JDBC drivers, security
  * providers and handlers of {@code java.util.logging}. These entries must be removed when the job's
- * class loader is closed. A closed loader cannot load classes, so a leftover entry would fail the
- * next job that uses the list. It would also keep all classes of the old job in memory. Any thread
- * may call this class.
+ * class loader is closed. A closed loader cannot load classes, so a leftover entry would cause a
+ * failure in the next job that uses the list. The entry would also keep all classes of the old job
+ * in memory. Any thread may call this class.
  */
 final class JobLibraries {
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(JobLibraries.class);
@@ -47,7 +47,7 @@ final class JobLibraries {
     }
   }
 
-  /** Removes all classes of this loader from the global lists. */
+  /** Removes from the global lists every entry whose class was loaded by this loader. */
   static void release(JobClassLoader loader) {
     attempt("its JDBC drivers", () -> releaseDrivers(loader));
     attempt("its security providers", () -> releaseProviders(loader));
@@ -77,10 +77,10 @@ final class JobLibraries {
   }
 
   /**
-   * Removes the loader's security providers. The JVM keeps only one provider per name, from the
-   * first job that registered it, so other jobs may depend on a provider that is removed here. If
-   * another running job has loaded the same provider class, that job's copy is therefore registered
-   * in its place.
+   * Removes the loader's security providers. The JVM keeps only the first provider that is
+   * registered under a name, so other jobs may depend on a provider that is removed here.
+   * Therefore, if another running job has loaded the same provider class, that job's copy replaces
+   * the removed provider.
    */
   private static void releaseProviders(JobClassLoader loader) throws ReflectiveOperationException {
     Provider[] all = Security.getProviders();

@@ -15,10 +15,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Answers the leader's questions about which job a jar defines. The leader asks when a user submits
- * a jar from a browser. To answer, this class runs the job's definition, as a deployment would.
- * Each question gets its own thread, because user code may never return. If too many questions are
- * in progress, new ones are ignored, and the leader asks another agent. This class is thread-safe.
+ * Tells the leading coordinator, on request, which job a jar defines. The leader asks when a user
+ * submits a jar from a browser. To answer, this class runs the code that defines the job, as a
+ * deployment would. Each question gets its own thread, because user code may never return. If too
+ * many questions are in progress, new ones are ignored, and the leader asks another agent. This
+ * class is thread-safe.
  */
 final class JobQuestions {
   /** The maximum number of questions that are answered at the same time. */

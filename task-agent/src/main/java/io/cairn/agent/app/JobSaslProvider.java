@@ -55,8 +55,9 @@ final class JobSaslProvider extends Provider {
   }
 
   /**
-   * Creates SASL clients with the handler's class loader. It returns null for a handler that does
-   * not come from a job's copy of Kafka, and the JVM then asks the other providers.
+   * Creates SASL clients with the class loader of the callback handler. It returns null for a
+   * handler that does not come from a job's copy of Kafka, and the JVM then asks the other
+   * providers.
    */
   private record ByLoader(String mechanism, String factory) implements SaslClientFactory {
     @Override

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Stores the cluster's id and the last known session addresses of its coordinators in a file, so
- * that they survive restarts of the agent. Any thread may read them, but only the agent's thread
- * may change them.
+ * Stores the cluster's id and the last known addresses of its coordinators in a file, so that these
+ * values survive restarts of the agent. Any thread may read the values, but only the agent's
+ * decision thread may change them.
  */
 final class KnownCluster {
 
@@ -58,7 +58,10 @@ final class KnownCluster {
     return facts.clusterId();
   }
 
-  /** Returns the session addresses, or an empty list if none have been received. */
+  /**
+   * Returns the addresses at which the coordinators accept sessions, or an empty list if none have
+   * been received.
+   */
   List<String> coordinators() {
     return facts.coordinators();
   }

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The agent's HTTP server, which serves only {@code /metrics}. Each connection carries one request
- * and has a deadline. This class is thread-safe, and is closed once.
+ * and has a deadline. This class is thread-safe, but {@link #close} should be called only once.
  */
 final class MetricsPort implements AutoCloseable {
   private static final String PATH = "/metrics";

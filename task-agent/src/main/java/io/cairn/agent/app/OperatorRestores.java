@@ -66,7 +66,7 @@ final class OperatorRestores {
 
   /**
    * Returns a task's key groups, by the same rule as the runtime. An operator with more tasks than
-   * key groups cannot be keyed, so each of its tasks gets the whole range.
+   * key groups cannot be a keyed operator, so each of its tasks gets the whole range.
    */
   private static KeyGroupRange range(JobPlan plan, int instance, int parallelism) {
     int groups = plan.keyGroups();

@@ -1,9 +1,12 @@
 package io.cairn.agent.app;
 
 /**
- * Computes how long to wait before reporting a failure that was caused only by a lost peer. During
- * that time the coordinators usually learn the real cause and restart the job. Only the agent's
- * thread may use this class.
+ * Computes how long to wait before reporting a task failure that was caused only by the loss of
+ * another agent. During that time the coordinators usually learn the real cause and restart the
+ * job. Only the agent's decision thread may use this class.
+ *
+ * <p>The wait depends on the lease, which is the time after which the coordinators consider a
+ * silent agent lost.
  */
 public final class PeerGrace {
   /**

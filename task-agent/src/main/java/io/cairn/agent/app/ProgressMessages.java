@@ -17,9 +17,10 @@ import java.util.function.Consumer;
 /** Builds the message that reports a running task's progress to the coordinators. */
 final class ProgressMessages {
   /**
-   * The maximum length of a store's name, chosen so that a heartbeat fits into a frame of 4 MiB.
-   * Each sink reports this name and an error of up to 300 characters, at up to 3 bytes per
-   * character. So {@link ProgressToReport#MOST} sinks take at most 2.7 MB.
+   * The maximum length of the name of the external system that a sink writes to. It is chosen so
+   * that a heartbeat fits into a frame of 4 MiB. Each sink reports this name and an error of up to
+   * 300 characters, at up to 3 bytes per character. So {@link ProgressToReport#MOST} sinks take at
+   * most 2.7 MB.
    */
   private static final int MAX_STORE_CHARS = 150;
 
@@ -65,8 +66,8 @@ final class ProgressMessages {
   }
 
   /**
-   * Adds the task's health. Empty fields are left out, and for most tasks nearly all fields are
-   * empty.
+   * Adds the task's health data to the message. Empty fields are left out, and for most tasks
+   * nearly all fields are empty.
    */
   private static void add(TaskHealth health, TaskActivity.Builder message) {
     TaskHealth.Delivery delivery = health.delivery();

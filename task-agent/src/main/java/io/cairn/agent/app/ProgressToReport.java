@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /**
  * Chooses the tasks whose progress the next heartbeat reports. Every task is reported every two
  * seconds. If there are too many for one heartbeat, the following heartbeats carry the rest. Only
- * the agent's thread may use this class.
+ * the agent's decision thread may use this class.
  */
 final class ProgressToReport {
   /** The maximum number of tasks in one heartbeat. Each task takes about 60 bytes. */

@@ -5,8 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The job's code for one deployment, which all failover regions of the deployment on this agent
- * share. The code is loaded when the first region takes a reference, and closed when the last
+ * The job's code for one deployment. On this agent, all failover regions of that deployment share
+ * it. The code is loaded when the first region takes a reference, and closed when the last
  * reference is closed. This class is thread-safe.
  */
 final class SharedCode {

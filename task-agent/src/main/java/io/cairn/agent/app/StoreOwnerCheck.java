@@ -32,7 +32,7 @@ final class StoreOwnerCheck implements AutoCloseable {
 
   /**
    * Starts the check, and waits up to a second for the first result, so that the agent's first
-   * hello can include it.
+   * hello message to a coordinator can include that result.
    */
   void start() {
     looking =
@@ -45,8 +45,8 @@ final class StoreOwnerCheck implements AutoCloseable {
   }
 
   /**
-   * Returns the id of the cluster that owns the store. The id is an empty string if the store has
-   * no owner. The result is empty if the store could not be read.
+   * Returns the id of the cluster that owns the store. The optional holds an empty string if the
+   * store has no owner. It holds no value if the store could not be read.
    */
   Optional<String> owner() {
     return owner;

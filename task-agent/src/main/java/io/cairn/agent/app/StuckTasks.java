@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks threads that are still running user code after their attempt has ended. Java cannot kill
- * such a thread. Each of them ran one operator chain, and holds one slot until it ends or the agent
- * is restarted. This class is thread-safe.
+ * Tracks threads that are still running user code although their tasks have been stopped. Java
+ * cannot kill such a thread. Each of them ran one operator chain, and holds one slot until it ends
+ * or the agent is restarted. This class is thread-safe.
  */
 final class StuckTasks {
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();

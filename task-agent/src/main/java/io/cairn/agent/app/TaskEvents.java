@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Passes the events of an attempt's tasks on to the reporter, the snapshot pipeline and the
- * metrics. The tasks' threads call it.
+ * Passes the events of running tasks on to the reporter, the snapshot pipeline and the metrics. The
+ * tasks' threads call it.
  */
 final class TaskEvents implements TaskListener {
 

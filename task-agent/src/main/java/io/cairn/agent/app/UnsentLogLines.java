@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tracks which log lines of jobs have not been sent to the leader yet. Only the agent's thread may
- * use this class.
+ * Tracks which log lines of jobs have not been sent to the leader yet. Only the agent's decision
+ * thread may use this class.
  */
 final class UnsentLogLines {
   private final JobLines lines;
@@ -19,8 +19,8 @@ final class UnsentLogLines {
   }
 
   /**
-   * Returns the lines since the last call. In a new term it returns all kept lines, because the new
-   * leader has none.
+   * Returns the lines that were logged since the last call. In a new Raft term it returns all lines
+   * that the agent still holds, because the new leader has none of them.
    */
   List<JobLine> next(long ofTerm) {
     if (ofTerm != term) {

@@ -7,11 +7,15 @@ import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import java.time.Duration;
 
-/** Translates a job's view into orders for its tasks. This class has no side effects. */
+/**
+ * Translates a job view into orders for the job's tasks, such as the order to start a checkpoint. A
+ * job view is the message in which the leading coordinator tells the agents the current state of a
+ * job. This class has no side effects.
+ */
 public final class ViewRules {
   private ViewRules() {}
 
-  /** Returns the orders for the tasks that run under this view. */
+  /** Returns the orders that follow from this view. */
   public static Orders orders(JobView view) {
     Orders orders =
         Orders.NONE

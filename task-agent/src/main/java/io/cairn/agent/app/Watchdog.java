@@ -9,9 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the stack of a task that does not respond, which happens if its user code blocks or its
- * downstream task does not read. Without this log line, the task's checkpoints would time out with
- * no visible reason. Only the agent's thread may use this class.
+ * Logs the stack of a task that does not respond to the agent's orders. That happens if the task's
+ * user code blocks, or if the downstream task does not read its input. Without this log line, the
+ * task's checkpoints would time out with no visible reason. Only the agent's decision thread may
+ * use this class.
  */
 final class Watchdog {
   private static final Logger log = LoggerFactory.getLogger(Watchdog.class);

@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A bounded pool of daemon threads for blocking work. Tasks must handle their own operating errors.
- * Any exception that escapes halts the agent, because other code would wait forever for the
- * unfinished work.
+ * A bounded pool of daemon threads for blocking work. Each work item must itself handle expected
+ * errors, such as I/O failures. Any exception that escapes halts the agent, because other code
+ * would wait forever for the unfinished work.
  */
 final class WorkerPool extends ThreadPoolExecutor {
 
@@ -33,8 +33,8 @@ final class WorkerPool extends ThreadPoolExecutor {
   }
 
   /**
-   * Creates the thread factory. A job's thread may trigger the creation of a pool thread, which
-   * must then not inherit the job's thread group, class loader or thread-local values.
+   * Creates the thread factory. A job's thread may trigger the creation of a pool thread. The new
+   * thread must not inherit the job's thread group, class loader or thread-local values.
    */
   private static ThreadFactory threads(String name, FaultHandler faults) {
     AtomicInteger number = new AtomicInteger();

@@ -1,9 +1,10 @@
 /**
  * The agent process: its configuration, its wiring, and its handling of deployments and job views.
  *
- * <p>This package connects three components. The session says what should run, the runtime runs it,
- * and the snapshot pipeline stores the tasks' snapshots. One thread, the agent's thread, makes all
- * decisions. Blocking work runs on bounded pools.
+ * <p>This package connects three components. The session with the leading coordinator says which
+ * tasks should run. The runtime runs them, and the snapshot pipeline stores their snapshots. A
+ * single thread, called the agent's thread or the decision thread, makes all decisions. Blocking
+ * work runs on bounded pools.
  *
  * <p>Begin with {@link io.cairn.agent.app.AgentMain}, then read {@link
  * io.cairn.agent.app.HostedJobs} and {@link io.cairn.agent.app.AttemptHost}.

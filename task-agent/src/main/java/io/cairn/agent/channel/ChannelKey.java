@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies a channel within the cluster.
  *
- * @param attempt the job's attempt; a receiver refuses channels of older attempts
+ * @param attempt the number of the job's run, which grows with each restart; a receiver refuses
+ *     channels of older attempts
  * @param edge the index of the edge in the job's graph
  * @param fromTask the number of the sending task in the job
  * @param toTask the number of the receiving task in the job
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record ChannelKey(long jobId, long attempt, int edge, int fromTask, int toTask) {
 
   /**
-   * Mixes the components well. Two agents may share 160,000 channels of one job, and a record's
-   * default hash code would collide for many of them.
+   * Returns a hash code that mixes the bits of all fields thoroughly. Two agents may share 160,000
+   * channels of one job, and a Java record's default hash code would collide for many of them.
    */
   @Override
   public int hashCode() {

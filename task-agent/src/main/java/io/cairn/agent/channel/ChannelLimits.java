@@ -2,7 +2,9 @@ package io.cairn.agent.channel;
 
 import java.time.Duration;
 
-/** The size limits and timeouts of the data plane. */
+/**
+ * The size limits and timeouts of the data plane, the network over which tasks exchange records.
+ */
 public final class ChannelLimits {
   /** The usual size of a full buffer. A partly filled buffer is sent after {@link #FLUSH_AFTER}. */
   public static final int BUFFER_BYTES = 32 * 1024;
@@ -13,20 +15,23 @@ public final class ChannelLimits {
   public static final int MAX_BUFFER_BYTES = 1024 * 1024;
 
   /**
-   * The credits of a channel: the number of buffers that may be sent and not yet processed. Four
-   * buffers of 32 KiB keep a link of 1 Gbit/s busy at a round-trip time of 1 ms. With 1,000 input
-   * channels, an agent holds at most 125 MiB.
+   * The credits of a channel: the number of buffers that may be in flight, which means sent but not
+   * yet processed. Four buffers of 32 KiB keep a link of 1 Gbit/s busy at a round-trip time of 1
+   * ms. With 1,000 input channels, an agent holds at most 125 MiB.
    */
   public static final int BUFFERS_PER_CHANNEL = 4;
 
   /**
-   * The time in which a receiver should be able to process all data in flight on one channel. A
-   * slow receiver gets smaller buffers to meet this target. That limits how long a barrier waits
-   * behind records.
+   * The time in which a receiver should be able to process all data in flight on one channel. To
+   * meet this target, the sender uses smaller buffers for a slow receiver. That limits how long a
+   * barrier waits behind records.
    */
   public static final Duration UNDER_WAY = Duration.ofMillis(200);
 
-  /** The minimum size of a full buffer, for receivers that process only a few records a second. */
+  /**
+   * The smallest size to which buffers are reduced. It applies to receivers that process only a few
+   * records a second.
+   */
   public static final int SMALLEST_BUFFER_BYTES = 128;
 
   /** How long a record waits for more records to fill its buffer before the buffer is sent. */
@@ -58,8 +63,8 @@ public final class ChannelLimits {
   static final Duration RETRY_AFTER = Duration.ofMillis(50);
 
   /**
-   * The total time for which an attempt waits for agents that respond but are still downloading its
-   * code and state. It is enough for 1 TiB at 100 Mbit/s.
+   * The longest total time for which starting tasks wait for other agents that respond, but are
+   * still downloading the job's code and state. It is enough for 1 TiB at 100 Mbit/s.
    */
   public static final Duration LONGEST_PREPARATION = Duration.ofHours(24);
 

@@ -40,8 +40,8 @@ public final class DataConnections implements OutgoingConnection.Owner {
   /**
    * Opens a channel to a task on another agent, and retries until that task is deployed.
    *
-   * @param within how long to retry without an answer from the other agent; the time starts again
-   *     whenever that agent answers that it is still deploying the task
+   * @param within how long to keep retrying while the other agent does not answer. This timeout
+   *     restarts whenever that agent answers that it is still deploying the task.
    * @param onFailure is called once, on the event loop, if the channel breaks after it was opened
    * @return a future of the channel, which fails with a {@link ChannelException} if the channel
    *     cannot be opened; cancelling the future stops the retries
@@ -102,7 +102,10 @@ public final class DataConnections implements OutgoingConnection.Owner {
     connection(channel.address()).open(channel);
   }
 
-  /** Keeps trying to connect to an agent, until that succeeds or {@link FailedLinks} forgets it. */
+  /**
+   * Keeps trying to connect to an agent, until that succeeds or {@link FailedLinks} removes that
+   * agent from its list.
+   */
   private void tryLater(DataAddress address) {
     ScheduledFuture<?> unused =
         loop.schedule(

@@ -39,7 +39,10 @@ final class DataFrame {
   /** The refusal code for a receiver that is not deployed yet. The sender should try again. */
   static final byte CODE_NOT_YET = 1;
 
-  /** The refusal code for an attempt that has ended or has been replaced on the receiving agent. */
+  /**
+   * The refusal code for a receiver that has ended, or that has been replaced because the job was
+   * restarted.
+   */
   static final byte CODE_FENCED = 2;
 
   private static final int HEADER = Byte.BYTES + Integer.BYTES;

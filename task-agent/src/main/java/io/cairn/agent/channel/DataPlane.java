@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * This agent's end of the data plane, the network over which tasks exchange records. It consists of
- * a server for incoming connections and the outgoing connections to other agents. One thread serves
- * the incoming connections, and another the outgoing ones. This class is thread-safe.
+ * This agent's end of the data plane, the network over which tasks exchange records. It runs a
+ * server for incoming connections, and manages the outgoing connections to other agents. One thread
+ * serves the incoming connections, and another the outgoing ones. This class is thread-safe.
  */
 public final class DataPlane implements AutoCloseable {
   private final ReceiverRegistry registry = new ReceiverRegistry();
@@ -52,8 +52,8 @@ public final class DataPlane implements AutoCloseable {
    * Binds the server and starts the threads.
    *
    * @param bind the address to listen on; port 0 selects any free port
-   * @param clusterId supplies the cluster id for each new connection. It is empty until this agent
-   *     has joined a cluster, and all connections are refused until then.
+   * @param clusterId supplies the cluster id for each new connection. The id is empty until this
+   *     agent has joined a cluster, and all connections are refused until then.
    * @param guard the security requirements for other agents
    * @throws IOException if the address cannot be bound
    */
@@ -78,14 +78,17 @@ public final class DataPlane implements AutoCloseable {
     return connections;
   }
 
-  /** Returns the counter of the bytes that wait for credit in all of this agent's tasks. */
+  /**
+   * Returns the counter of the bytes that this agent's tasks cannot send yet because they lack
+   * flow-control credit.
+   */
   public WaitingBytes waiting() {
     return waiting;
   }
 
   /**
-   * Closes all connections and stops the threads. The attempts that use the connections fail.
-   * Calling this method again has no effect.
+   * Closes all connections and stops the threads. The tasks that use the connections fail. Calling
+   * this method again has no effect.
    */
   @Override
   public void close() {

@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the agents that this agent has failed to connect to on behalf of a task, and that are
- * still unreachable. Only one thread may update this class, and any thread may read it.
+ * Tracks the other agents that are unreachable. An agent is listed from the moment a connection
+ * that a task needs has failed, until a connection succeeds. Only one thread may update this class,
+ * and any thread may read it.
  */
 public final class FailedLinks {
   /**
@@ -80,8 +81,8 @@ public final class FailedLinks {
   }
 
   /**
-   * Returns whether the agent is still listed as unreachable. An agent that no task has needed for
-   * {@link #KEPT} is removed first.
+   * Returns whether the agent is still listed as unreachable. If no task has needed the agent for
+   * {@link #KEPT}, this call removes it from the list and returns false.
    */
   boolean has(DataAddress to) {
     failures.computeIfPresent(

@@ -40,7 +40,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   /**
    * Adds all handlers to the pipeline of a new connection.
    *
-   * @param before the handlers for TLS and for the proof of a secret, if any
+   * @param before the handlers for TLS and for authentication with a shared secret, if any
    */
   static void fill(
       ChannelPipeline pipeline,
@@ -84,7 +84,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   protected final void channelRead0(ChannelHandlerContext ctx, ByteBuf frame)
       throws ProtocolViolation {
     if (explained) {
-      return; // This frame was read together with the one that closed the connection.
+      return; // The connection is being closed because of an earlier frame from the same read.
     }
     try {
       byte type = frame.readByte();

@@ -33,7 +33,10 @@ final class IncomingConnection extends FrameHandler {
     }
   }
 
-  /** Stops reading while the peer does not read the answers, which would otherwise pile up here. */
+  /**
+   * Stops reading from the peer for as long as the peer does not read this side's answers.
+   * Otherwise the unsent answers would pile up in memory.
+   */
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext ctx) {
     ctx.channel().config().setAutoRead(ctx.channel().isWritable());

@@ -3,9 +3,9 @@ package io.cairn.agent.channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of a channel, with credit-based flow control. A data connection or a sender in
- * this process delivers buffers, and needs one credit for each. The receiving task returns the
- * credit when it has read the buffer.
+ * The receiving end of a channel, with credit-based flow control. Buffers are delivered by a
+ * connection from another agent, or directly by a sender in this process. The sender needs one
+ * credit for each buffer. The receiving task returns the credit when it has read the buffer.
  */
 public final class InputChannel {
 
@@ -18,7 +18,10 @@ public final class InputChannel {
     /** Is called for each buffer, in order. Each buffer must later be {@link #release released}. */
     void available(InputChannel channel, ChannelBuffer buffer);
 
-    /** Is called when the channel has broken. Buffers may have been lost, so the attempt fails. */
+    /**
+     * Is called when the channel has broken. Buffers may have been lost, so the receiving task must
+     * fail.
+     */
     void failed(InputChannel channel, String reason);
   }
 
@@ -35,7 +38,7 @@ public final class InputChannel {
     ACCEPTED,
     /** The sender had no credit for the buffer, which violates the protocol. */
     NO_CREDIT,
-    /** The buffer was dropped, because the receiver's attempt has ended. */
+    /** The buffer was dropped, because the receiving task has ended. */
     CLOSED
   }
 
@@ -100,8 +103,9 @@ public final class InputChannel {
 
   /**
    * Grants extra credit if the sender has none left. An unaligned checkpoint needs this to receive
-   * a barrier that waits at the sender behind other buffers. Only the minimum that wakes the sender
-   * is granted, because the sender may also spend the credit on records that follow the barrier.
+   * a barrier that waits at the sender behind other buffers. The method grants just enough credit
+   * to wake the sender, because the sender may also spend the credit on records that follow the
+   * barrier.
    */
   public void hurry() {
     CreditReturn to;

@@ -9,8 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending end of a data connection. It opens channels on the other agent, and passes that
- * agent's credits and refusals to them. Only the connection's event loop may use this class.
+ * The sending end of a data connection. It opens channels to tasks on the other agent. When that
+ * agent grants credits or refuses a channel, this class tells the affected channel. Only the
+ * connection's event loop may use this class.
  */
 final class OutgoingConnection extends FrameHandler {
 

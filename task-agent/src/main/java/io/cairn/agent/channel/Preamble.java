@@ -17,9 +17,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs the handshake at the start of a data connection. Each side sends the magic bytes {@code
- * CAIRNDAT}, the protocol version (2 bytes), its cluster id and its agent id. Each id is a length
- * (1 byte) and UTF-8. The accepting side answers only if the peer's preamble is valid.
+ * Performs the handshake at the start of a data connection. Each side sends a preamble, which
+ * consists of the magic bytes {@code CAIRNDAT}, the protocol version (2 bytes), its cluster id and
+ * its agent id. Each id is encoded as its length (1 byte), followed by its text in UTF-8. The
+ * accepting side answers only if the peer's preamble is valid.
  *
  * <p>After the handshake, this handler fires a {@link Peer} event and removes itself from the
  * pipeline. Only the connection's event loop may use this class.
@@ -36,13 +37,13 @@ final class Preamble extends ByteToMessageDecoder {
   private final boolean accepting;
   private @Nullable ScheduledFuture<?> deadline;
 
-  /** The pipeline event that says that the handshake has succeeded, and with which agent. */
+  /** The pipeline event that announces a successful handshake and names the other agent. */
   record Peer(String agentId) {}
 
   /**
-   * The letter that identifies this protocol, like those of {@link
-   * io.cairn.protocol.channel.FramedPreamble}. The proof of a secret includes it, so that the proof
-   * is not valid for another protocol.
+   * The letter that identifies this protocol. {@link io.cairn.protocol.channel.FramedPreamble} has
+   * such letters for the other protocols. When a peer proves that it knows the shared secret, the
+   * proof includes this letter, so that it is not valid for another protocol.
    */
   static final char PROTOCOL = 'D';
 

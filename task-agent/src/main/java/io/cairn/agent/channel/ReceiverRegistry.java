@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Holds the input channels of this agent's tasks, so that incoming connections can find them by
  * key. It also remembers the newest attempt of each job that was deployed here, so that senders of
  * older attempts are refused. This class is thread-safe.
+ *
+ * <p>An attempt is one run of the tasks of a job; each restart begins a new attempt with a higher
+ * number.
  */
 public final class ReceiverRegistry {
   /** The number of jobs whose newest attempt is remembered. Each takes about 100 bytes. */
@@ -28,7 +31,7 @@ public final class ReceiverRegistry {
       };
 
   /**
-   * The newest attempt of a job that was deployed on this agent.
+   * The newest of a job's attempts that have been deployed on this agent.
    *
    * @param over the numbers of the attempt's receiving tasks that have ended
    */
@@ -49,9 +52,9 @@ public final class ReceiverRegistry {
   record Found(Standing standing, @Nullable InputChannel receiver) {}
 
   /**
-   * Registers the input channels of newly deployed tasks. An attempt may call this method several
-   * times. From now on, channels of the job's older attempts are refused, unless their receivers
-   * are still registered.
+   * Registers the input channels of newly deployed tasks. This method may be called several times
+   * for the same attempt. From now on, channels of the job's older attempts are refused, unless
+   * their receivers are still registered.
    */
   public synchronized void register(long jobId, long attempt, Collection<InputChannel> channels) {
     if (newestAttempt.getOrDefault(jobId, Newest.NONE).attempt() < attempt) {

@@ -28,7 +28,8 @@ final class RemoteOutputChannel implements OutputChannel {
   /**
    * Creates a channel that is not open yet.
    *
-   * @param answerTimeout how long opening is retried while the receiver's agent does not answer
+   * @param answerTimeout how long to keep trying to open the channel while the receiver's agent
+   *     does not answer
    * @param onFailure receives the reason, once, if the channel breaks after it was opened
    */
   RemoteOutputChannel(

@@ -11,7 +11,8 @@ public final class WaitingBytes {
   private static final long AT_LEAST = 16 << 20;
 
   /**
-   * The limit is the heap size divided by this. The rest is for user code and for data in flight.
+   * The limit is the heap size divided by this number. The rest of the heap is for user code and
+   * for data in flight.
    */
   private static final int HEAP_DIVISOR = 8;
 

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the tasks that one attempt of a job has on this agent, with one thread for each operator
- * chain.
+ * chain. An attempt is one run of the tasks of a job; each restart begins a new attempt with a
+ * higher number.
  *
  * <p>Only {@link #start} and {@link #stop} do any work. The other methods just record or report
  * something, so any thread may call them at any time, and repeating a call does no harm.
@@ -111,8 +112,8 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   }
 
   /**
-   * Returns the current error of each sink task whose store does not accept its output, by task
-   * number. Any thread may call this method.
+   * Returns the current error of each sink task that cannot write to its external system, keyed by
+   * task number. Any thread may call this method.
    */
   public Map<Integer, String> outputTroubles() {
     Map<Integer, String> troubles = new TreeMap<>();
@@ -125,8 +126,8 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
    * waits until all its channels are connected, calls {@link TaskListener#running}, and then
    * processes records. Call this method only once.
    *
-   * @param code the context class loader of these threads, through which the libraries of a job
-   *     find their classes
+   * @param code the context class loader for these threads; the job's libraries use it to find
+   *     their classes
    */
   public void start(ClassLoader code) {
     // The timeout is long because a peer may still be restoring. A dead peer is noticed much
@@ -148,7 +149,10 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     start(Thread.currentThread().getContextClassLoader());
   }
 
-  /** Creates all channels. Only inputs from other agents are entered into the registry. */
+  /**
+   * Creates all channels. Only inputs from other agents are entered into the data plane's registry,
+   * where incoming connections look them up.
+   */
   private void connect() {
     TaskTopology topology = new TaskTopology(spec);
     TaskChains shape = new TaskChains(spec, services.agentId());
@@ -188,8 +192,8 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
    * method on a task's thread.
    *
    * @param within the longest time to wait
-   * @return false if some user code has not returned in time. Its channels are then closed, but its
-   *     thread keeps running and its state stays open.
+   * @return false if some user code has not returned in time. The channels of that code's task are
+   *     then closed, but its thread keeps running and its state store stays open.
    */
   public boolean stop(Duration within) {
     over.set(true);
@@ -238,7 +242,10 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     return jobThreads.areTooMany();
   }
 
-  /** Returns the threads that have left their orders unread for more than {@code millis}. */
+  /**
+   * Returns the threads whose chains have not read the {@link Orders} in their inbox for more than
+   * {@code millis}.
+   */
   public List<Thread> unresponsive(long millis) {
     List<Thread> unresponsive = new ArrayList<>();
     for (int i = 0; i < threads.size(); i++) {

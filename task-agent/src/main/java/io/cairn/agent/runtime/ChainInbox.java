@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * for orders from the coordinator, or for a deadline. Any thread may put something in, but only the
  * chain's thread takes it out.
  *
- * <p>The inbox is bounded. The credits of the channels limit the buffers, and each order replaces
- * or is merged with the earlier ones.
+ * <p>The inbox is bounded. The credits of the channels limit the number of buffers. Orders do not
+ * pile up, because a new order either replaces the earlier ones or is merged with them.
  */
 final class ChainInbox implements InputChannel.Listener {
   private final Consumer<String> onFailure;
@@ -35,7 +35,10 @@ final class ChainInbox implements InputChannel.Listener {
   private List<Arrival> arrivals = new ArrayList<>();
   private List<Arrival> taken = new ArrayList<>();
 
-  /** The number of arrivals that hold records. {@link #barriers} counts those with a barrier. */
+  /**
+   * The number of arrived buffers that hold records. {@link #barriers} counts the buffers that hold
+   * a barrier.
+   */
   private int records;
 
   private int barriers;
@@ -75,10 +78,10 @@ final class ChainInbox implements InputChannel.Listener {
   private record Arrival(int port, ChannelBuffer buffer) {}
 
   /**
-   * Describes which events end a wait. Credit always does.
+   * Describes which events end a wait. The arrival of credit ends every wait.
    *
-   * @param barriers the number of barriers that end the wait if no records arrive, or 0 if input
-   *     does not end it at all
+   * @param barriers how many barriers must arrive to end the wait. A buffer of records ends the
+   *     wait at once. The value 0 means that no input ends the wait, not even records.
    * @param orders whether orders and {@link #wake} end the wait
    */
   record Wait(int barriers, boolean orders) {}
@@ -89,8 +92,8 @@ final class ChainInbox implements InputChannel.Listener {
   }
 
   /**
-   * Publishes which barriers the chain has and which it lacks, or null if it is not aligning. Only
-   * the chain's thread may call this method.
+   * Publishes which barriers the chain has received and which it still lacks. The argument is null
+   * if the chain is not aligning barriers. Only the chain's thread may call this method.
    */
   void aligning(@Nullable AligningTask now) {
     aligning = now;
@@ -147,7 +150,7 @@ final class ChainInbox implements InputChannel.Listener {
     return pending;
   }
 
-  /** Makes the chain take a step, because its user code has something to emit. */
+  /** Wakes the chain's thread, because its user code has something to emit. */
   void wake() {
     if (woken) {
       return;
@@ -194,9 +197,11 @@ final class ChainInbox implements InputChannel.Listener {
   }
 
   /**
-   * Passes everything that has arrived to the machine. Each trigger is passed only once.
+   * Passes everything that has arrived to the chain's state machine. Each order to start a
+   * checkpoint is passed only once.
    *
-   * @param now the current time in nanoseconds, on the clock that the machine is stepped with
+   * @param now the current time in nanoseconds, from the same clock as the times passed to {@link
+   *     ChainMachine#step}
    * @throws InterruptedException if the chain has been asked to end
    */
   void deliver(ChainMachine machine, long now)
@@ -255,8 +260,8 @@ final class ChainInbox implements InputChannel.Listener {
    * Waits until {@link #deliver} has something to do, or until the deadline.
    *
    * @param untilNanos the deadline, as a value of {@link System#nanoTime}
-   * @param wanted the number of barriers that are worth waking up for, or 0 if the chain has no
-   *     credit and so cannot process any input
+   * @param wanted how many barriers must arrive to end the wait if no records arrive. It is 0 if
+   *     the chain has no credit and so cannot process any input.
    */
   void await(long untilNanos, int wanted) throws InterruptedException {
     lock.lockInterruptibly();
@@ -269,7 +274,8 @@ final class ChainInbox implements InputChannel.Listener {
 
   /**
    * Waits until an output channel has credit, and sends the buffers that are queued for that
-   * channel. A chain calls this method in the middle of a record if it has emitted too much.
+   * channel. A chain calls this method while it is still processing a record, if too much of its
+   * output is waiting for credit.
    */
   void awaitCredit(ChainOutputs outputs) throws InterruptedException, ChannelException {
     int[] ready;
@@ -336,7 +342,10 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  /** Waits until {@code count} input channels have a sender. Returns false after the deadline. */
+  /**
+   * Waits until {@code count} input channels have a sender. Returns false if the deadline passes
+   * first.
+   */
   boolean awaitConnected(int count, long untilNanos) throws InterruptedException {
     lock.lockInterruptibly();
     try {

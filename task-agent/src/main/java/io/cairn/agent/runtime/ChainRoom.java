@@ -6,9 +6,10 @@ import io.cairn.agent.task.ChainOutputs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts for the output buffers of one chain that wait for credit. All chains of an agent share
- * one memory budget for such buffers. If user code emits more at once than the budget allows, it
- * blocks in the middle of a record, which also delays its checkpoints.
+ * Accounts for the memory of one operator chain's output buffers while they wait for flow-control
+ * credit. All chains of an agent share one memory budget for such buffers. If user code emits more
+ * at once than the budget allows, the chain blocks while it is still processing the current record.
+ * That also delays the chain's checkpoints.
  */
 final class ChainRoom implements ChainOutputs.Room {
   /** The number of bytes that each chain may use even when the shared budget is exhausted. */

@@ -6,11 +6,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The services that all operator chains of an attempt share.
+ * The services that all operator chains of an attempt share. An attempt is one run of a job between
+ * restarts.
  *
  * @param hadoopSettings the settings for the file stores that user code opens
  * @param metrics the metrics of user code
- * @param localStages the threads that finish local snapshots
+ * @param localStages the threads that finish writing snapshots to the local disk
  * @param atOnce the number of the job's tasks that can run at the same time, on all agents together
  * @param failures receives task failures that are detected outside the task's own thread
  */

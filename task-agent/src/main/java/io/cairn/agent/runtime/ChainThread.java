@@ -35,9 +35,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Runs one operator chain on its own thread. It opens the state stores and the user code, waits for
- * the channels, and then steps the {@link ChainMachine} until the chain is stopped or fails.
- * However the chain ends, the user code, the stores and the channels are closed.
+ * Runs one operator chain on its own thread. It opens the state stores and the user code, and waits
+ * until the channels are connected. It then drives the {@link ChainMachine}, the state machine that
+ * processes the records, until the chain is stopped or fails. In either case, it finally closes the
+ * user code, the stores and the channels.
  */
 final class ChainThread implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(ChainThread.class);
@@ -70,10 +71,10 @@ final class ChainThread implements Runnable {
 
   private volatile boolean closing;
 
-  /** The calls that the chain's sinks make to their stores, by task number. */
+  /** The calls that the chain's sinks make to their external systems, by task number. */
   private volatile Map<Integer, RetryingSinkCalls> sinkCalls = Map.of();
 
-  /** The attempt that a chain belongs to. Any thread may call its methods. */
+  /** The runtime that has started the chain. Any thread may call its methods. */
   interface Owner {
 
     /** Returns the {@link System#nanoTime} by which all channels must be connected. */
@@ -140,7 +141,8 @@ final class ChainThread implements Runnable {
 
   /**
    * Returns the watermark of a task, or null if it has none. All tasks of a chain share one
-   * watermark, so each later task is reported as waiting for the first.
+   * watermark, so for each later task the chain's first task is reported as the one that holds the
+   * watermark back.
    */
   private TaskLoad.@Nullable TaskWatermark clock(int stage) {
     ChainMachine machine = stepped;
@@ -185,8 +187,8 @@ final class ChainThread implements Runnable {
   }
 
   /**
-   * Returns the current error of each sink task whose store does not accept its output, by task
-   * number. Any thread may call this method.
+   * Returns the current error of each sink task that cannot write to its external system, keyed by
+   * task number. Any thread may call this method.
    */
   Map<Integer, String> outputTroubles() {
     Map<Integer, String> troubles = new TreeMap<>();
@@ -275,8 +277,9 @@ final class ChainThread implements Runnable {
       tasks.tasks().forEach(task -> owner.running(task.task()));
       machine.running();
       process(machine);
-      // User code may throw anything. Report the failure before closing the code. Closing may be
-      // slow, and meanwhile the neighbouring tasks would report their broken channels as the cause.
+      // User code may throw anything. Report the failure before closing the user code. Closing may
+      // be slow, and meanwhile the neighbouring tasks would report their broken channels as the
+      // cause.
     } catch (Throwable e) {
       ended(e);
     } finally {
@@ -287,7 +290,7 @@ final class ChainThread implements Runnable {
     }
   }
 
-  /** Steps the machine until the thread is interrupted or a task fails. */
+  /** Runs the steps of the state machine until the thread is interrupted or a task fails. */
   private void process(ChainMachine machine) throws Exception {
     ChainInbox inbox = tasks.inbox();
     ChainTurns turns = new ChainTurns(machine, inbox, System::nanoTime, System::currentTimeMillis);
@@ -317,8 +320,8 @@ final class ChainThread implements Runnable {
       owner.failed(new TaskFailure(task.task(), String.valueOf(why.getMessage()), true));
       return;
     }
-    // If user code has only wrapped the exception of a broken output channel, the failure is also
-    // just a consequence of a peer's failure.
+    // If user code has only wrapped the exception of a broken output channel, this failure, like
+    // the case above, is just a consequence of another task's failure.
     boolean consequence = Thrown.isCausedBy(why, ChannelException.class);
     TaskFailure failure = TaskFailure.of(task.task(), why, consequence);
     owner.failed(failure);

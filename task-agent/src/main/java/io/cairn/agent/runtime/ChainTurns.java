@@ -7,14 +7,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The body of the main loop of an operator chain. Each turn passes the inbox's content to the
- * machine, steps the machine, and computes what to wait for next. This class never blocks, so the
- * simulator can run the same code without threads.
+ * The body of the main loop of an operator chain. A turn is one iteration of that loop. It passes
+ * the inbox's content to the chain's state machine, lets the machine take one step, and computes
+ * what to wait for next. This class never blocks, so the simulator can run the same code without
+ * threads.
  */
 final class ChainTurns {
   /**
-   * The longest wait while several barriers are missing. The chain does not wake up for each
-   * barrier, so this bounds how stale its published alignment progress can be.
+   * The longest wait while a barrier alignment still lacks several barriers. The chain does not
+   * wake up for each barrier, so this bounds how stale its published alignment progress can be.
    */
   private static final long LONGEST_ALIGNING_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -27,7 +28,7 @@ final class ChainTurns {
   private int barriersWanted;
 
   /**
-   * Prepares the turns of a machine that is already running.
+   * Creates the loop body for a state machine that is already running.
    *
    * @param nanos a monotonic clock
    * @param wallMillis returns the time in milliseconds since 1970

@@ -13,13 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures how much of a sink's output waits for its store, and for how long. It uses the sink's
- * own progress report and the age of the sink's pending calls to the store. The age is needed
- * because a store may hang without any error, and because not every sink reports its progress.
+ * Measures how much of a sink's output is waiting to be written to the store, and how long it has
+ * waited. The store is the external system that the sink writes to. It uses the sink's own progress
+ * report and the age of the sink's pending calls to the store. The age is needed because a store
+ * may hang without any error, and because not every sink reports its progress.
  *
- * <p>The thread that calls {@link #look} also renews the agent's lease, so it must not run the
- * job's code. The sink is therefore asked on a separate thread, and each call of {@link #look} uses
- * the answer to the previous request. This class is thread-safe.
+ * <p>The thread that calls {@link #look} also keeps the agent's session with the coordinators
+ * alive, so it must not run the job's code. The sink is therefore asked for its progress on a
+ * separate thread, and each call of {@link #look} uses the answer to the previous request. This
+ * class is thread-safe.
  */
 final class DeliveryWatch {
   private static final Logger log = LoggerFactory.getLogger(DeliveryWatch.class);
@@ -50,7 +52,10 @@ final class DeliveryWatch {
     }
   }
 
-  /** Creates a watch. Its thread exists only while {@link #look} is being called regularly. */
+  /**
+   * Creates a watch. The thread that asks the sink exists only while {@link #look} is being called
+   * regularly.
+   */
   DeliveryWatch(String name, Supplier<Optional<DeliveryProgress>> sink, LongSupplier nanoClock) {
     this.sink = sink;
     this.nanoClock = nanoClock;

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how long the problems of one task have lasted, by sampling the task every few seconds.
- * The agent only measures, and the leader decides which problems are alarms. A new leader thus
- * knows all durations at once, and the task's own thread does no extra work.
+ * The agent only measures, and the leading coordinator decides which problems raise an alarm.
+ * Because the agent keeps the durations, a new leader learns them at once. Because they are
+ * sampled, the task's own thread does no extra work.
  *
  * <p>This class is not thread-safe. The same thread must take all samples.
  */
@@ -51,8 +52,8 @@ final class HealthWatch {
    * Samples the task.
    *
    * @param counters returns the value of the task's counter with a given name
-   * @param delivery the state of the delivery, or null unless the task is a sink that delivers on a
-   *     separate thread
+   * @param delivery how far a sink has got with writing its output. It is null unless the task is a
+   *     sink that writes on a separate thread.
    * @param inputTrouble why the source cannot read, or empty if the task has no such problem
    */
   TaskHealth look(
@@ -79,7 +80,7 @@ final class HealthWatch {
   /**
    * Returns for how long the watermark has not advanced although records were being processed or
    * were queued. The duration does not grow while no records arrive. It is reset when all inputs
-   * are idle, because the job has then chosen to let the watermark wait.
+   * are idle, because a watermark that stands still is then intended.
    */
   private long watermarkHeldNanos(TaskLoad load, long nowNanos) {
     TaskLoad.TaskWatermark time = load.time();

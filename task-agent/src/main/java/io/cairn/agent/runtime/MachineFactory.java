@@ -49,7 +49,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the {@link ChainMachine} of an operator chain from the user code of its operators.
+ * Builds the {@link ChainMachine} of an operator chain, which is the state machine that runs the
+ * user code of the chain's operators.
  *
  * <p>The unchecked casts are safe because {@link io.cairn.api.JobBuilder} only creates edges whose
  * serializer matches the record type at both ends.
@@ -61,7 +62,10 @@ final class MachineFactory {
   private final ChainOutputs outputs;
   private final JobPlan plan;
 
-  /** The output ports, by the number of the sending task and then by the index of the edge. */
+  /**
+   * The output ports, keyed by the number of the sending task and then by the index of the edge. A
+   * port wraps one output channel.
+   */
   private final Map<Integer, Map<Integer, List<OutputPort>>> ports = new HashMap<>();
 
   /** The code of the tasks that have been built so far, by their position in the chain. */
@@ -119,7 +123,7 @@ final class MachineFactory {
     return codes[0] instanceof SourceCode<?> source ? source : null;
   }
 
-  /** Returns the calls that the sinks make to their stores, by task number. */
+  /** Returns each sink task's queue of calls to its external system, keyed by task number. */
   Map<Integer, RetryingSinkCalls> sinkCalls() {
     return sinkCalls;
   }
@@ -162,8 +166,8 @@ final class MachineFactory {
   }
 
   /**
-   * Checks the restored states against those that the code has declared. Call it after all code has
-   * been opened, and before the first record.
+   * Checks the restored states against those that the code has declared. Call this method after all
+   * code has been opened, and before the first record.
    *
    * @return the warnings to log, one line each
    * @throws TaskException if a task has restored a state that its code does not declare
@@ -213,8 +217,9 @@ final class MachineFactory {
   }
 
   /**
-   * Returns the receiver for the records of an edge. It sets the task's current timestamp if the
-   * operator needs it, and then calls the operator's code.
+   * Returns the receiver for the records of an edge. If the operator needs timestamps, the receiver
+   * first publishes the record's timestamp as the task's current one. It then calls the operator's
+   * code.
    */
   private <T> Receiver<T> receiver(int stage, JobPlan.Edge<T> edge) {
     Receiver<T> code = code(stage, edge);
@@ -248,8 +253,9 @@ final class MachineFactory {
   private <T> Predicate<T> ownedBy(
       JobPlan.Edge<T> edge, InFlightRecords.Origin origin, TaskIdentity task) {
     int parallelism = task.node().parallelism();
-    // Records for a sink are assigned by instance even on a keyed edge. A sink has no keyed state,
-    // and an older version of the job may have sent it records with any key.
+    // Records for a sink are assigned by the index of the old task that stored them, even on a
+    // keyed edge. A sink has no keyed state, and an older version of the job may have sent it
+    // records with any key.
     if (edge.keyBy().isEmpty() || task.node().kind() == OperatorKind.SINK) {
       boolean all = origin.instance() % parallelism == task.instance();
       return record -> all;
@@ -303,8 +309,8 @@ final class MachineFactory {
   }
 
   /**
-   * Returns the check that a task's code emits only on the chain's thread, which is the thread that
-   * builds the machine.
+   * Returns a check that verifies that a task's code emits records only on the chain's thread. That
+   * is the same thread that builds the machine.
    */
   private OperatorOutput.Caller caller(TaskIdentity task) {
     Thread own = Thread.currentThread();
@@ -321,7 +327,7 @@ final class MachineFactory {
     };
   }
 
-  /** Returns the receivers of an edge that are in this chain. */
+  /** Returns those receivers of the edge that run in this chain. */
   private <T> List<NeighbourEdge<T>> neighbours(JobPlan.Edge<T> edge) {
     List<NeighbourEdge<T>> neighbours = new ArrayList<>();
     for (int stage = 1; stage < tasks.tasks().size(); stage++) {
@@ -405,8 +411,9 @@ final class MachineFactory {
     public <T> Made sink(OperatorCode.OfSink<T> sink) {
       if (task.spec().leavesTransactions()) {
         context.store().operatorState().remove(OperatorStateNames.PREPARED);
-        // Also drop the output that was staged for these transactions. Each staged state is
-        // described by a list state of the same name, which is dropped with it.
+        // Also drop the output that was staged for the prepared transactions. The sink keeps that
+        // output in keyed states. Each of them is described by a list state of the same name, which
+        // is dropped too.
         for (String staged : List.copyOf(context.store().storedStates())) {
           context.store().drop(staged);
           context.store().operatorState().remove(OperatorStateNames.LIST + staged);

@@ -9,16 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Instructions from the coordinator to all tasks of an attempt. Orders are idempotent: sending one
- * again does no harm, and a component that is left out changes nothing. Build them from {@link
- * #NONE}.
+ * Instructions from the coordinator to all tasks of a running job. Orders are idempotent, so
+ * sending them again does no harm. A field that has the same value as in {@link #NONE} changes
+ * nothing. Build orders by starting from {@link #NONE}.
  *
  * @param settled which checkpoints have ended; tasks stop any work for these
  * @param triggers the barriers that sources must emit, unless they have done so already or the
  *     checkpoint has ended
- * @param alignmentTimeouts the alignment timeouts, by checkpoint. A checkpoint becomes unaligned at
- *     a task that still lacks barriers this long after it first received the timeout.
- * @param completed the newest COMPLETED checkpoint, up to which sinks commit, or 0 if there is none
+ * @param alignmentTimeouts the alignment timeouts, by checkpoint. The timeout starts at a task when
+ *     that task first receives these orders. If the task still lacks barriers when the timeout
+ *     expires, it switches to an unaligned checkpoint.
+ * @param completed the newest COMPLETED checkpoint, or 0 if there is none; sinks commit their
+ *     output up to this checkpoint
  * @param draining whether sources must stop emitting and report the end of their input
  */
 public record Orders(

@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the outputs of one task from the edges that begin at its operator.
  *
- * <p>The operator's main output, each side output, and the output of each stateless step is a
- * {@link TaskOutput}. Together they form a tree whose leaves are the edges. The casts are safe
- * because {@link io.cairn.api.JobBuilder} connects only steps and edges of matching types.
+ * <p>A step is a stateless function, such as a map or a filter, that runs inside the task on the
+ * operator's results. The operator's main output, each side output, and the output of each step are
+ * all instances of {@link TaskOutput}. Together they form a tree whose leaves are the edges. The
+ * casts are safe because {@link io.cairn.api.JobBuilder} connects only steps and edges of matching
+ * types.
  */
 final class OutputFactory {
   private final TaskIdentity task;
@@ -59,7 +61,10 @@ final class OutputFactory {
     this.caller = caller;
   }
 
-  /** Returns the operator's main output, which also leads to its side outputs. Call it once. */
+  /**
+   * Returns the operator's main output, which also leads to its side outputs. Call this method only
+   * once.
+   */
   <T> TaskOutput<T> create() {
     plan.edges().stream()
         .filter(edge -> edge.from() == task.operator() && !edge.side().isEmpty())

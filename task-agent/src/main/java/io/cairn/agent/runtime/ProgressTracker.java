@@ -20,7 +20,7 @@ final class ProgressTracker {
    * Takes a sample, and returns the activity of each task.
    *
    * @param loads the counters of the chain's tasks, in the order of the chain; at least one
-   * @param inside the position of the task that is running now, or that ran last
+   * @param inside the position in the chain of the task that is running now or ran last
    */
   List<TaskActivity> look(List<TaskLoad> loads, int inside, long nowNanos) {
     long moved = 0;
@@ -30,8 +30,8 @@ final class ProgressTracker {
       busy += load.busyNanos();
     }
     // Backpressure blocks all tasks of the chain at once, so the first task's value holds for the
-    // chain. The chain's idle time is the time without backpressure minus the busy time of all its
-    // tasks.
+    // chain. To get the chain's idle time, take the time without backpressure and subtract the busy
+    // times of all its tasks.
     long blocked = loads.get(0).backPressuredNanos();
     long idle = loads.get(0).busyNanos() + loads.get(0).idleNanos() - busy;
     Doing did = did(busy - busyThen, blocked - blockedThen, idle - idleThen);

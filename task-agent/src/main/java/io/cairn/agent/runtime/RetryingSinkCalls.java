@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Makes a sink's calls to its store, in order, on a separate thread. A call that fails with an I/O
- * error is retried with exponential backoff, while the task keeps processing records. This class is
- * thread-safe.
+ * Runs the calls that a sink makes to its store, which is the external system that the sink writes
+ * to. The calls run in order, on a separate thread. A call that fails with an I/O error is retried
+ * with exponential backoff, while the task keeps processing records. This class is thread-safe.
  */
 final class RetryingSinkCalls implements SinkCalls {
   private static final Logger log = LoggerFactory.getLogger(RetryingSinkCalls.class);
@@ -44,7 +44,7 @@ final class RetryingSinkCalls implements SinkCalls {
 
   /**
    * How long {@link #close} waits for an interrupted call. A call that runs longer does no harm,
-   * because it only writes under names that are never used again.
+   * because the names under which it writes its output are never used again.
    */
   private static final long CLOSE_WITHIN_MILLIS = 3_000;
 
@@ -124,7 +124,8 @@ final class RetryingSinkCalls implements SinkCalls {
   }
 
   /**
-   * Returns the state of the delivery, or null if the sink calls its store on the task's thread.
+   * Returns how far the sink has got with writing its output, or null if the sink calls its store
+   * on the task's thread.
    */
   TaskHealth.@Nullable Delivery delivery() {
     DeliveryWatch watching = watch;
@@ -180,8 +181,8 @@ final class RetryingSinkCalls implements SinkCalls {
     try {
       TimeUnit.MILLISECONDS.sleep(pause.toMillis());
     } catch (InterruptedException e) {
-      // Either this queue was closed, which the caller checks, or the store's client left the
-      // interrupt flag set.
+      // There are two possible causes. This queue may have been closed, which the caller checks. Or
+      // the store's client may have left the interrupt flag set.
     }
     Duration next = pause.multipliedBy(2);
     return next.compareTo(LONGEST_PAUSE) < 0 ? next : LONGEST_PAUSE;

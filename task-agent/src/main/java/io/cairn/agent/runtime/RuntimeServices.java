@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * The services that all attempts on this agent share.
+ * The services that all attempts on this agent share. An attempt is one run of a job between
+ * restarts.
  *
  * @param agentId the id of this agent, as it appears in {@link io.cairn.agent.task.TaskPlace}
  * @param hadoopSettings the settings for the file stores that user code opens
  * @param metrics the metrics of user code
- * @param localStages the threads that finish local snapshots; if they fall behind, tasks eventually
- *     have to wait
+ * @param localStages the threads that finish writing snapshots to the local disk; if they fall
+ *     behind, tasks eventually have to wait
  * @param connectWithin how long an attempt waits for a channel while the agent at its other end
  *     does not respond
  */

@@ -7,14 +7,17 @@ import java.util.concurrent.TimeUnit;
  *
  * @param nanos the time for which the task was paused, plus the processor time used on other
  *     threads
- * @param atOnce the number of the job's tasks that can run at the same time; the cost is divided by
- *     it to get the delay of the whole job
+ * @param atOnce the number of the job's tasks that can run at the same time; {@code nanos} is
+ *     divided by this number to estimate how long the snapshot delays the whole job
  */
 public record SnapshotCost(long nanos, int atOnce) {
   /** The cost of a snapshot that was not measured. */
   public static final SnapshotCost NONE = new SnapshotCost(0, 1);
 
-  /** Returns the delay of the whole job in microseconds, after adding a further cost. */
+  /**
+   * Returns how long the snapshot delays the whole job, in microseconds. {@code moreNanos} is first
+   * added to this cost.
+   */
   public long micros(long moreNanos) {
     return TimeUnit.NANOSECONDS.toMicros((nanos + moreNanos) / atOnce);
   }

@@ -38,7 +38,10 @@ final class Snapshotter implements TaskSnapshots {
   private final int atOnce;
   private long reachedNanos;
 
-  /** Held while the listener is called, so that it is never called after {@link #close}. */
+  /**
+   * The lock that is held while the listener is called. It ensures that the listener is never
+   * called after {@link #close}.
+   */
   private final Object reporting = new Object();
 
   private boolean closed;
@@ -86,7 +89,10 @@ final class Snapshotter implements TaskSnapshots {
   private record AtBarrier(
       long checkpointId, Alignment alignment, long since, long stoodNanos, StateMetrics metrics) {}
 
-  /** Stops all reports of snapshots, and waits for a report that is in progress. */
+  /**
+   * Prevents any further reports of snapshots. If a report is in progress, this method waits for
+   * it.
+   */
   void close() {
     synchronized (reporting) {
       closed = true;
@@ -94,7 +100,8 @@ final class Snapshotter implements TaskSnapshots {
   }
 
   /**
-   * Captures the state, or declines the checkpoint and returns an empty result.
+   * Captures the state. If that fails, this method declines the checkpoint and returns an empty
+   * result.
    *
    * <p>An I/O error fails only the checkpoint, because the state is still intact in memory and in
    * RocksDB. Corrupt state fails the task. A task that is being stopped does not decline the
@@ -146,7 +153,10 @@ final class Snapshotter implements TaskSnapshots {
     }
   }
 
-  /** Reports the snapshot from a future's callback, where an exception would go unnoticed. */
+  /**
+   * Reports the snapshot, and fails the task if that throws. This method runs in a future's
+   * callback, where an exception would otherwise go unnoticed.
+   */
   private void reportLater(AtBarrier atBarrier, LocalSnapshot local, long beside) {
     try {
       report(atBarrier, local, beside);

@@ -1,9 +1,9 @@
 package io.cairn.agent.runtime;
 
 /**
- * Adapts the number of records that a chain processes in one step. Between two steps, the thread
- * reads the clock and its inbox. With steps of 0.5 to 2 ms, that overhead is small, and the chain
- * still reacts quickly.
+ * Adapts the number of records that an operator chain processes in one step, which is one iteration
+ * of its main loop. Between two steps, the chain's thread reads the clock and its inbox. With steps
+ * of 0.5 to 2 ms, that overhead is small, and the chain still reacts quickly.
  */
 final class StepPace {
   private static final int MOST = 4_096;
@@ -16,7 +16,10 @@ final class StepPace {
     return records;
   }
 
-  /** Adapts the number of records to the duration of a step that had more work left. */
+  /**
+   * Adapts the number of records to the duration of the last step. Call this method only if that
+   * step left work to do.
+   */
   void took(long nanos) {
     if (nanos < SHORT_NANOS) {
       records = Math.min(MOST, 2 * records);

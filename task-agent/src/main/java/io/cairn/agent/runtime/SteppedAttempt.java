@@ -27,12 +27,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs all tasks of an attempt without threads, for the test kit. The caller steps each operator
- * chain in turn, and sets the time. The machines, inboxes, channels and state stores are the same
- * as on an agent. Only one thread may use this class.
+ * Runs all tasks of a job for the test kit, without a thread per operator chain. An instance is one
+ * attempt, which is one run of the job between restarts. The caller advances each operator chain in
+ * turn, and sets the time. The chains' state machines, inboxes, channels and state stores are the
+ * same as on an agent. Only one thread may use this class.
  */
 public final class SteppedAttempt implements AttemptControl {
-  /** How often a wait for a sink's store checks whether the store has failed. */
+  /**
+   * While this class waits for a sink's calls to its external system, it checks at this interval
+   * whether a call has failed.
+   */
   private static final long LOOK_MILLIS = 10;
 
   private final AttemptSpec spec;
@@ -185,7 +189,8 @@ public final class SteppedAttempt implements AttemptControl {
 
   /**
    * Waits until a sink's thread has made its calls, so that the test sees their effect. It does not
-   * wait for a store that is unavailable, so that a test can continue during an outage.
+   * wait while the sink's external system is unavailable, so that a test can continue during an
+   * outage.
    */
   private void await(RetryingSinkCalls sinkCalls) throws InterruptedException {
     if (!sinkCalls.trouble().isEmpty()) {

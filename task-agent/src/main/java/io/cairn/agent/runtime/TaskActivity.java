@@ -6,8 +6,8 @@ package io.cairn.agent.runtime;
  * @param load the task's counters since it started
  * @param stillNanos for how long the task's thread has neither read nor emitted a record
  * @param doing what the thread has mostly done during that time
- * @param longestNanos the duration of the longest earlier call to user code on that thread, which
- *     helps to tell a slow task from a stuck one
+ * @param longestNanos the duration of the longest call to user code that the thread has made so
+ *     far; this value helps to tell a slow task from a stuck one
  * @param health the problems with the task's input and output
  */
 public record TaskActivity(

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletableFuture;
  * chain's thread starts. After that, any thread may use the inbox, and the rest belongs to the
  * chain's thread.
  *
- * @param tasks the tasks in the order in which records pass them
- * @param inputs the input channels of the first task, by port
+ * @param tasks the tasks in the order in which records pass through them
+ * @param inputs the input channels of the first task; a channel's index in this list is its port
+ *     number
  * @param outputs the output channels of all tasks, ordered by task and then as in {@link
  *     TaskTopology#outputs}
  */

@@ -13,8 +13,8 @@ import java.util.Map;
 
 /**
  * Groups the tasks of this agent into operator chains, each of which runs in one thread. A task
- * joins the chain of its sender if its only input is a forward edge that allows chaining, and both
- * tasks are on this agent.
+ * joins the chain of its sender under two conditions. The task's only input must be a forward edge
+ * that allows chaining, and both tasks must be on this agent.
  */
 final class TaskChains {
   private final AttemptSpec spec;

@@ -2,12 +2,15 @@ package io.cairn.agent.runtime;
 
 import java.nio.file.Path;
 
-/** Names the local directories of an attempt's tasks. Implementations must be thread-safe. */
+/**
+ * Names the local directories of an attempt's tasks. An attempt is one run of a job between
+ * restarts. Implementations must be thread-safe.
+ */
 public interface TaskDirectories {
 
   /**
-   * Returns the directory for a task's state, which no other attempt uses. It is either new or
-   * holds the restored state.
+   * Returns the directory for a task's state. No other attempt uses this directory. It is either
+   * new, or it holds the restored state.
    */
   Path state(int task);
 
@@ -17,7 +20,10 @@ public interface TaskDirectories {
    */
   Path snapshot(int task, long checkpointId);
 
-  /** Returns the directory in which a sink spools output for its store. It may not exist yet. */
+  /**
+   * Returns the directory in which a sink keeps output until it has been written to the external
+   * system. The directory might not exist yet.
+   */
   default Path spool(int task) {
     return state(task).resolveSibling("spool-" + task);
   }

@@ -7,13 +7,13 @@ import io.cairn.storage.state.IncompatibleStateException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes why a task has failed, which also fails its attempt.
+ * Describes why a task has failed. The tasks that were deployed together with it then fail too.
  *
  * @param task the task's number, or -1 if no task caused the failure
- * @param reason one short line for people, without the task's name
+ * @param reason one short human-readable line, without the task's name
  * @param thrown a copy of the exception with its stack trace, or null if there is none
- * @param consequence whether the task has only lost a peer, so that another agent may know the real
- *     cause
+ * @param consequence whether the task failed only because it lost contact with another task;
+ *     another agent may then know the real cause
  * @param incurable whether every restart would fail in the same way
  */
 public record TaskFailure(
@@ -42,7 +42,10 @@ public record TaskFailure(
         : OneLine.of(thrown);
   }
 
-  /** Returns the reason with the content of a bad record, for people who run a job locally. */
+  /**
+   * Returns the reason, including the content of a bad record if one caused the failure. This form
+   * is for people who run a job locally.
+   */
   public String reasonWithValues() {
     return thrown != null && reason.startsWith("BrokenLineException: ")
         ? String.valueOf(thrown.getMessage())

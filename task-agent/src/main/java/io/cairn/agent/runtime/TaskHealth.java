@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
  * The problems of a task: why it cannot read its input or deliver its output, and which records it
  * has left out.
  *
- * @param delivery the state of the delivery, or null unless the task is a sink that delivers on a
- *     separate thread
+ * @param delivery how far a sink has got with writing its output. It is null unless the task is a
+ *     sink that writes on a separate thread.
  * @param inputTrouble why a source cannot read, or null if the task has no such problem
  * @param late the records that were dropped for being late
  * @param future the records whose timestamps are far in the future
  * @param bad the records that were skipped or written as dead letters
- * @param watermarkHeldNanos for how long the watermark has stood still although records arrived or
- *     waited
+ * @param watermarkHeldNanos for how long the watermark has stood still although records were
+ *     arriving or were queued
  */
 public record TaskHealth(
     @Nullable Delivery delivery,
@@ -28,9 +28,10 @@ public record TaskHealth(
       new TaskHealth(null, null, Tally.NONE, Tally.NONE, Tally.NONE, 0);
 
   /**
-   * How much of a sink's output waits for its store, and how much has arrived there.
+   * How much of a sink's output is waiting to be written to the store, and how much has been
+   * written. The store is the external system that the sink writes to.
    *
-   * @param store the store's name for people, or empty if the sink does not report it
+   * @param store the store's human-readable name, or empty if the sink does not report it
    * @param waitingNanos the age of the oldest waiting output, or 0 if none waits
    * @param pausedNanos for how long output has waited while the store accepted none of it
    * @param waitingBytes the size of the waiting output, or -1 if the sink does not report it
@@ -48,7 +49,9 @@ public record TaskHealth(
   /** The reason that a source gives for not being able to read, and how long that has lasted. */
   public record InputTrouble(String why, long forNanos) {}
 
-  /** The number of records of one kind in this attempt, and the time since the last of them. */
+  /**
+   * The number of records of one kind since the task started, and the time since the last of them.
+   */
   public record Tally(long total, long agoNanos) {
     static final Tally NONE = new Tally(0, 0);
   }

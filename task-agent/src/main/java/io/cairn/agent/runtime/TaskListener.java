@@ -3,8 +3,9 @@ package io.cairn.agent.runtime;
 import java.io.IOException;
 
 /**
- * Receives the events of an attempt's tasks. Several tasks may call it at the same time, and an
- * exception from any method fails the task.
+ * Receives the events of an attempt's tasks. An attempt is one run of a job between restarts.
+ * Several tasks may call this listener at the same time, and an exception from any method fails the
+ * task.
  *
  * <p>{@link #snapshot} and {@link #declined} are called on the threads that finish local snapshots,
  * and never after the task has stopped. {@link #failed} and {@link #committed} may be called on any
@@ -33,7 +34,7 @@ public interface TaskListener {
    * Called when a task could not take its snapshot. The task keeps running and forwards the
    * barrier. This method may also be called on the task's thread.
    *
-   * @param reason one line for people
+   * @param reason one human-readable line
    */
   void declined(int task, long checkpointId, String reason);
 

@@ -35,8 +35,8 @@ public record TaskLoad(
   /**
    * The watermark of a task.
    *
-   * @param heldBy the number of the sender with the lowest watermark, or -1 if no sender holds it
-   *     back
+   * @param heldBy the number of the upstream task with the lowest watermark, or -1 if no upstream
+   *     task holds this task's watermark back
    */
   public record TaskWatermark(ChainWatermark reached, int heldBy) {}
 }

@@ -167,8 +167,8 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
 
   private static final class Timed implements Timer, Metric {
     /**
-     * The timer's maximum covers the last minute, which is divided into three buckets of this
-     * length.
+     * The length of one time bucket. A timer reports the maximum of the last three buckets, which
+     * cover one minute.
      */
     private static final long ROTATE_MILLIS = 20_000;
 

@@ -4,10 +4,12 @@ import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.state.StateMetrics;
 
 /**
- * One task's snapshot for a checkpoint, which is durable on this machine, with its measurements.
+ * One task's snapshot for a checkpoint, together with measurements of how it was taken. The
+ * snapshot is durable on this machine.
  *
  * @param alignMillis the time from the first barrier to the last one
- * @param alignBytes the size of the records that were read from other channels during that time
+ * @param alignBytes the size of the records that were read during that time from the channels whose
+ *     barrier had not arrived yet
  * @param inFlightBytes the size of the in-flight records that an unaligned checkpoint has added to
  *     the snapshot
  * @param localMillis the time from the last barrier until the snapshot was durable
@@ -23,7 +25,10 @@ public record TaskSnapshot(
     long localMillis,
     SnapshotCost cost,
     StateMetrics metrics) {
-  /** Creates a snapshot without in-flight records, cost or metrics of keyed state. */
+  /**
+   * Creates a snapshot that has no in-flight records, no measured cost and no metrics of keyed
+   * state.
+   */
   public TaskSnapshot(
       long checkpointId, LocalSnapshot local, long alignMillis, long alignBytes, long localMillis) {
     this(

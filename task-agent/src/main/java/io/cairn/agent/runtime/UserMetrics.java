@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Renders the metrics of all jobs' user code in the Prometheus text format 0.0.4. This class is
  * thread-safe.
  *
- * <p>These metrics are kept apart from the agent's own metrics because their names may collide. One
- * job may use a name for a counter, and another job may use the same name for a gauge. Both metrics
- * are then shown with the type {@code untyped}.
+ * <p>These metrics are kept apart from the agent's own metrics because the names that different
+ * jobs choose may collide. One job may use a name for a counter, and another job may use the same
+ * name for a gauge. Both metrics are then shown with the type {@code untyped}.
  */
 public final class UserMetrics {
   private final Set<TaskMeters> tasks = ConcurrentHashMap.newKeySet();
@@ -23,7 +23,8 @@ public final class UserMetrics {
   /**
    * One line of the metrics page.
    *
-   * @param family the name that the type is declared for; the lines of a summary add suffixes to it
+   * @param family the metric's name in its {@code # TYPE} line; the lines of a summary add suffixes
+   *     to this name
    * @param type the Prometheus type, such as {@code counter}
    * @param labels the labels, with their braces
    */

@@ -1,12 +1,12 @@
 /**
- * Runs the tasks of an attempt on this agent. Each operator chain is a state machine from {@code
- * agent.task}. A thread of its own steps that machine, and blocks only in {@link
- * io.cairn.agent.runtime.ChainInbox}.
+ * Runs the tasks of an attempt on this agent. An attempt is one run of a job between restarts. Each
+ * operator chain is a state machine from {@code agent.task}. A dedicated thread drives each
+ * machine, and blocks only in {@link io.cairn.agent.runtime.ChainInbox}.
  *
  * <p>This package knows the job API, the channels and the local state store. It must not know the
- * coordinators, uploads or the snapshot journal. The code that starts an attempt receives its
- * events through {@link io.cairn.agent.runtime.TaskListener}, and passes the coordinators'
- * decisions to it as {@link io.cairn.agent.runtime.Orders}.
+ * coordinators, uploads or the snapshot journal. The code that starts an attempt receives the
+ * attempt's events through {@link io.cairn.agent.runtime.TaskListener}, and passes the
+ * coordinators' decisions to the attempt as {@link io.cairn.agent.runtime.Orders}.
  *
  * <p>Begin with {@link io.cairn.agent.runtime.AttemptRuntime}. Then read {@link
  * io.cairn.agent.runtime.TaskChains}, which forms the chains, and {@link

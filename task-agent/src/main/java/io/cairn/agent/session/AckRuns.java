@@ -14,9 +14,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the acks of one report message. Consecutive acks of the same checkpoint are encoded
- * together, in columns, because most of them name the same few segments. An ack that stands alone
- * is written as an ordinary message. An instance is used by one thread, for one report message.
+ * Encodes the checkpoint acks of one report message to the coordinator. Consecutive acks of the
+ * same checkpoint form a run, and are encoded together in columns. That saves space, because most
+ * of them name the same few segments, which are the uploaded files that hold the snapshots. A
+ * single ack is written as an ordinary message. An instance is used by one thread, for one report
+ * message.
  */
 final class AckRuns {
   private final AgentReport.Builder report;

@@ -9,9 +9,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one coordinator. It sends the agent's hello when it opens, and passes all later
- * events to the session's thread. Its mutable fields are volatile, because the network's thread
- * uses them too.
+ * One connection to one coordinator. When the connection opens, this class sends the agent's hello
+ * message. It passes all later events to the thread that runs the agent's session. The mutable
+ * fields are volatile, because the network's thread uses them too.
  */
 final class CoordinatorLink implements ConnectionHandler<CoordinatorMessage, AgentMessage> {
 

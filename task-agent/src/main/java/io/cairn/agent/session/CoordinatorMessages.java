@@ -23,7 +23,10 @@ final class CoordinatorMessages {
     };
   }
 
-  /** Explains to a person why the coordinator has refused this agent permanently. */
+  /**
+   * Returns a human-readable text that explains why the coordinator has refused this agent
+   * permanently.
+   */
   static String refusal(String address, Refused refused) {
     String why =
         switch (refused.getCode()) {

@@ -10,10 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the heartbeats of a session. Normally the session's thread builds and sends each one. If
- * that thread is late, another thread calls {@link #repeat}, which sends the last heartbeat again.
- * So the agent does not lose its lease just because a slow disk or a burst of work delays one
- * thread.
+ * Sends the heartbeats of the agent's session with the leading coordinator. They renew the agent's
+ * lease; when the lease expires, the leader considers the agent lost. Normally the session's thread
+ * builds and sends each one. If that thread is late, another thread calls {@link #repeat}, which
+ * sends the last heartbeat again. So the agent does not lose its lease just because a slow disk or
+ * a burst of work delays one thread.
  *
  * <p>Repeating stops after 30 seconds, and the stack of the session's thread is logged. An agent
  * whose thread is stuck can take no part in checkpoints, so its jobs should move elsewhere.
@@ -48,8 +49,8 @@ final class Heartbeats {
   /** Sends a heartbeat, and keeps it for {@link #repeat}. Call it on the session's thread. */
   synchronized void send(
       Consumer<AgentMessage> leader, AgentHeartbeat heartbeat, long everyMillis) {
-    // A repeated heartbeat omits log lines and plans, which must be sent only once, and the tasks'
-    // activity, which would be stale.
+    // A repeated heartbeat omits the log lines and the job plans, because those must be sent only
+    // once. It also omits the tasks' activity, which would be stale.
     AgentHeartbeat again = heartbeat.toBuilder().clearLines().clearActivity().clearPlans().build();
     last = new Last(leader, again, everyMillis, Thread.currentThread());
     repeated = 0;

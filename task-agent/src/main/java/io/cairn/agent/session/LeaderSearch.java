@@ -26,7 +26,10 @@ public final class LeaderSearch {
   /** The first pause before the same address is tried again. */
   static final long FIRST_PAUSE_MILLIS = 25;
 
-  /** Pauses double up to this limit, so 3 coordinators get at most 40 attempts a second. */
+  /**
+   * Pauses double up to this limit, so 3 coordinators get at most 40 connection attempts a second
+   * from this agent.
+   */
   static final long MAX_PAUSE_MILLIS = 75;
 
   /**
@@ -37,7 +40,10 @@ public final class LeaderSearch {
 
   static final long SLOW_PAUSE_MILLIS = 250;
 
-  /** The pause after a coordinator has replied that it is overloaded or cannot read the hello. */
+  /**
+   * The pause after a coordinator has replied that it is overloaded or that it cannot read the
+   * agent's hello message.
+   */
   static final long REFUSED_PAUSE_MILLIS = 1_000;
 
   /**
@@ -69,7 +75,10 @@ public final class LeaderSearch {
   private final List<String> configured;
   private final Map<String, Candidate> candidates = new LinkedHashMap<>();
 
-  /** The address of the current leader while the search looks for its successor, or else empty. */
+  /**
+   * While the search looks for a successor to an unresponsive leader, this is that leader's
+   * address. Otherwise it is empty.
+   */
   private String beside = "";
 
   private long searchingSince;
@@ -79,8 +88,8 @@ public final class LeaderSearch {
   /**
    * Creates a search among the given addresses.
    *
-   * @param configured the session addresses from the configuration, which are never forgotten
-   * @param remembered the session addresses that an earlier run of the agent has learnt
+   * @param configured the coordinators' addresses from the configuration; they are never forgotten
+   * @param remembered the coordinators' addresses that an earlier run of the agent has learnt
    */
   public LeaderSearch(Collection<String> configured, Collection<String> remembered) {
     this.configured = List.copyOf(configured);
@@ -103,15 +112,19 @@ public final class LeaderSearch {
     warningDue = nowMillis + WARNING_MILLIS;
   }
 
-  /** Begins a search after the leader was lost. It first waits for the time of an election. */
+  /**
+   * Begins a search after the leader was lost. The search first pauses for about as long as an
+   * election takes.
+   */
   public void beginAfterLoss(long nowMillis) {
     begin(nowMillis);
     candidates.values().forEach(each -> each.notBefore = nowMillis + ELECTION_MILLIS);
   }
 
   /**
-   * Begins a search during a session whose leader does not respond and may have been replaced. This
-   * search skips that leader, slows down after the first attempts, and logs no warnings.
+   * Begins a search while the agent still has a session with a leader that does not respond. That
+   * leader may have been replaced. This search skips that leader, slows down after the first
+   * attempts, and logs no warnings.
    */
   public void beginBeside(String leader, long nowMillis) {
     begin(nowMillis, leader, nowMillis);
@@ -194,7 +207,10 @@ public final class LeaderSearch {
     return true;
   }
 
-  /** Returns the text of that warning: for how long and where the search has found no leader. */
+  /**
+   * Returns the text of the warning about the missing leader. It says how long the search has
+   * lasted and which addresses it has tried.
+   */
   public String warning(long nowMillis) {
     long seconds = (nowMillis - searchingSince) / 1000;
     return "no leader found for " + seconds + " s among " + addresses();

@@ -29,7 +29,7 @@ final class LeaderSilence {
   private long tickedMillis;
 
   /**
-   * Prepares a measurement.
+   * Creates an instance that has seen no message yet.
    *
    * @param tickMillis the interval at which {@link #tick} is called while the agent is not paused
    */

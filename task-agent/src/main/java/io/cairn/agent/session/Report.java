@@ -11,8 +11,8 @@ import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.util.Optional;
 
 /**
- * An event that the agent reports and that the coordinators must write to their log. Reports are
- * immutable.
+ * An event that the agent reports and that the coordinators must write to their Raft log. Reports
+ * are immutable.
  */
 public sealed interface Report {
 
@@ -109,7 +109,10 @@ public sealed interface Report {
   /** Adds this report to a batch. */
   void addTo(AgentReport.Builder batch);
 
-  /** Returns whether the newest view of a job makes this report obsolete. */
+  /**
+   * Returns whether this report is obsolete, given the job's newest view. A job view is the message
+   * in which the leading coordinator tells the agents the current state of a job.
+   */
   boolean isVoidUnder(JobView view);
 
   /** Returns the size of this report on the wire, in bytes. */
@@ -124,12 +127,16 @@ public sealed interface Report {
     return false;
   }
 
-  /** Returns the stage of a checkpoint that a task has reached, if this report is about one. */
+  /** If this report says that a task has reached a stage of a checkpoint, returns that stage. */
   default Optional<Stage> stage() {
     return Optional.empty();
   }
 
-  /** A stage of a checkpoint that every task of an attempt must reach. */
+  /**
+   * A stage in taking a checkpoint. Every task of the job's current run (attempt) must reach it.
+   * LOCAL means that the snapshot is durable on the agent's disk. ACKED means that it is durable in
+   * the blob store.
+   */
   record Stage(long jobId, long attempt, long checkpointId, Kind kind) {
 
     /** The stages, in the order in which a task reaches them. */

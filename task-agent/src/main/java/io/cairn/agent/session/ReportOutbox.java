@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds all reports that no coordinator has confirmed yet, in the order in which they were made. A
- * report stays until its batch is confirmed or a job's view makes it obsolete. After {@link
+ * The queue of the agent's reports that no coordinator has confirmed yet, in the order in which
+ * they were made. Reports are sent in numbered batches. A report stays here until its batch is
+ * confirmed, or until a job view shows that the report is obsolete. A job view is the message in
+ * which the leading coordinator tells the agents the current state of a job. After {@link
  * #reconnected}, the remaining reports are sent again in order. A confirmed report is never sent
  * again.
  *
@@ -20,20 +22,21 @@ public final class ReportOutbox {
   /**
    * The maximum number of unconfirmed reports. Reports do not keep piling up while there is no
    * leader, because no checkpoint starts then. A task makes at most 4 reports for each running
-   * checkpoint (started, local, ack or decline, commit). The limit is about twice what 1,000 tasks
-   * need for 8 running checkpoints.
+   * checkpoint. They say that the checkpoint has started, that the snapshot is on the local disk,
+   * that it is acknowledged or declined, and that the sink has committed. The limit is about twice
+   * what 1,000 tasks need for 8 running checkpoints.
    */
   public static final int MAX_REPORTS = 65_536;
 
   /**
-   * The maximum number of reports in a batch. The largest reports are acks, each with up to 1 KiB
-   * of inline state and about 1 KiB of segment names.
+   * The maximum number of reports in a batch. The largest reports are acks, which carry up to 1 KiB
+   * of state and about 1 KiB of names of uploaded files.
    */
   static final int MAX_BATCH_REPORTS = 2_048;
 
   /**
-   * The maximum size of a batch, unless it consists of a single larger report. The limit is a
-   * quarter of a frame, so that such a report still fits into a frame.
+   * The maximum size of a batch. A single report that is larger forms a batch of its own. The limit
+   * is only a quarter of the maximum frame size, so that even such a report fits into a frame.
    */
   static final int MAX_BATCH_BYTES = 1 << 20;
 
@@ -86,7 +89,10 @@ public final class ReportOutbox {
     inFlight = 0;
   }
 
-  /** Returns the next batch to send, or nothing if no report waits or too many are in flight. */
+  /**
+   * Returns the next batch to send. The result is empty if no report is waiting, or if too many
+   * batches are unconfirmed.
+   */
   public Optional<Batch> next() {
     if (inFlight >= MAX_BATCHES_IN_FLIGHT) {
       return Optional.empty();
@@ -106,7 +112,7 @@ public final class ReportOutbox {
         break;
       }
       // The coordinator applies the statuses of a batch before its acks. A failure must not be
-      // applied before an earlier ack, so it goes into the next batch.
+      // applied before an earlier ack, so the failure goes into the next batch.
       if (acksInside && entry.report instanceof Report.Status status && status.isFailure()) {
         break;
       }

@@ -8,16 +8,18 @@ import java.util.Map;
  * Decides whether new reports must be sent at once, or can wait for later ones. Only the session's
  * thread may use this class.
  *
- * <p>A checkpoint survives the loss of this agent's process once all of the agent's tasks have
- * reported LOCAL. It can complete once all tasks have sent their acks. In both cases, one task's
- * report changes nothing until the last task has reported too. So this class counts the reports,
- * and treats only the last one as urgent.
+ * <p>A task reports LOCAL when its snapshot is durable on the agent's disk. Once all of the agent's
+ * tasks have reported LOCAL, the checkpoint survives the loss of the agent's process. The
+ * checkpoint can complete once all tasks have sent their acks. In both cases, one task's report
+ * changes nothing until the last task has reported too. So this class counts the reports, and
+ * treats only the last one as urgent.
  */
 final class ReportUrgency {
 
   /**
-   * The maximum number of counters. Beyond it, the oldest counter is dropped. That only delays the
-   * last report of its checkpoint until the next heartbeat.
+   * The maximum number of counters; there is one for each stage of each checkpoint. Beyond this
+   * limit, the oldest counter is dropped. That only delays the last report of its checkpoint until
+   * the next heartbeat.
    */
   private static final int MAX_COUNTED = 1_024;
 

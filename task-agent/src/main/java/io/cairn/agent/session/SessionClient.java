@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Maintains the agent's session with the leading coordinator. It finds the leader, registers the
- * agent, and sends heartbeats and the reports in the {@link ReportOutbox}. It drops messages from
- * an older term. When the connection breaks or the leader stops responding, it searches again at
- * once.
+ * agent, and sends heartbeats. It also sends the reports that are queued in the {@link
+ * ReportOutbox}. It drops messages from an older Raft term. When the connection breaks or the
+ * leader stops responding, it searches again at once.
  *
  * <p>All state belongs to the single thread of the given executor. Any thread may call the public
  * methods, unless a method says otherwise.
@@ -108,7 +108,10 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     reportAll(List.of(report));
   }
 
-  /** Queues reports that belong together, such as the acks of one segment, to be sent together. */
+  /**
+   * Queues several reports so that they are sent together. An example is the acks of all snapshots
+   * that were uploaded in one file.
+   */
   public void reportAll(List<Report> reports) {
     thread.execute(
         () -> {
@@ -122,8 +125,8 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   /**
-   * Repeats the last heartbeat if the session's thread is too busy to send one. A thread that has
-   * no other work must call this method several times in each heartbeat interval.
+   * Repeats the last heartbeat if the session's thread is too busy to send one. Call this method
+   * several times in each heartbeat interval, from a thread that has no other work.
    */
   public void keepAlive() {
     heartbeats.repeat();
@@ -302,7 +305,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     search.members(CoordinatorMessages.sessionAddresses(message.getMembersList()));
     listener.welcomed(message, link.address);
     outbox.reconnected();
-    sendHeartbeat(link, now); // the leader must first learn which attempts run here
+    // The heartbeat goes first, because the leader must learn which jobs run here before it gets
+    // their reports.
+    sendHeartbeat(link, now);
     sendReports();
   }
 

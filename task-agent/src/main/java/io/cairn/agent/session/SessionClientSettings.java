@@ -9,10 +9,11 @@ import java.util.function.Supplier;
  * The identity of this agent, and the addresses at which it looks for the leader.
  *
  * @param hello the first message of each session, without the cluster id
- * @param coordinators the configured session addresses, as {@code host:port}; at least one
- * @param remembered the session addresses that earlier runs have learnt
- * @param storeOwner returns the id of the cluster that owns the blob store, if it is known; it is
- *     called for each hello
+ * @param coordinators the configured addresses at which the coordinators accept sessions, as {@code
+ *     host:port}; at least one
+ * @param remembered further such addresses, which earlier runs of the agent have learnt
+ * @param storeOwner returns the id of the cluster that owns the blob store, if that id is known;
+ *     this supplier is called for each hello message
  */
 public record SessionClientSettings(
     AgentHello hello,

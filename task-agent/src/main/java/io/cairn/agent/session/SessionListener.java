@@ -18,9 +18,13 @@ import io.cairn.protocol.v1.Welcome;
 import java.util.List;
 
 /**
- * Connects the session to the rest of the agent. The session passes the leader's messages to this
- * listener, and asks it for the content of each heartbeat. All methods are called on the session's
- * thread and must not block. Messages from an older term are never passed on.
+ * Connects the agent's session with the leading coordinator to the rest of the agent. The session
+ * passes the leader's messages to this listener, and asks it for the content of each heartbeat. All
+ * methods are called on the session's thread and must not block. Messages from an older term are
+ * never passed on.
+ *
+ * <p>An attempt is one run of the tasks of a job; each restart begins a new attempt with a higher
+ * number.
  */
 public interface SessionListener {
 
@@ -43,12 +47,12 @@ public interface SessionListener {
   void deploy(Deploy deploy);
 
   /**
-   * Called with the desired state of a job on this agent. The leader repeats the view in each new
-   * session.
+   * Called with a job view, the message that describes the desired state of a job on this agent.
+   * The leader repeats the view in each new session.
    */
   void view(JobView view);
 
-  /** Called each time an ack is sent, including when it is sent again. */
+  /** Called each time a checkpoint ack is sent, including when it is sent again. */
   void ackSent(CheckpointComplete ack, long term);
 
   /** Called when an ack has been committed to the coordinators' log. */
@@ -63,7 +67,10 @@ public interface SessionListener {
   /** Returns the attempts that this agent hosts now. */
   List<HostedAttempt> hosted();
 
-  /** Returns the number of an attempt's tasks on this agent, or 0 if it has ended or is unknown. */
+  /**
+   * Returns the number of an attempt's tasks on this agent, or 0 if the attempt has ended or is
+   * unknown.
+   */
   default int tasksHere(long jobId, long attempt) {
     return 0;
   }
@@ -89,14 +96,15 @@ public interface SessionListener {
   }
 
   /**
-   * Returns the log lines of jobs since the last call. If the term differs from that of the last
-   * call, it returns all lines that are still kept, for the new leader.
+   * Returns the lines that jobs have logged since the last call. If the term differs from that of
+   * the last call, there is a new leader. The method then returns all lines that the agent still
+   * holds.
    */
   default List<JobLine> lines(long term) {
     return List.of();
   }
 
-  /** Returns the snapshots on the agent's disk that belong to jobs that are not running. */
+  /** Returns those snapshots on the agent's disk whose jobs are not running. */
   default List<KeptSnapshots> kept() {
     return List.of();
   }
@@ -106,7 +114,10 @@ public interface SessionListener {
     return List.of();
   }
 
-  /** Called when the leader asks which job graphs some jars define. */
+  /**
+   * Called when the leader asks this agent to load some jars and report the job graphs that they
+   * define.
+   */
   default void questions(List<PlanQuestion> questions) {}
 
   /** Returns the answers to {@link #questions} that are ready. */

@@ -6,8 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /**
- * Names the local directories of the tasks in one failover region of a job. Each attempt gets new
- * directories. This class is thread-safe.
+ * Names the local directories of the tasks in one failover region of a job. Each attempt, which is
+ * one run of these tasks between restarts, gets new directories. This class is thread-safe.
  */
 public final class AttemptDirectories implements TaskDirectories {
 

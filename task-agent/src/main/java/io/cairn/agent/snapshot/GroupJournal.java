@@ -33,8 +33,8 @@ final class GroupJournal {
   private boolean deleted;
 
   /**
-   * Creates a journal that keeps the first {@code end} bytes of the file, truncates the rest, and
-   * appends from there. An {@code end} of 0 starts a new file.
+   * Creates a journal that continues an existing file. It keeps the first {@code end} bytes,
+   * discards the rest, and appends from there. An {@code end} of 0 starts a new file.
    */
   GroupJournal(Path path, long end) {
     this.path = path;
@@ -55,8 +55,8 @@ final class GroupJournal {
    * Appends bytes, and waits until they are durable.
    *
    * @return the offset at which they begin
-   * @throws IOException if they may not be durable; after an error of the disk, the journal refuses
-   *     all further writes
+   * @throws IOException if it is not certain that the bytes are durable; after a disk error, the
+   *     journal refuses all further writes
    */
   long append(byte[] bytes) throws IOException {
     long begin = write(bytes);

@@ -12,15 +12,17 @@ import java.util.Set;
 
 /**
  * The snapshots that an earlier process of this agent has left on the disk. If their checkpoint
- * still waits for acks, this process uploads them. That is safe because a snapshot belongs to its
- * job, attempt and checkpoint, and not to the process that took it. Only the agent's thread may use
- * this class.
+ * still waits for acks, this process uploads them. That is safe because a snapshot belongs to a
+ * checkpoint of one run (attempt) of a job, and not to the process that took it. Only the agent's
+ * decision thread may use this class.
  */
 final class InheritedSnapshots {
   private final LocalSnapshots local;
   private final Set<SnapshotId> waiting = new HashSet<>();
 
-  /** Notes all snapshots on the disk. Call it before any task of this process has run. */
+  /**
+   * Notes all snapshots on the disk. Call this constructor before any task of this process has run.
+   */
   InheritedSnapshots(LocalSnapshots local) {
     this.local = local;
     local.oneOfEachJob().forEach(id -> waiting.addAll(local.ofJob(id.jobId())));

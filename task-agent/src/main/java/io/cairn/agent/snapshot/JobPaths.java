@@ -7,12 +7,18 @@ public final class JobPaths {
 
   private JobPaths() {}
 
-  /** Returns the root of a job's files. The paths in snapshot handles are relative to it. */
+  /**
+   * Returns the root directory of a job's files. The paths by which a checkpoint refers to its
+   * uploaded snapshots are relative to this directory.
+   */
   public static String root(long jobId) {
     return "jobs/" + jobId;
   }
 
-  /** Returns the root for the files of one checkpoint. A savepoint has a directory of its own. */
+  /**
+   * Returns the root directory for the files of one checkpoint. A savepoint has a directory of its
+   * own.
+   */
   public static String root(long jobId, RunningCheckpoint checkpoint) {
     String savepoint = checkpoint.getSavepoint();
     return savepoint.isEmpty() ? root(jobId) : root(jobId) + "/" + savepoint;

@@ -12,14 +12,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal's entry for one local snapshot. It is stored in a small file beside the snapshot's
- * directory. The directory has its own list of files, with the writer, length and checksum of each.
- * That list is made durable before the entry.
+ * The journal's entry for one local snapshot. The journal records which snapshots on this agent's
+ * disk are complete, so that they can be found after a restart. The entry is stored in a small file
+ * beside the snapshot's directory. The directory has its own list of files, which says who wrote
+ * each file and gives its length and checksum. That list is made durable before the entry.
  *
- * <p>The entry is written and synced before the task reports LOCAL. Before the ack is sent, the
- * entry is rewritten to include the handle of the uploaded snapshot. The rewrite needs no sync. It
- * survives a kill of the process, and if a power loss destroys it, the snapshot is still in the
- * blob store.
+ * <p>The entry is written and synced before the task reports that its snapshot is durable locally.
+ * Before the checkpoint ack is sent, the entry is rewritten to include the handle, which is the
+ * snapshot's location in the blob store. The rewrite needs no sync, because it survives a kill of
+ * the process without one. If a power loss destroys the entry, the snapshot is still in the blob
+ * store.
  *
  * <p>A small snapshot has no directory. It is stored with its entry in a file of {@link
  * SmallSnapshots}.
@@ -38,8 +40,8 @@ public record JournalEntry(
   private static final String MAGIC = "CRNJRNL1";
 
   /**
-   * The maximum size of a handle. A handle holds either up to 1 KiB of inline state or up to a few
-   * thousand segment names.
+   * The maximum size of a handle. A handle holds either the state itself, if that is at most 1 KiB,
+   * or the names of up to a few thousand uploaded files.
    */
   private static final int MAX_HANDLE_BYTES = 1 << 20;
 

@@ -8,10 +8,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Remembers the uploaded snapshots that can serve as the base of an incremental snapshot. These are
- * the snapshots that this agent's tasks have acknowledged or restored. A snapshot is forgotten once
- * it is older than both the newest completed checkpoint and the bases of all running checkpoints.
- * This class is not thread-safe.
+ * Remembers the uploaded snapshots that can serve as the base of an incremental snapshot. A base is
+ * an earlier snapshot whose uploaded data the new snapshot reuses. The candidates are the snapshots
+ * that this agent's tasks have acknowledged or restored. A snapshot is forgotten once it is older
+ * than the newest completed checkpoint, unless a running checkpoint has it or an even older
+ * snapshot as its base. This class is not thread-safe.
  */
 final class KnownBases {
 
@@ -24,12 +25,13 @@ final class KnownBases {
   }
 
   /**
-   * Returns a task's snapshot of the base checkpoint. The result is empty if there is no base or
-   * this agent does not know it, and the task must then upload a full snapshot.
+   * Returns a task's snapshot of the base checkpoint. The result is empty if there is no base, or
+   * if this agent does not know that snapshot. The task must then upload a full snapshot.
    */
   Optional<StoredSnapshot> find(long jobId, int task, long baseCheckpoint) {
     SortedMap<Long, StoredSnapshot> ofTask = stored.get(new Task(jobId, task));
-    // An inline snapshot has no blocks that could be reused.
+    // An inline snapshot is so small that it travels inside the ack. It has no uploaded data that
+    // could be reused.
     return ofTask == null
         ? Optional.empty()
         : Optional.ofNullable(ofTask.get(baseCheckpoint)).filter(s -> !s.isInline());

@@ -136,10 +136,10 @@ public final class LocalSnapshots {
   }
 
   /**
-   * Records that a snapshot has been uploaded, so that the next process knows this if the current
-   * one is killed. The write is not synced, so a power loss may damage the entry. The local copy is
-   * then dropped, which is safe because the blob store has the snapshot. This method does nothing
-   * if the snapshot has been deleted.
+   * Records the handle of an uploaded snapshot, which is its location in the blob store. If this
+   * process is killed, the next one thus knows about the upload. The write is not synced, so a
+   * power loss may damage the entry. The local copy is then dropped, which is safe because the blob
+   * store has the snapshot. This method does nothing if the snapshot has been deleted.
    */
   public void recordHandle(SnapshotId id, SnapshotHandle handle) throws IOException {
     JournalEntry entry = entries.get(id);
@@ -149,7 +149,8 @@ public final class LocalSnapshots {
     JournalEntry uploaded = entry.uploaded(handle);
     if (entry.small() == null) {
       DurableFiles.replace(journalOf(entry.directory()), uploaded.seal());
-    } else if (handle.getInline().isEmpty()) { // an inline handle would only repeat the snapshot
+      // An inline handle contains the whole snapshot, which is already in the file.
+    } else if (handle.getInline().isEmpty()) {
       small.addHandle(id, entry.small(), handle);
     }
     entries.replace(id, entry, uploaded); // the snapshot may have been deleted by now

@@ -16,8 +16,8 @@ import java.util.List;
  * @param instance the task's index among its operator's tasks now
  * @param parallelism the operator's parallelism now
  * @param old all tasks that the operator had in the checkpoint, in the order of their instances
- * @param target the state directory, which must be missing or empty; a temporary directory for the
- *     old state is created beside it
+ * @param target the directory for the restored state, which must be empty or not exist yet; a
+ *     temporary directory for the old state is created beside it
  */
 public record RescaledTask(
     TaskRestorer.Cut cut,

@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * One record in a file of {@link SmallSnapshots}: either a snapshot, or the handle of a snapshot
- * that has been uploaded. In the file, each record is preceded by its length in 4 bytes.
+ * One record in a file of {@link SmallSnapshots}: either a snapshot or a handle. A handle is the
+ * location of an uploaded snapshot in the blob store. In the file, each record is preceded by its
+ * length in 4 bytes.
  *
  * @param content the content of the snapshot's file {@code task-state}, or the handle as protobuf
  */

@@ -21,16 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the small snapshots on this agent's disk. All snapshots of one attempt and checkpoint are
- * appended to the same file, so that one sync makes many of them durable:
+ * Stores the small snapshots on this agent's disk. All snapshots of one checkpoint and one attempt
+ * (a run of the job between restarts) are appended to the same file, so that one sync makes many of
+ * them durable. For checkpoint 31 and attempt 2, the file is:
  *
  * <pre>
  * snapshots/job-7/c31-a2.0.journal
  * </pre>
  *
- * <p>The last number counts the files of that checkpoint, because a new file is started after a
- * failed write. A file is deleted when none of its snapshots is needed any more. This class is
- * thread-safe.
+ * <p>The last number in the name is a sequence number. It is needed because a new file is started
+ * after a failed write. A file is deleted when none of its snapshots is needed any more. This class
+ * is thread-safe.
  */
 final class SmallSnapshots {
 
@@ -103,8 +104,8 @@ final class SmallSnapshots {
   }
 
   /**
-   * Appends the handle of an uploaded snapshot without a sync. The handle survives a kill of the
-   * process, but may be lost in a power failure.
+   * Appends the handle of an uploaded snapshot, which is its location in the blob store. The file
+   * is not synced. The handle survives a kill of the process, but may be lost in a power failure.
    */
   void addHandle(SnapshotId id, Place place, SnapshotHandle handle) throws IOException {
     Bytes bytes = Bytes.copyOf(handle.toByteArray());

@@ -5,7 +5,11 @@ import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.StoredSnapshot;
 
-/** Converts snapshot handles between their protobuf form and the storage module's form. */
+/**
+ * Converts snapshot handles between their protobuf form and the storage module's form.
+ *
+ * <p>A handle says where an uploaded snapshot is in the blob store.
+ */
 public final class SnapshotHandles {
 
   private SnapshotHandles() {}

@@ -14,7 +14,7 @@ public record SnapshotId(long jobId, long attempt, long checkpointId, int task) 
     }
   }
 
-  /** Returns a text for people, such as {@code job-7 attempt 2 checkpoint 31 task 4}. */
+  /** Returns a human-readable text, such as {@code job-7 attempt 2 checkpoint 31 task 4}. */
   @Override
   public String toString() {
     return "job-" + jobId + " attempt " + attempt + " checkpoint " + checkpointId + " task " + task;

@@ -32,8 +32,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles each snapshot once it is complete on this machine: writes its journal entry, reports
- * LOCAL, uploads it, and sends the ack. A snapshot takes these forms, in this order:
+ * Takes over each snapshot once it is complete on this machine. The pipeline records the snapshot
+ * in the local journal, and reports to the coordinators that it is durable on this disk. It then
+ * uploads the snapshot and sends the checkpoint ack. A snapshot takes these forms, in this order:
  *
  * <ol>
  *   <li>{@link PendingSnapshot} is the state as it was at the barrier, while the task continues.
@@ -41,17 +42,19 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link TaskSnapshot} adds the measurements, and is passed to {@link #taken}.
  *   <li>{@link JournalEntry} lets the next process of this agent find the snapshot.
  *   <li>{@link StoredSnapshot} is its location in the blob store. Later snapshots may build on it.
- *   <li>{@link SnapshotHandle} is that location in the ack, the log and the checkpoint's metadata.
+ *   <li>{@link SnapshotHandle}, or handle, is the form in which the ack, the Raft log and the
+ *       checkpoint's metadata hold that location.
  * </ol>
  *
  * <p>An incremental snapshot builds on an earlier checkpoint, called its base. The ack may refer
- * only to the segments of that base and to newly uploaded segments. An upload therefore waits until
- * a job view has named the base, which may happen after the barrier has arrived. When a view shows
- * that a checkpoint has ended, its uploads are cancelled and its snapshots are deleted.
+ * only to newly uploaded files and to the files of that base. An upload therefore waits until a job
+ * view has named the base. A job view is the message in which the leading coordinator tells the
+ * agents the current state of a job. It may arrive later than the barrier. When a view shows that a
+ * checkpoint has ended, its uploads are cancelled and its snapshots are deleted.
  *
  * <p>The threads that finish local snapshots call {@link #taken}. Unless noted otherwise, the other
- * methods must be called by the agent's thread, which owns the state. Deletions, and journal writes
- * after an upload, run on the worker pool.
+ * methods must be called by the agent's decision thread, which owns this object's state. The worker
+ * pool runs the deletions, and the journal writes that follow an upload.
  */
 public final class SnapshotPipeline {
 
@@ -167,7 +170,10 @@ public final class SnapshotPipeline {
     return local.oneOfEachJob();
   }
 
-  /** Returns the local snapshots of the newest completed checkpoint of each held job. */
+  /**
+   * Returns the local snapshots of held jobs, which are jobs whose tasks must not run for now. Only
+   * the snapshots of each job's newest completed checkpoint are listed.
+   */
   public List<KeptSnapshots> keptOfHeldJobs() {
     List<KeptSnapshots> kept = new ArrayList<>();
     for (JobView view : views.values()) {
@@ -233,8 +239,8 @@ public final class SnapshotPipeline {
   }
 
   /**
-   * Takes over a snapshot from an earlier process of this agent, whose ack has not reached the
-   * coordinators' log.
+   * Takes over a snapshot that an earlier process of this agent has taken. The snapshot's ack has
+   * not reached the coordinators' log.
    */
   private void resume(JournalEntry entry, JobView view) {
     SnapshotId id = entry.id();
@@ -305,10 +311,10 @@ public final class SnapshotPipeline {
   }
 
   /**
-   * Returns whether a snapshot's checkpoint or attempt has ended. Checkpoints may end in any order.
-   * A checkpoint up to the highest announced id has ended unless the view lists it as running. A
-   * checkpoint with a higher id has not ended; its barrier has merely arrived before the view that
-   * announces it.
+   * Returns whether the snapshot's checkpoint has ended, or the run of the job (attempt) that took
+   * it. Checkpoints may end in any order. A checkpoint up to the highest announced id has ended
+   * unless the view lists it as running. A checkpoint with a higher id has not ended; its barrier
+   * has merely arrived before the view that announces it.
    */
   private boolean isOver(SnapshotId id, JobView view) {
     long checkpoint = id.checkpointId();
@@ -361,7 +367,10 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** Starts an upload. This runs on a worker, because the failpoint may block. */
+  /**
+   * Starts an upload. This runs on a worker, because the failpoint, a hook for fault injection in
+   * tests, may block.
+   */
   private void uploadSoon(SnapshotId id, Upload upload, long baseCheckpoint) {
     Failpoint.BEFORE_UPLOAD.reached();
     agentThread.execute(

@@ -6,10 +6,16 @@ import java.time.Duration;
 /** Receives the progress of snapshots. Its methods are called on any thread and must not block. */
 public interface SnapshotReports {
 
-  /** Called when a snapshot is durable on this agent's disk and in its journal. */
+  /**
+   * Called when a snapshot is durable on this agent's disk and is recorded in the agent's journal
+   * of local snapshots.
+   */
   void local(SnapshotId id);
 
-  /** Called when this process takes over a snapshot of an earlier process, to upload or ack it. */
+  /**
+   * Called when this process takes over a snapshot that an earlier process of the agent has taken,
+   * in order to upload or acknowledge it.
+   */
   void resumed(SnapshotId id);
 
   /** Called when a snapshot is durable in the blob store. */

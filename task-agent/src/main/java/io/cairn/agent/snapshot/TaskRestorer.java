@@ -21,9 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restores the state of a task. It uses the local copy of the snapshot where the checksums match,
- * and downloads the rest from the blob store. If the blob store has lost the snapshot, it restores
- * the local copy alone. This class is thread-safe, and its methods block.
+ * Restores the state of a task. If this agent has a local copy of the snapshot, the restorer reuses
+ * those parts of it whose checksums match. It downloads the rest from the blob store. If the blob
+ * store has lost the snapshot, the state is restored from the local copy alone. This class is
+ * thread-safe, and its methods block.
  */
 public final class TaskRestorer {
 
@@ -49,7 +50,8 @@ public final class TaskRestorer {
    * Identifies the checkpoint to restore.
    *
    * @param jobId the job whose tasks restore it
-   * @param root the directory in the blob store to which the paths in its handles are relative
+   * @param root a directory in the blob store; the paths of the checkpoint's files are relative to
+   *     it
    * @param ofOtherJob whether another job took the checkpoint; no local copy is used then
    */
   public record Cut(long jobId, long checkpointId, String root, boolean ofOtherJob) {}
@@ -58,9 +60,10 @@ public final class TaskRestorer {
    * Writes the files of a snapshot into a directory.
    *
    * @param taskName the task's name, as {@code operator/instance}
-   * @param target the directory, which must be missing or empty
+   * @param target the directory, which must be empty or not exist yet
    * @return how many bytes came from the local copy, and how many from the blob store
-   * @throws IOException if neither has the intact snapshot; the message names the task and the file
+   * @throws IOException if the snapshot is intact neither locally nor in the blob store; the
+   *     message names the task and the file
    */
   public RestoreResult restore(Cut cut, int task, String taskName, StoredSnapshot from, Path target)
       throws IOException {
@@ -77,8 +80,8 @@ public final class TaskRestorer {
 
   /**
    * Restores a task whose operator had a different parallelism when the checkpoint was taken. If an
-   * old task's key groups overlap with those of the new task, its whole snapshot is downloaded.
-   * From the other old tasks, only the operator state is downloaded.
+   * old task's key groups overlap with those of the new task, the old task's whole snapshot is
+   * downloaded. From the other old tasks, only the operator state is downloaded.
    *
    * @return the number of bytes read from the blob store or a local copy
    * @throws io.cairn.storage.state.IncompatibleStateException if the old tasks' state cannot be
@@ -117,8 +120,8 @@ public final class TaskRestorer {
   private long restorePart(RescaledTask request, RescaledTask.OldTask old, Path part)
       throws IOException {
     Cut cut = request.cut();
-    // Key groups decide even for an operator without keys, because a sink stores its staged output
-    // in key groups.
+    // The overlap of key groups matters even for an operator without keys, because a sink stores
+    // its uncommitted output in key groups.
     if (!KeyGroups.overlap(old.keyGroups(), request.settings().range())) {
       operatorStates.restore(
           new RestoreRequest(cut.root(), old.name(), old.snapshot(), part, null));
@@ -144,7 +147,10 @@ public final class TaskRestorer {
     }
   }
 
-  /** Restores the local copy alone, which may be intact although the blob store's is not. */
+  /**
+   * Restores the local copy alone, which may be intact although the copy in the blob store is
+   * damaged.
+   */
   private Optional<RestoreResult> wholeCopy(Cut cut, int task, Path target) {
     JournalEntry entry =
         cut.ofOtherJob() ? null : local.find(cut.jobId(), cut.checkpointId(), task).orElse(null);
@@ -168,7 +174,7 @@ public final class TaskRestorer {
 
   /**
    * Returns the directory of a local copy. A small snapshot has none, and needs none: it is either
-   * inline in the handle or quick to download.
+   * contained in the checkpoint's metadata, or quick to download.
    */
   private static Optional<Path> usable(JournalEntry entry) {
     if (entry.small() != null) {

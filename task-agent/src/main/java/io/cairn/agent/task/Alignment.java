@@ -5,7 +5,8 @@ package io.cairn.agent.task;
  * arrived on all input channels.
  *
  * @param nanos the time from the first barrier to the last one
- * @param bytes the size of the records that the task read from other channels during that time
+ * @param bytes the size of the records that the task read during that time from the channels whose
+ *     barrier had not arrived yet
  * @param inFlightBytes the size in bytes of the in-flight records that an unaligned checkpoint
  *     stores in the snapshot
  */

@@ -7,21 +7,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Describes one attempt of a job: everything that an agent needs to know to run its tasks.
+ * Describes one attempt of a job: everything that an agent needs to know to run the job's tasks. An
+ * attempt is one run of the tasks of a job; each restart begins a new attempt with a higher number.
  *
  * @param clusterId the id of the cluster that runs the job; a local run without a cluster has an id
  *     of its own
- * @param restoredCheckpoint the checkpoint from which the state was restored, or 0 if there is none
- *     or if it belongs to another job
- * @param leavesTransactions whether sinks must leave the prepared transactions in the restored
- *     state uncommitted. They must do so if the job that prepared them is still running and will
- *     commit them itself.
+ * @param restoredCheckpoint the checkpoint from which the state was restored. It is 0 if no state
+ *     was restored, or if the checkpoint belongs to another job.
+ * @param leavesTransactions whether sinks must not commit the prepared transactions that they find
+ *     in the restored state. This is the case if the job that prepared the transactions is still
+ *     running and will commit them itself.
  * @param places the location of every task of the job, in task order
  * @param region the failover region that this attempt runs; the tasks of other regions start and
  *     stop independently
  * @param inherited what to do if the checkpoint contains a state that the job's code does not
  *     declare
- * @param formatLevel the cluster's format level; tasks write nothing that needs a higher level
+ * @param formatLevel the version of the data formats that the cluster currently uses; tasks write
+ *     nothing that needs a newer version
  * @param badRecords the bad-record policies that a user has set, by operator id; they override the
  *     policies in the job's code
  */

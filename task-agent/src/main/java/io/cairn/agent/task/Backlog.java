@@ -24,8 +24,8 @@ public final class Backlog {
    * A batch of in-flight records for one task of the chain.
    *
    * @param stage the task's position in the chain
-   * @param belongsHere selects the records that this task processes. It is needed because after a
-   *     rescale, every task restores the records of all of the operator's old tasks.
+   * @param belongsHere selects the records that this task processes. This filter is needed after a
+   *     rescale, because each new task then restores the records of all the operator's old tasks.
    */
   private record Batch<T>(
       int stage,

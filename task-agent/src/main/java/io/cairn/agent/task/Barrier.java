@@ -7,9 +7,9 @@ package io.cairn.agent.task;
  * @param checkpointId the checkpoint's id, which is positive
  * @param last whether this is the job's final checkpoint; operators then see the end of their input
  *     before they take their snapshots
- * @param halts whether processing stops at this barrier. Sources emit nothing after it, and a chain
- *     whose snapshot holds in-flight records reads nothing more. This flag is not serialized: every
- *     task learns it from the coordinator.
+ * @param halts whether processing stops at this barrier. If so, sources emit nothing after the
+ *     barrier. An operator chain also stops reading if its snapshot holds in-flight records. This
+ *     flag is not serialized: every task learns it from the coordinator.
  */
 public record Barrier(long checkpointId, boolean last, boolean halts) {
 

@@ -8,8 +8,8 @@ import java.util.SortedSet;
  *
  * <p>In an <em>aligned checkpoint</em>, the task stops reading a channel once it has read the
  * barrier from it. Such a channel is called <em>held</em>. When all channels are held, the task
- * takes its snapshot and reads all channels again. (K. M. Chandy, L. Lamport, 1985; in this form P.
- * Carbone et al., Lightweight Asynchronous Snapshots, 2015, algorithm 1.)
+ * takes its snapshot and reads all channels again. The idea is from K. M. Chandy and L. Lamport
+ * (1985). This form is algorithm 1 in P. Carbone et al., Lightweight Asynchronous Snapshots (2015).
  *
  * <p>In an <em>unaligned checkpoint</em>, a barrier counts as soon as it has arrived, even if
  * unread records are queued before it. These in-flight records are stored in the snapshot. (P.
@@ -20,7 +20,7 @@ import java.util.SortedSet;
  * can never complete, so its alignment is abandoned.
  *
  * <p>This class only keeps track of barriers, and {@link InputHead} acts on its decisions. Only the
- * chain's thread may use it.
+ * task's thread may use this class.
  */
 final class BarrierAligner {
   private final int channels;
@@ -53,7 +53,10 @@ final class BarrierAligner {
     this.unaligned = new BitSet(channels);
   }
 
-  /** Registers a barrier that the task has read, after all records before it in the channel. */
+  /**
+   * Registers a barrier that the task has read. The task has thus also read all records that
+   * precede the barrier in its channel.
+   */
   Decision barrier(int channel, long checkpointId) {
     return barrier(channel, checkpointId, held);
   }
@@ -99,14 +102,17 @@ final class BarrierAligner {
     return held.get(channel);
   }
 
-  /** Returns whether this checkpoint's barrier is registered for the channel, read or not. */
+  /**
+   * Returns whether this checkpoint's barrier is registered for the channel, whether or not the
+   * task has read it.
+   */
   boolean hasArrived(int channel, long checkpointId) {
     return aligning == checkpointId && (held.get(channel) || unread.get(channel));
   }
 
   /**
-   * Returns whether the channel's barrier was still unread at the last snapshot. If so, the unread
-   * records before that barrier are in-flight records.
+   * Returns whether the channel's barrier was still unread when the last snapshot was taken. If so,
+   * the unread records before that barrier are in-flight records.
    */
   boolean hasInFlightRecords(int channel) {
     return unaligned.get(channel);

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * passes the records through the user code, and collects the output. At a barrier it takes the
  * snapshots of the chain's tasks.
  *
- * <p>The machine has no thread and no clock, and it never waits. Its caller delivers the input,
- * passes in the current time and calls {@link #step}. In an agent the caller is the chain's thread.
- * The simulator runs the same machine in virtual time. Only one thread may use a machine.
+ * <p>This class is a state machine. It has no thread and no clock, and it never waits. Its caller
+ * delivers the input, passes in the current time and calls {@link #step}. In an agent the caller is
+ * the chain's thread. The simulator runs the same machine in virtual time. Only one thread may use
+ * a machine.
  *
  * <p>A <em>stage</em> is one task of the chain; stage 0 receives the input. A <em>port</em> is the
  * number of one of the chain's input or output channels. If user code throws, the methods that run
@@ -43,7 +44,7 @@ public final class ChainMachine {
 
   /**
    * Whether the chain has stopped reading. The unread records are in the chain's last snapshot, and
-   * the attempt that restores that snapshot processes them.
+   * are processed when the job restarts from that snapshot.
    */
   private boolean halted;
 
@@ -64,7 +65,7 @@ public final class ChainMachine {
   }
 
   /**
-   * The restored input and the outputs of a chain.
+   * The two ends of a chain: the input that it has restored, and its outputs.
    *
    * @param backlog the restored in-flight records, which are processed before any other input
    */
@@ -112,9 +113,9 @@ public final class ChainMachine {
    * @param isBroadcast whether every instance of the operator receives all records of the stream.
    *     The watermark of such a stream is ignored. Its barriers are always aligned, so that all
    *     instances have processed the same records at each checkpoint.
-   * @param aheadMillis the limit for watermark alignment: the channel is not read while its
-   *     watermark is more than this far ahead of the slowest channel's watermark. {@link
-   *     Long#MAX_VALUE} means no limit.
+   * @param aheadMillis the limit for watermark alignment. The channel is not read while its
+   *     watermark leads that of the slowest channel by more than this limit. {@link Long#MAX_VALUE}
+   *     means no limit.
    */
   public record Role(boolean isSecond, boolean isBroadcast, long aheadMillis) {
     static final Role ONLY = new Role(false, false, Long.MAX_VALUE);
@@ -160,9 +161,10 @@ public final class ChainMachine {
     }
     head.running();
     if (input == null) {
-      // A source's chain has a backlog only if one of its operators used to run in another chain.
-      // The whole backlog is processed now, because a source takes its snapshot as soon as it is
-      // triggered and does not wait for the backlog.
+      // A chain that begins with a source has restored in-flight records (a backlog) only if one of
+      // its operators ran in another chain before the restart. The whole backlog is processed now,
+      // because a source takes its snapshot as soon as it is triggered and does not wait for the
+      // backlog.
       readBacklog(Integer.MAX_VALUE, () -> false);
     }
   }
@@ -226,7 +228,8 @@ public final class ChainMachine {
       int most = Math.min(budget, first.room());
       boolean more = !halted;
       if (halted) {
-        // Read nothing. The attempt that restores the last snapshot processes the unread records.
+        // Read nothing. The unread records are processed when the job restarts from the last
+        // snapshot.
       } else if (first.isDue()) {
         fireDue(first);
       } else if (backlog.isEmpty()) {
@@ -262,7 +265,10 @@ public final class ChainMachine {
     return time.report(head.slowestSplit());
   }
 
-  /** Returns whether the buffer holds only a barrier, possibly after a watermark or idle marker. */
+  /**
+   * Returns whether the buffer holds a barrier and no records. A watermark or an idle marker may
+   * precede the barrier.
+   */
   public static boolean isBarrier(ChannelBuffer buffer) {
     return Elements.isBarrier(buffer);
   }
@@ -290,9 +296,8 @@ public final class ChainMachine {
   private void readBacklog(int budget, BooleanSupplier blocked) throws TaskException {
     try {
       backlog.work(budget, stages, chain, blocked);
-      // A record could not be deserialized, or user code threw. Backlog has already blamed the
-      // right
-      // task in the second case.
+      // A record could not be deserialized, or user code threw. In the second case, Backlog has
+      // already recorded which task failed.
     } catch (Throwable e) {
       throw chain.blame().of(stages.get(0).task(), e);
     }

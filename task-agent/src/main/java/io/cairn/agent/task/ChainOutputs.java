@@ -27,8 +27,9 @@ public final class ChainOutputs {
   private static final long WATERMARK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   /**
-   * The minimum interval between watermarks, per channel of the chain. A chain with more than 1,000
-   * channels thus sends watermarks less often, so that they cost at most 5,000 buffers a second.
+   * The minimum interval between two watermarks is this time multiplied by the number of the
+   * chain's channels. A chain with more than 1,000 channels thus sends watermarks less often, so
+   * that they cost at most 5,000 buffers a second.
    */
   private static final long WATERMARK_NANOS_PER_CHANNEL = WATERMARK_EVERY_NANOS / 1_000;
 
@@ -60,7 +61,8 @@ public final class ChainOutputs {
     /**
      * Reserves memory for a buffer that waits for credit. If too much is reserved, this call blocks
      * until {@link ChainOutputs#credited} has sent some buffers. Blocking is the only option,
-     * because the call is made in the middle of a record, where the chain cannot end its step.
+     * because the call is made while user code is processing a record, and the chain cannot return
+     * to its main loop at that point.
      */
     void take(int bytes) throws ChannelException, InterruptedException;
 
@@ -80,8 +82,8 @@ public final class ChainOutputs {
   /**
    * Creates the outputs of a chain in a cluster that may still have agents of an older release.
    *
-   * @param formatLevel the cluster's format level, which determines whether a large record may be
-   *     sent in pieces
+   * @param formatLevel the version of the data formats that the cluster currently uses; it
+   *     determines whether a large record may be sent in pieces
    */
   public ChainOutputs(Room room, int channels, int formatLevel) {
     this.room = room;
@@ -92,7 +94,10 @@ public final class ChainOutputs {
             Math.min(ChannelLimits.BUFFER_BYTES, COLLECTED_BYTES / Math.max(1, channels)));
   }
 
-  /** Adds a channel. Channels get port numbers in the order in which they are added, from 0. */
+  /**
+   * Adds a channel, and returns the port that writes to it. Ports are numbered in the order in
+   * which they are added, from 0.
+   */
   public OutputPort open(OutputChannel channel) {
     OutputPort port = new OutputPort(channel, this);
     ports.add(port);
@@ -123,8 +128,8 @@ public final class ChainOutputs {
    * Sets the chain's output watermark and idle status. They are sent after all records that have
    * been emitted so far.
    *
-   * @param idle the time as of which the chain is idle, or a special value of {@link
-   *     WatermarkValues}
+   * @param idle the wall-clock time at which the chain's input was last known to be empty, or a
+   *     special value of {@link WatermarkValues}
    */
   void time(long reached, long idle, long atNanos) {
     boolean advances = WatermarkValues.isKnown(reached) && reached > time;
@@ -148,8 +153,9 @@ public final class ChainOutputs {
   }
 
   /**
-   * Returns the time as of which the chain is idle, in the form in which channels carry it. Returns
-   * {@link WatermarkValues#ACTIVE} if no idle marker is to be sent.
+   * Returns the value for an idle marker, which is the wall-clock time at which the chain's input
+   * was last known to be empty. Returns {@link WatermarkValues#ACTIVE} if no idle marker is to be
+   * sent.
    */
   long idleAsOf() {
     return idleAsOf == WatermarkValues.UNTIL_FURTHER_NOTICE ? WatermarkValues.ACTIVE : idleAsOf;
@@ -162,7 +168,9 @@ public final class ChainOutputs {
     return waiting > 0 || pausing > 0;
   }
 
-  /** Pauses the chain for a port that has sent all its buffers and has little credit left. */
+  /**
+   * Pauses the chain because one of its ports has sent all its buffers and has little credit left.
+   */
   void pauses() {
     pausing++;
   }
@@ -172,9 +180,10 @@ public final class ChainOutputs {
   }
 
   /**
-   * Checks that a record that is too large for one buffer can be sent in pieces.
+   * Checks whether it is possible to send a record in pieces. This is needed for a record that is
+   * too large for one buffer.
    *
-   * @throws IllegalArgumentException if the cluster's format level is too low for pieces, or the
+   * @throws IllegalArgumentException if the cluster's format level is too low for pieces, or if the
    *     record exceeds the maximum size
    */
   void checkInPieces(int bytes) {

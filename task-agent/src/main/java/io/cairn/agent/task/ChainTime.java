@@ -6,13 +6,16 @@ import java.util.List;
 
 /**
  * Tracks the watermark of an operator chain. The input watermark comes from the chain's source, or
- * is combined from the watermarks of its input channels. This class gives it to the first operator
- * and then forwards it to the chain's outputs. In a job without event time, the watermark stays
- * unknown. Only the chain's thread may use this class.
+ * is combined from the watermarks of its input channels. This class gives the watermark to the
+ * chain's first operator and then forwards it to the chain's outputs. In a job without event time,
+ * the watermark stays unknown. Only the chain's thread may use this class.
  *
- * <p>This class stores nothing in checkpoints. Only {@link GroupTimes} and {@link SourceTime} do.
- * After a restore, each source sends its watermark again, and the chain reads it after the restored
- * in-flight records.
+ * <p>This class stores nothing in checkpoints. Only {@link GroupTimes} and {@link SourceTime} store
+ * watermarks there. After a restore, each source sends its watermark again. The chain reads that
+ * watermark once it has processed the restored in-flight records.
+ *
+ * <p>An idle sender reports the wall-clock time at which it last found nothing to read. The sender
+ * is said to be idle <em>as of</em> that time.
  */
 final class ChainTime {
   private final TaskCode first;
@@ -123,8 +126,8 @@ final class ChainTime {
 
   /**
    * Returns how many milliseconds a channel's watermark is ahead of that of the slowest active
-   * channel, or 0 if either watermark is unknown. An idle channel never counts as ahead, because
-   * the chain must keep reading its idle markers.
+   * channel. Returns 0 if either watermark is unknown. An idle channel never counts as ahead,
+   * because the chain must keep reading its idle markers.
    */
   long ahead(int port) {
     ReportedWatermark sender = ports.get(port);
@@ -138,7 +141,7 @@ final class ChainTime {
    * Returns the watermark for monitoring. Any thread may call this method, and the result may be
    * slightly stale.
    *
-   * @param split the split of the chain's source that holds the watermark back
+   * @param split the name of the source split that holds the watermark back
    */
   ChainWatermark report(String split) {
     boolean idle = idleAsOf != WatermarkValues.ACTIVE;

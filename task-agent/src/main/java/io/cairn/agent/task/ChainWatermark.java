@@ -1,7 +1,8 @@
 package io.cairn.agent.task;
 
 /**
- * The watermark of an operator chain and the input that holds it back, for monitoring.
+ * Monitoring data about an operator chain: its watermark, and the input that holds this watermark
+ * back.
  *
  * @param millis the watermark, in milliseconds since 1970. {@link Long#MIN_VALUE} means that there
  *     is no watermark yet. {@code Long.MIN_VALUE + 1} means that the chain is idle and has no
@@ -12,8 +13,8 @@ package io.cairn.agent.task;
  *     or the source does not name its splits
  * @param idle whether all input of the chain is idle
  * @param maxAheadMillis how far the job allows a timestamp to be ahead of the wall clock. {@link
- *     Long#MAX_VALUE} means that there is no limit, or that the chain begins with a sink, which
- *     does not know the limit.
+ *     Long#MAX_VALUE} means that there is no limit. That value is also used if the chain begins
+ *     with a sink, because a sink does not know the limit.
  */
 public record ChainWatermark(
     long millis, int port, String split, boolean idle, long maxAheadMillis) {

@@ -9,9 +9,9 @@ import java.util.TreeSet;
  * The checkpoints that are running, according to the coordinator's latest message. This class is
  * immutable.
  *
- * @param highestKnown the highest checkpoint id that any coordinator has mentioned. The state of a
- *     higher checkpoint is unknown, because its barrier may arrive before the coordinator's
- *     message.
+ * @param highestKnown the highest checkpoint id that any coordinator has mentioned. A checkpoint
+ *     with a higher id may or may not be running, because its barrier can reach a task before the
+ *     coordinator's message does.
  * @param running the ids of the running checkpoints
  */
 public record CheckpointView(long highestKnown, SortedSet<Long> running) {

@@ -28,8 +28,8 @@ public final class EdgeWriter<T> {
   /**
    * Returns a writer that sends each record to the task that owns the record's key.
    *
-   * @param ports one port for each instance of the receiving operator, in instance order; the other
-   *     factory methods expect the same
+   * @param ports the output channels, one for each instance of the receiving operator, in instance
+   *     order; the other factory methods expect the same list
    */
   public static <T> EdgeWriter<T> byKey(List<OutputPort> ports, KeyAddress<T, ?> keys) {
     return new EdgeWriter<>(ports, keys, false, 0, 0);

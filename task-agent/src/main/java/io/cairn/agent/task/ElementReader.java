@@ -23,7 +23,7 @@ final class ElementReader {
     RECORD,
     BARRIER,
     TIME,
-    /** An idle marker, which holds the time as of which the sender is idle. */
+    /** An idle marker, which holds the time at which the sender last found nothing to read. */
     IDLE,
     /** The header before one piece of a large record. */
     PIECE
@@ -50,8 +50,8 @@ final class ElementReader {
   }
 
   /**
-   * Starts to read the next element and returns its type. For a record, the caller then
-   * deserializes it from {@link #input} and calls {@link #endRecord}.
+   * Starts to read the next element and returns its type. If the element is a record, the caller
+   * then deserializes it from {@link #input} and calls {@link #endRecord}.
    */
   Kind next() throws IOException {
     int header = readLength();
@@ -129,8 +129,8 @@ final class ElementReader {
    * Reads the idle marker that directly follows a watermark, if there is one. The two must be
    * handled together, because the watermark alone would mark the sender as active.
    *
-   * @return the time as of which the sender is idle, or {@link WatermarkValues#ACTIVE} if no idle
-   *     marker follows
+   * @return the time in the idle marker, or {@link WatermarkValues#ACTIVE} if no idle marker
+   *     follows
    */
   long idlenessAfterTime() throws IOException {
     int end = position + Elements.BARRIER_BYTES;

@@ -17,11 +17,11 @@ import io.cairn.agent.channel.ChannelLimits;
  * 1     final barrier     the id of the job's last checkpoint
  * 2     watermark         milliseconds since 1970, or one of the {@link WatermarkValues}
  * 3     piece header      the number of bytes of the record that remain, including this piece
- * 4     idle marker       the time as of which the sender is idle, in milliseconds since 1970
+ * 4     idle marker       when the sender last found nothing to read, in milliseconds since 1970
  * </pre>
  *
- * <p>Idle markers exist from format level 7 on. A watermark that is not followed by an idle marker
- * makes the sender active again.
+ * <p>Idle markers are sent only once the cluster's format level (the version of its data formats)
+ * is at least 7. A watermark that is not followed by an idle marker makes the sender active again.
  *
  * <p>A record that is too large for one buffer is sent in pieces, one per buffer. Each piece has a
  * piece header and is then encoded like a record. Only watermarks and idle markers may appear
@@ -45,7 +45,10 @@ final class Elements {
    */
   static final int PIECE_BYTES = 256 << 10;
 
-  /** The maximum size of a record. The receiver holds it in memory twice while deserializing it. */
+  /**
+   * The maximum size of a record. The receiver holds two copies of the record in memory while
+   * deserializing it.
+   */
   static final int MAX_BYTES_IN_PIECES = 64 << 20;
 
   /** The maximum size of the variable-length integer at the start of an element. */
@@ -56,7 +59,10 @@ final class Elements {
 
   private Elements() {}
 
-  /** Returns whether the buffer holds only a barrier, possibly after a watermark or idle marker. */
+  /**
+   * Returns whether the buffer holds a barrier and no records. A watermark or an idle marker may
+   * precede the barrier.
+   */
   static boolean isBarrier(ChannelBuffer buffer) {
     int at = buffer.length() - BARRIER_BYTES;
     byte[] bytes = buffer.bytes();

@@ -4,17 +4,17 @@ import io.cairn.api.Watermarks;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which timestamps of a source task are too far ahead of the wall clock to advance the
- * watermark. Only the task's thread may use this class.
+ * Decides which timestamps of a source task must not advance the watermark, because they are too
+ * far ahead of the wall clock. Only the task's thread may use this class.
  *
  * <p>One wrong date must not advance the watermark, because all later records would then be late.
  * But a job that generates or replays future dates has no other timestamps, and its watermark must
  * advance. To tell the two cases apart, this class uses two terms. A timestamp is <em>sane</em> if
- * it is at most the job's limit ahead of the wall clock. A <em>run</em> is a series of timestamps
- * beyond that limit with no sane timestamp in between.
+ * it is not further ahead of the wall clock than a limit that the job configures. A <em>run</em> is
+ * a series of timestamps beyond that limit with no sane timestamp in between.
  *
- * <p>Unless the job has set a firm limit, a run is trusted, and then advances the watermark, when
- * all of these conditions hold:
+ * <p>A <em>trusted</em> run advances the watermark. If the job has declared its limit to be firm,
+ * no run is ever trusted. Otherwise a run becomes trusted when all of these conditions hold:
  *
  * <ul>
  *   <li>Its timestamps increase.
@@ -36,8 +36,8 @@ final class FutureTimestamps {
   private static final long LEAP_MILLIS = TimeUnit.DAYS.toMillis(400);
 
   /**
-   * A run is judged once it has lasted this long, or has advanced {@link #PROBATION_ADVANCES}
-   * times.
+   * A run is judged once it has lasted this long, or once its timestamps have increased {@link
+   * #PROBATION_ADVANCES} times.
    */
   private static final long PROBATION_MILLIS = 10_000;
 
@@ -45,7 +45,7 @@ final class FutureTimestamps {
 
   /**
    * How many times a run's timestamps must increase before the run is trusted, if the source has
-   * never seen a sane timestamp. Otherwise {@link #ADVANCES_AFTER_SANE} applies.
+   * never seen a sane timestamp. If the source has seen one, {@link #ADVANCES_AFTER_SANE} applies.
    */
   private static final int ADVANCES_ALONE = 2;
 
@@ -53,7 +53,8 @@ final class FutureTimestamps {
 
   /**
    * A run counts as continuing the sane timestamps if it begins at most this many steps after the
-   * newest sane timestamp. A step is the mean increase between the run's timestamps.
+   * newest sane timestamp. A step here is the mean increase from one of the run's timestamps to the
+   * next.
    */
   private static final int STEPS_OF_A_GAP = 4;
 
@@ -93,7 +94,8 @@ final class FutureTimestamps {
   }
 
   /**
-   * Judges the current run and updates the limit, at the start of a step of the chain.
+   * Judges the current run and updates the limit. It is called at the start of each iteration of
+   * the task's main loop.
    *
    * @param nowMillis the time of a monotonic clock
    * @return whether the current {@link #run} has just become trusted

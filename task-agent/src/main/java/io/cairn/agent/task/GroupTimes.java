@@ -15,8 +15,8 @@ import java.util.List;
  * watermarks, so that a restore does not change which records are late.
  *
  * <p>After a rescale, a task may own key groups from several earlier tasks that had different
- * watermarks. Each key group then continues from the watermark of its earlier owner. Timers fire by
- * the lowest of these watermarks.
+ * watermarks. Each key group then continues from the watermark of its earlier owner. The lowest of
+ * these watermarks decides when timers fire.
  *
  * <p>The watermarks are stored as a list in the operator state, and every task restores the lists
  * of all tasks. The list has one element for each range of key groups with the same watermark. An
@@ -69,11 +69,12 @@ final class GroupTimes {
   }
 
   /**
-   * Rewinds the restored watermarks that are beyond a limit. This must happen before any new
-   * watermark arrives.
+   * Rewinds the restored watermarks that are later than {@code limit}. This must happen before any
+   * new watermark arrives.
    *
-   * <p>A watermark is rewound only to one window length ahead of the wall clock. The reason is that
-   * any window that began before now may already have been emitted, and must stay closed.
+   * <p>A rewound watermark is set to the wall-clock time plus one window length, and no earlier.
+   * The reason is that any window that began before now may already have been emitted, and must
+   * stay closed.
    */
   void rewind(long limit, long wallMillis, Duration windowLength) {
     for (int group = 0; group < before.length; group++) {
@@ -92,12 +93,15 @@ final class GroupTimes {
     time = Math.max(time, millis);
   }
 
-  /** Returns the task's watermark, by which event-time timers fire. */
+  /** Returns the task's watermark, which decides when event-time timers fire. */
   long time() {
     return time;
   }
 
-  /** Returns the watermark of a key group. Older records of that key group are late. */
+  /**
+   * Returns the watermark of a key group. A record of that key group is late if it is older than
+   * this watermark.
+   */
   long of(int keyGroup) {
     return Math.max(time, before[keyGroup - range.first()]);
   }

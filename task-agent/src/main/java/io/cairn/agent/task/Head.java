@@ -1,8 +1,9 @@
 package io.cairn.agent.task;
 
 /**
- * Supplies an operator chain with records and decides when the chain takes a snapshot. {@link
- * SourceHead} polls a source, and {@link InputHead} reads input channels.
+ * The input end of an operator chain. A head supplies the chain with records and decides when the
+ * chain takes a snapshot. {@link SourceHead} polls a source, and {@link InputHead} reads input
+ * channels.
  */
 interface Head {
 
@@ -10,7 +11,7 @@ interface Head {
   default void running() {}
 
   /**
-   * Notifies the head that a step of the chain begins.
+   * Notifies the head that the chain begins a step, which is one iteration of its main loop.
    *
    * @param now the current time, as for {@link #work}
    * @param wallMillis the wall-clock time, in milliseconds since 1970
@@ -39,7 +40,7 @@ interface Head {
   default void tryUnalignedSnapshot(long now) throws Exception {}
 
   /**
-   * Returns the number of nanoseconds until the next alignment timeout, when {@link
+   * Returns the number of nanoseconds until the next alignment timeout. At that time, {@link
    * #tryUnalignedSnapshot} may have work even if no input arrives.
    */
   default long alignmentTimeoutInNanos(long now) {
@@ -48,15 +49,15 @@ interface Head {
 
   /**
    * Returns whether the next checkpoint has become unaligned. Every buffer should then wake the
-   * chain, because it may hold a barrier.
+   * chain, because the buffer may hold a barrier.
    */
   default boolean isUnaligned() {
     return false;
   }
 
   /**
-   * Returns whether the attempt stops at this checkpoint. The next attempt then restores it and
-   * processes its in-flight records.
+   * Returns whether processing stops at this checkpoint. The restarted job then restores the
+   * checkpoint and processes its in-flight records.
    */
   default boolean haltsAt(long checkpointId) {
     return false;
@@ -70,7 +71,7 @@ interface Head {
     return "";
   }
 
-  /** Returns how many barriers must arrive before the chain should be woken. */
+  /** Returns how many barriers must arrive before the chain's thread should be woken. */
   default int barriersWanted() {
     return 1;
   }

@@ -14,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Implements a list of {@link OperatorState} for user code. The elements are held in memory as
- * objects, and are serialized into the task's operator state store before each snapshot.
+ * Implements {@link OperatorState}, a list in which user code keeps non-keyed state. The elements
+ * are held in memory as objects, and are serialized into the task's operator state store before
+ * each snapshot.
  */
 final class HeldList<V> implements OperatorState<V> {
   private final String name;

@@ -4,9 +4,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Estimates the current event time of a split that receives no records. The estimate starts at the
- * newest record's timestamp and advances with processing time. It is held back by the longest delay
- * with which a record has recently arrived. Only records that arrived while the source was waiting
- * for input count towards that delay. Only the task's thread may use this class.
+ * newest record's timestamp and advances with processing time. To be safe, the estimate allows for
+ * the longest delay that any record has recently had on its way to the source. Only records that
+ * arrived while the source was waiting for input count towards that delay. Only the task's thread
+ * may use this class.
  *
  * <p>The estimate uses only differences between readings of a monotonic clock. So a wrong wall
  * clock has no effect, and if a user feeds in old records, the watermark stays near their dates.
@@ -60,8 +61,8 @@ final class IdleClock {
   }
 
   /**
-   * Returns the oldest timestamp that a record is expected to have if it is written when the
-   * monotonic clock shows the given time.
+   * Returns the estimated event time at the given reading of the monotonic clock. A record that is
+   * written at that moment is expected to have this timestamp or a later one.
    */
   long eventTimeAt(long millis) {
     // Without a measured delay, the last record's delay is used. It is an upper bound, because that

@@ -47,7 +47,10 @@ final class Immutability {
     return FOUND.get(type);
   }
 
-  /** Returns the class of a component, or that of its value if it is an {@code Optional}. */
+  /**
+   * Returns the declared class of a field of a Java record. If the field is an {@code Optional},
+   * returns the class of the value inside it.
+   */
   private static Class<?> heldBy(RecordComponent component) {
     return component.getType() == Optional.class
             && component.getGenericType() instanceof ParameterizedType optional
@@ -64,7 +67,8 @@ final class Immutability {
       // The non-final classes, such as Clock, may have mutable subclasses.
       return Modifier.isFinal(type.getModifiers());
     }
-    if (!type.isRecord() || depth == MAX_DEPTH) { // A record type may be recursive.
+    // The depth is limited because a Java record may contain its own type.
+    if (!type.isRecord() || depth == MAX_DEPTH) {
       return false;
     }
     for (RecordComponent component : type.getRecordComponents()) {

@@ -18,8 +18,8 @@ import java.util.List;
  * After a restore, that task processes them before any other input.
  *
  * <p>In version 1, the serialized form is the version (1 byte), the {@link Origin}, and then the
- * records in the format of {@link Elements}. Version 2 adds the number of the input (1 byte) after
- * the version. It is written only if that number is not 0.
+ * records in the format of {@link Elements}. Version 2 inserts {@link Origin#input} (1 byte) after
+ * the version byte. Version 2 is written only if that value is not 0.
  */
 public record InFlightRecords(Origin origin, ChannelBuffer records) {
   private static final byte VERSION = 1;
@@ -36,16 +36,17 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
 
   /**
    * Identifies the channel in which the records were queued. The serialized form is the instance (4
-   * bytes), the operator and the schema. Each string is a length (2 bytes) and modified UTF-8.
+   * bytes), the operator and the schema. Each string is encoded as its length (2 bytes), followed
+   * by its text in modified UTF-8.
    *
    * @param instance the instance of the receiving operator
    * @param operator the id of the sending operator
    * @param schema the schema of the records' serializer
    * @param input 1 for the second input of an operator with two inputs, and 0 otherwise. The
-   *     operator id does not tell them apart, because both inputs may be the same stream.
+   *     sender's id does not tell the two inputs apart, because both inputs may be the same stream.
    */
   public record Origin(int instance, String operator, String schema, int input) {
-    /** Creates the origin of records of an operator's first or only input. */
+    /** Creates the origin for records that arrived on an operator's first or only input. */
     public Origin(int instance, String operator, String schema) {
       this(instance, operator, schema, 0);
     }

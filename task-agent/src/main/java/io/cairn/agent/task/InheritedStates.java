@@ -9,12 +9,12 @@ import java.util.SortedSet;
 
 /**
  * Decides what happens if a checkpoint contains a state that the new version of a job no longer
- * declares. The new version may have renamed that state. It would then start with an empty state,
- * and the user would not notice the loss. So the restore is refused unless the user has asked to
- * drop the old state.
+ * declares. The new version may have renamed that state. The job would then start with an empty
+ * state, and the user would not notice the loss. So the restore is refused unless the user has
+ * asked to drop the old state.
  *
- * @param checked whether the code must declare all restored states; false for code that has run
- *     before, which is never refused
+ * @param checked whether the code must declare all restored states. It is false if the job restarts
+ *     with unchanged code; such a restore is never refused.
  * @param dropped the states that the user has asked to drop, each as {@code operator/state}
  */
 public record InheritedStates(boolean checked, Set<String> dropped) {
@@ -27,8 +27,8 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
   }
 
   /**
-   * Deletes the operator's states that the user has asked to drop. This happens before the code is
-   * opened, so that the code can declare a new state with the same name.
+   * Deletes those states of the operator that the user has asked to drop. This happens before the
+   * operator's code is opened, so that the code can declare a new state with the same name.
    *
    * @return one message for the user about each state that was to be dropped
    */

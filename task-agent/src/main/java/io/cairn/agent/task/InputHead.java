@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  * Reads the input channels of an operator chain and passes the records to its first task. When a
  * checkpoint's barrier has arrived on all channels, it makes the chain take its snapshots. {@link
  * BarrierAligner} has the rules for aligned and unaligned checkpoints.
+ *
+ * <p>Each input channel has a <em>port</em>, which queues the channel's unread buffers. A port is
+ * <em>held</em> when its barrier has been read and the task waits for the barriers of the other
+ * ports. A port is <em>paused</em> when its watermark is too far ahead of the other ports'
+ * watermarks. In both cases the port is not read.
  */
 final class InputHead implements Head {
   private final int task;
@@ -44,7 +49,7 @@ final class InputHead implements Head {
   /** Whether a port may be paused because its watermark is too far ahead of the others. */
   private boolean anyAhead;
 
-  /** The checkpoint at which this attempt stops, or 0 if there is none. */
+  /** The checkpoint at which the chain stops processing, or 0 if there is none. */
   private long haltsAt;
 
   private @Nullable InputPort<?> current;
@@ -55,7 +60,7 @@ final class InputHead implements Head {
   /**
    * The parts of the chain that a {@link Head} works with.
    *
-   * @param task the number of the chain's first task in the job
+   * @param task the job-wide number of the chain's first task
    */
   record Place(int task, Chain chain, ChainOutputs outputs, ChainTime time, Cutter cutter) {}
 
@@ -135,10 +140,11 @@ final class InputHead implements Head {
   }
 
   /**
-   * Returns 1 before an alignment, and the number of missing barriers during one. So only the first
-   * and the last barrier wake the chain. In an all-to-all exchange every sender sends a barrier,
-   * and each needless wake-up would take processor time from the senders that have yet to send
-   * theirs.
+   * Returns how many barriers must arrive before the chain's thread is woken. That is 1 before an
+   * alignment has begun. During an alignment, it is the number of missing barriers. So only the
+   * first and the last barrier wake the chain. In an all-to-all exchange every sender sends a
+   * barrier, and each needless wake-up would take processor time from the senders that have yet to
+   * send theirs.
    */
   @Override
   public int barriersWanted() {
@@ -146,8 +152,9 @@ final class InputHead implements Head {
   }
 
   /**
-   * Continues to read a port's current buffer. Reading stops at the end of the buffer, at a barrier
-   * that holds the port, when the budget is used up, or when the output is blocked.
+   * Continues to read a port's current buffer. Reading stops at the end of the buffer, or at a
+   * barrier that makes the port held. It also stops when {@code budget} records have been
+   * processed, or when the output is blocked.
    *
    * @return the remaining budget
    */
@@ -177,7 +184,8 @@ final class InputHead implements Head {
           leave(port);
           return left;
         }
-        // A snapshot takes time, so the step ends and the caller reads the clock again.
+        // A snapshot takes time. So no more records are read in this call, and the caller reads the
+        // clock again.
         left = decision == BarrierAligner.Decision.TAKE ? 0 : left;
       }
     }

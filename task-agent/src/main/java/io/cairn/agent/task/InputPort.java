@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the buffers that have arrived on one input channel of a chain and have not been read
- * completely. {@link InputHead} has one port for each channel.
+ * Holds the buffers that have arrived on one input channel of an operator chain and have not been
+ * read completely. {@link InputHead} has one port for each channel.
  */
 final class InputPort<T> {
   private final InputChannel channel;
@@ -34,8 +34,8 @@ final class InputPort<T> {
   private boolean queued;
 
   /**
-   * The number of leading buffers that are known not to hold the barrier of the checkpoint {@link
-   * #searchedFor}.
+   * How many buffers at the front of the queue have been searched without finding the barrier of
+   * the checkpoint {@link #searchedFor}.
    */
   private int searched;
 
@@ -120,7 +120,10 @@ final class InputPort<T> {
     position = at;
   }
 
-  /** Removes the first buffer, which has been read completely, and returns its credit. */
+  /**
+   * Removes the first buffer, which has been read completely, and gives its credit back to the
+   * sender.
+   */
   void end() {
     position = 0;
     searched = Math.max(0, searched - 1);
@@ -179,8 +182,9 @@ final class InputPort<T> {
   }
 
   /**
-   * Copies the unread records before a barrier into {@code all}. {@link #holdsBarrier} must have
-   * found that barrier. The records also stay in this port, and are processed as usual.
+   * Finds the unread records that precede the checkpoint's barrier, and copies them into {@code
+   * all}. {@link #holdsBarrier} must have found that barrier. The records also stay in this port,
+   * and are processed as usual.
    */
   void copyInFlightRecords(long checkpointId, ElementReader lookahead, List<InFlightRecords> all)
       throws IOException {

@@ -35,7 +35,9 @@ public final class KeyAddress<T, K> {
     return keyBy.selector().apply(record);
   }
 
-  /** Serializes a key. {@link #bytes}, {@link #length} and {@link #keyGroup} then describe it. */
+  /**
+   * Serializes a key. {@link #bytes}, {@link #length} and {@link #keyGroup} then describe that key.
+   */
   void take(K key) throws IOException {
     encoder.encode(key);
     keyGroup = KeyGroups.ofKey(encoder.bytes(), encoder.length(), keyGroups);
@@ -76,7 +78,8 @@ public final class KeyAddress<T, K> {
   int owner(T record, int parallelism) throws IOException {
     K key = key(record);
     if (key == null) {
-      return 0; // Any instance can reject a record without a key.
+      // A record without a key will be rejected, and it does not matter which instance does that.
+      return 0;
     }
     take(key);
     return KeyGroups.ownerOf(keyGroup, keyGroups, parallelism);

@@ -11,13 +11,16 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores either the processing-time timers or the event-time timers of a keyed task. Each timer is
- * a row in {@link TimedRows}. The row's tag is the timer's name, or is empty if the timer has no
- * name. Only the task's thread may use this class.
+ * Stores either the processing-time timers or the event-time timers of a keyed task. The timers are
+ * kept in {@link TimedRows}, a keyed state whose entries are sorted by time. Such an entry is
+ * called a row, and consists of a key, a time and a text called its tag. Each timer is one row. The
+ * tag is the timer's name, or is empty if the timer has no name. Only the task's thread may use
+ * this class.
  *
- * <p>Up to format level 5, processing-time timers were stored in a map state. An agent of an older
- * release may take over the task, and such an agent reads only that map. So the map is written in
- * addition to the rows until the cluster has a higher format level.
+ * <p>The cluster's format level is the version of the data formats that it currently uses. Up to
+ * level 5, the cluster may have agents of an older release, which store processing-time timers in a
+ * map state. Such an agent may take over the task, and it reads only that map. So until the level
+ * is higher than 5, this class writes the map in addition to the rows.
  */
 final class KeyTimers implements Timers {
   /**
@@ -30,8 +33,8 @@ final class KeyTimers implements Timers {
   private static final String EVENT_TIME_ROWS = "cairn.timers.stream";
 
   /**
-   * Appended to the name of the timers' state to form the name of the state in which {@link
-   * NamedTimers} keeps its settings.
+   * The suffix for the name of the state that {@link NamedTimers} uses. It is appended to the name
+   * of the state that holds the rows.
    */
   private static final String NAMED = ".named";
 
@@ -171,7 +174,8 @@ final class KeyTimers implements Timers {
   }
 
   /**
-   * Removes the next row that is due, and fires its timer unless that was cleared or postponed.
+   * Removes the next row that is due, and fires its timer unless the timer was cleared or
+   * postponed.
    *
    * @return false if no row is due at {@code byMillis}
    */

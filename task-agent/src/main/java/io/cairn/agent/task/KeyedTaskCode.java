@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   /**
-   * The maximum number of timers that fire in a row, so that barriers get their turn in between.
+   * The maximum number of timers that fire in one call. The limit keeps a long series of due timers
+   * from delaying barriers.
    */
   private static final int TIMERS_AT_ONCE = 256;
 
   /**
    * One hour. In a live stream, an event-time timer that is more than this far ahead of the wall
-   * clock cannot fire soon, so it does not count as a pending result.
+   * clock cannot fire soon, so {@link #hasPendingResults} ignores it.
    */
   private static final long DISTANT_TIMER_MILLIS = 3_600_000;
 
@@ -105,7 +106,10 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     output.end();
   }
 
-  /** Makes the watermarks of the current key and of the task visible to the operator. */
+  /**
+   * Makes two watermarks visible to the operator: that of the current key, and that of the whole
+   * task.
+   */
   private void exposeWatermarks(long ofKey, GroupTimes ofTask) {
     if (eventTimers != null) {
       eventTimers.now(ofKey);
@@ -192,7 +196,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
       exposeWatermarks(times.time(), times);
     }
     if (timers != null) {
-      // The timers' output gets the watermark as its timestamp, so that it is not late.
+      // Records that the timers emit get the watermark as their timestamp, so that they are not
+      // late.
       context.recordTimestamp().set(watermark);
       fire(timers, nowMillis, this::onTimer);
     }
@@ -276,7 +281,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     private final Exception cause;
 
     VisitFailed(Exception cause) {
-      super(null, cause, false, false); // The cause's toString() is user code, so it is not called.
+      // The message is null so that the cause's toString(), which is user code, is not called.
+      super(null, cause, false, false);
       this.cause = cause;
     }
   }

@@ -14,10 +14,11 @@ import java.util.OptionalLong;
  * Stores named timers. Each key has at most one timer with each name. Only the task's thread may
  * use this class.
  *
- * <p>A named timer has a row in {@link TimedRows}, which are sorted by time. It also has a setting
- * in keyed state, which holds the time at which the timer is really due. Postponing the timer
- * changes only the setting. When the row becomes due, a new row is added for the later time. For
- * example, if every record postpones a ten-minute timeout, one row is written every ten minutes
+ * <p>A named timer is stored in two places. Its <em>row</em> is an entry in {@link TimedRows}, a
+ * state that is sorted by time and serves to find due timers. Its <em>setting</em> is an entry in a
+ * keyed map state, and holds the time at which the timer is really due. Postponing the timer
+ * changes only the setting. When the old row becomes due, a new row is added for the later time.
+ * For example, if every record postpones a ten-minute timeout, one row is written every ten minutes
  * instead of one for each record.
  */
 final class NamedTimers {
@@ -82,8 +83,8 @@ final class NamedTimers {
   }
 
   /**
-   * Handles a row that has become due and has been removed. If the timer is due, it is removed too.
-   * If the timer was postponed, a new row is added for it.
+   * Handles a row that has become due and has been removed. If the timer is due, its setting is
+   * removed too. If the timer was postponed, a new row is added for it.
    *
    * @return the time at which the timer was due, or empty if it must not fire now
    */

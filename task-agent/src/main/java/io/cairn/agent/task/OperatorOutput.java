@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
  * The {@link Output} that an operator's code receives. This class checks that records are emitted
  * from a thread that may do so.
  *
- * <p>Normally the chain's thread emits. Another thread may emit only while the operator's code is
- * waiting for that thread. At any other time, the record could be lost or end up in the wrong
- * checkpoint without any error. Such a call therefore throws. It also fails the task, because
- * callbacks often swallow exceptions.
+ * <p>Normally records are emitted by the thread that runs the operator chain. Another thread may
+ * emit only while the operator's code is waiting for that thread. At any other time, the record
+ * could be lost or end up in the wrong checkpoint without any error. Such a call therefore throws.
+ * It also fails the task, because callbacks often swallow exceptions.
  *
  * <p>The check needs no lock on the chain's thread. That thread only updates a counter in a plain
- * field when it enters and leaves the operator's code. The counter's value is visible to another
- * thread that emits, because handing work over to that thread creates a happens-before relation.
- * After emitting, the other thread checks that the counter has not changed.
+ * field when it enters and leaves the operator's code. The counter's value is visible to any other
+ * thread that emits, because the operator has handed work over to that other thread, which creates
+ * a happens-before relation. After emitting, the other thread checks that the counter has not
+ * changed.
  */
 public abstract class OperatorOutput<R> implements Output<R> {
   private final Caller caller;
@@ -33,7 +34,8 @@ public abstract class OperatorOutput<R> implements Output<R> {
   private volatile @Nullable IllegalStateException misuse;
 
   /**
-   * Identifies the calling thread. The runtime implements it, because this package has no threads.
+   * Identifies the calling thread. The runtime implements this interface, because code in this
+   * package must not use the thread API.
    */
   public interface Caller {
     /** The implementation for code that runs with only one thread. */
@@ -70,7 +72,10 @@ public abstract class OperatorOutput<R> implements Output<R> {
   /** Passes a record to a side output, without checking the calling thread. */
   protected abstract <S> void pass(SideOutput<S> side, S record) throws Exception;
 
-  /** Marks this as a source's output, whose records are validated before they enter the job. */
+  /**
+   * Marks this object as the output of a source. A source's records are validated before they enter
+   * the job.
+   */
   void checksRecords() {}
 
   /** Notes that the chain's thread is about to call the operator's code. */

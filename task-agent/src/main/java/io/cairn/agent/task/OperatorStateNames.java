@@ -10,10 +10,16 @@ public final class OperatorStateNames {
   /** The bytes that the user code's {@code snapshot()} method returned. */
   public static final String USER = "user";
 
-  /** The list of a split source's splits. A rescale distributes them among the new tasks. */
+  /**
+   * The list of the splits that a source is reading. A rescale distributes them among the new
+   * tasks.
+   */
   public static final String SPLITS = "splits";
 
-  /** The prefix of each list that user code declares. The code chooses how it is redistributed. */
+  /**
+   * The prefix of the name of each list that user code declares. The user code chooses how a
+   * rescale redistributes the list.
+   */
   public static final String LIST = "list/";
 
   /**
@@ -31,7 +37,9 @@ public final class OperatorStateNames {
   /** The list of an unaligned checkpoint's in-flight records. See {@link InFlightRecords}. */
   public static final String IN_FLIGHT = OperatorStateStore.RUNTIME_PREFIX + "overtaken";
 
-  /** The list of the watermarks of a keyed task's key groups. See {@link GroupTimes}. */
+  /**
+   * The list in which a keyed task stores the watermark of each key group. See {@link GroupTimes}.
+   */
   static final String TIME = OperatorStateStore.RUNTIME_PREFIX + "time";
 
   /** The list of the watermarks of a source's splits. See {@link SplitWatermarks}. */

@@ -15,7 +15,10 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   private final OperatorOutput<R> output;
   private final long maxAheadMillis;
 
-  /** The same operator if it can emit without new input, as an async operator does; else null. */
+  /**
+   * The same object as {@link #operator} if the operator can emit without new input, as an async
+   * operator does. Otherwise null.
+   */
   private final @Nullable WakingOperator<T, R> waking;
 
   /** Creates the operator without a wake-up callback. The caller must poll for pending output. */
@@ -30,8 +33,8 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   /**
    * Creates the operator, but does not open it.
    *
-   * @param wake makes the chain take a step; the operator calls it, from any thread, when it has
-   *     something to emit
+   * @param wake wakes the task's thread; the operator calls this callback, from any thread, when it
+   *     has something to emit
    */
   public OperatorTaskCode(
       Supplier<? extends Operator<T, R>> code,
@@ -73,7 +76,10 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
     return maxAheadMillis;
   }
 
-  /** Returns 0 if the operator has results ready, so that they are emitted like a due timer. */
+  /**
+   * Returns 0 if the operator has results ready. The caller treats that as a timer that is due, and
+   * calls {@link #fireTimers}, which emits the results.
+   */
   @Override
   public long timerAtMillis() {
     return waking != null && waking.isReady() ? 0 : Long.MAX_VALUE;

@@ -10,9 +10,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the records, barriers and watermarks for one output channel into buffers, in the format of
- * {@link Elements}. Full buffers wait here while the channel has no credit. The buffer size adapts
- * to the receiver's speed, so that barriers do not queue behind much data.
+ * Writes the records, barriers and watermarks for one output channel of an operator chain into
+ * buffers, in the format of {@link Elements}. Full buffers wait here while the channel has no
+ * credit. The buffer size adapts to the receiver's speed, so that barriers do not queue behind much
+ * data.
  */
 public final class OutputPort {
   private static final int FIRST_SIZE = 512;
@@ -51,7 +52,10 @@ public final class OutputPort {
   /** Whether the unsent data includes a barrier. */
   private boolean holdsBarrier;
 
-  /** Whether this port has paused the chain although no buffer waits. See {@link #credited}. */
+  /**
+   * Whether this port has paused the chain although no buffer is waiting for credit. See {@link
+   * #credited}.
+   */
   private boolean pausing;
 
   /**
@@ -110,7 +114,10 @@ public final class OutputPort {
     }
   }
 
-  /** Writes an element other than a record, which consists of a value and a type byte. */
+  /**
+   * Writes an element that is not a record, such as a barrier or a watermark. Such an element
+   * consists of a value and a type byte.
+   */
   private void mark(long number, byte kind) {
     bytes[length] = 0;
     ByteBuffer.wrap(bytes).putLong(length + 1, number);
@@ -189,8 +196,8 @@ public final class OutputPort {
   }
 
   /**
-   * Sends the current buffer, even if it is not full. Without credit, the buffer stays open for
-   * more records until {@link #credited} is called.
+   * Sends the current buffer, even if it is not full. If the channel has no credit, the buffer
+   * stays open for more records until {@link #credited} is called.
    */
   void flush() throws ChannelException {
     noted = false;
@@ -206,8 +213,8 @@ public final class OutputPort {
   }
 
   /**
-   * Adapts the buffer size to the recent rate of sent bytes. Under backpressure, that is the rate
-   * at which the receiver processes them.
+   * Adapts the buffer size to the recent rate of sent bytes. Under backpressure, that rate equals
+   * the rate at which the receiver processes the bytes.
    */
   private void measure(int sent) {
     long elapsed = outputs.now() - sinceNanos;
@@ -225,10 +232,10 @@ public final class OutputPort {
   /**
    * Sends the waiting buffers after the channel has received credit.
    *
-   * <p>If this sends a barrier and leaves little credit, the port pauses the chain until more
-   * credit arrives. The receiver may have granted extra credit only to get the barrier. If new
-   * records used that credit, each checkpoint would add to the data that is queued before a slow
-   * receiver.
+   * <p>If a barrier is among the sent data and little credit is left afterwards, the port pauses
+   * the chain until more credit arrives. The receiver may have granted extra credit only to get the
+   * barrier. If new records used that credit, each checkpoint would add to the data that is waiting
+   * for a slow receiver.
    */
   void credited() throws ChannelException {
     if (pausing) {

@@ -64,12 +64,13 @@ final class PreparedTransactions {
   }
 
   /**
-   * Returns the restored transactions that this instance of the sink must commit. Each earlier
-   * instance has exactly one successor, which takes over its transactions.
+   * Returns the restored transactions that this instance of the sink must commit. Each sink
+   * instance in the restored checkpoint has exactly one successor among the current instances. That
+   * successor takes over its transactions.
    *
-   * @param lists the lists of all earlier instances, as {@link #encode(int)} wrote them
-   * @param isSuccessorOf tests whether this instance is the successor of the earlier one with a
-   *     given number
+   * @param lists the lists of all instances in the checkpoint, as {@link #encode(int)} wrote them
+   * @param isSuccessorOf takes the number of an instance in the checkpoint, and tests whether this
+   *     instance is its successor
    */
   static PreparedTransactions decode(List<byte[]> lists, IntPredicate isSuccessorOf)
       throws IOException {

@@ -7,7 +7,10 @@ package io.cairn.agent.task;
  */
 public interface RecordCode<T> extends TaskCode, Receiver<T> {
 
-  /** Processes a record of a broadcast stream. Every instance receives it, and it has no key. */
+  /**
+   * Processes a record of a broadcast stream. Every instance of the operator receives such a
+   * record, and the record has no key.
+   */
   default void recordOfAll(T record) throws Exception {
     record(record);
   }

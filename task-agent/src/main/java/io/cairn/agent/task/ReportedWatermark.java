@@ -27,7 +27,7 @@ final class ReportedWatermark implements WatermarkCombiner.Input {
     return watermark;
   }
 
-  /** Marks the sender as idle as of the given time, in milliseconds since 1970. */
+  /** Notes that the sender had nothing to read at the given time, in milliseconds since 1970. */
   void idleAsOf(long wallMillis) {
     idleAsOf = wallMillis;
   }

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds those side outputs of a task that have a consumer in the job. The task's operator and its
- * stateless steps all emit to them. Only the chain's thread may use this class.
+ * Holds those side outputs of a task that have a consumer in the job. They are shared by the task's
+ * operator and by the stateless functions, such as a map, that follow it within the task. Only the
+ * task's thread may use this class.
  */
 public final class SideOutputs {
   private final Map<String, TaskOutput<?>> byId = new TreeMap<>();
@@ -38,8 +39,9 @@ public final class SideOutputs {
   }
 
   /**
-   * Emits a record to a side output. If the side output has no consumer, the record is dropped. A
-   * dead letter without a consumer is handled by {@link #failOrSkip} instead.
+   * Emits a record to a side output. If the side output has no consumer, the record is dropped. The
+   * exception is a dead letter (a bad record), which is passed to {@link #failOrSkip} if it has no
+   * consumer.
    */
   // The output with this id was built for the type of this side output.
   @SuppressWarnings("unchecked")

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * barrier, and commits it when the checkpoint has completed.
  *
  * <p>A {@link SpoolingSink} calls its external system in the background, through {@link SinkCalls}.
- * Once a transaction's commit is queued there, later snapshots no longer list that transaction.
- * This is safe for one of two reasons, depending on the sink. Either the snapshot is acknowledged
- * only after the queued calls have succeeded, or the sink's own state holds everything that is
- * needed to repeat those calls.
+ * Once a transaction's commit has been queued in {@code SinkCalls}, later snapshots no longer list
+ * that transaction. This is safe for one of two reasons, depending on the sink. Either the snapshot
+ * is acknowledged only after the queued calls have succeeded, or the sink's own state holds
+ * everything that is needed to repeat those calls.
  */
 public final class SinkTaskCode<T> implements RecordCode<T> {
   private final Sink<T> sink;
@@ -44,7 +44,10 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
   private Persisting persisting = transaction -> {};
   private long committed;
 
-  /** Makes a prepared transaction durable, for sinks that first write to the agent's disk. */
+  /**
+   * Makes a prepared transaction durable in the external system. This is needed for sinks that
+   * first write to the agent's disk.
+   */
   private interface Persisting {
     void persist(byte[] transaction) throws Exception;
   }
@@ -75,7 +78,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
 
   /**
    * Creates the sink, but does not open it. If the sink is a {@link SpoolingSink} and {@code
-   * resources} is present, it calls its external system in the background.
+   * resources} is present, the sink calls its external system in the background.
    */
   public SinkTaskCode(
       Supplier<? extends Sink<T>> code,

@@ -29,7 +29,7 @@ public final class SourceCode<T> implements TaskCode {
   private boolean stopped;
   private boolean ended;
 
-  /** Generates the source's watermarks, or is null if the stream has no event time. */
+  /** The generator of the source's watermarks, or null if the stream has no event time. */
   private @Nullable SourceTime<?> time;
 
   /** The actions that the source wants to run when a checkpoint completes, by checkpoint id. */
@@ -99,7 +99,10 @@ public final class SourceCode<T> implements TaskCode {
     time = ofSource;
   }
 
-  /** Passes on the time at the start of a step of the chain. See {@link SourceTime#step}. */
+  /**
+   * Passes the current time to the watermark generator. It is called at the start of each iteration
+   * of the operator chain's main loop. See {@link SourceTime#step}.
+   */
   void step(long now, long wallMillis) {
     if (time != null) {
       time.step(now, wallMillis);
@@ -107,7 +110,7 @@ public final class SourceCode<T> implements TaskCode {
   }
 
   /**
-   * Gives the source's watermark to the chain, after a poll.
+   * Gives the source's watermark to the operator chain; call this method after each poll.
    *
    * @param idle whether the poll reported that there is nothing to read
    * @return whether the clock must be read again before the next poll
@@ -165,7 +168,10 @@ public final class SourceCode<T> implements TaskCode {
     return stopped;
   }
 
-  /** Stops polling without ending the input. The next attempt continues from this position. */
+  /**
+   * Stops polling without ending the input. When the job is restarted, the source continues from
+   * this position.
+   */
   void halt() {
     stopped = true;
   }

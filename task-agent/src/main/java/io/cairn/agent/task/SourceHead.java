@@ -4,8 +4,9 @@ import io.cairn.api.Poll;
 import java.util.List;
 
 /**
- * Polls the source at the start of an operator chain. When the coordinator triggers a checkpoint,
- * this class makes the chain take its snapshots and emit the barrier between two polls.
+ * Polls the source that is the first task of an operator chain. When the coordinator triggers a
+ * checkpoint, this class makes the chain take its snapshots and emit the barrier. That always
+ * happens between two polls.
  */
 final class SourceHead implements Head {
   private final SourceCode<?> source;

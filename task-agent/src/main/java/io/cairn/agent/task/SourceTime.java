@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
  * in the future from advancing the watermark. Only the task's thread may use this class.
  */
 public final class SourceTime<T> {
-  /** The first format level at which channels carry idle markers. */
+  /**
+   * The lowest format level (the version of the cluster's data formats) at which channels carry
+   * idle markers. An idle marker tells the receiver when the sender last found nothing to read.
+   */
   private static final int IDLE_PROOFS_LEVEL = 7;
 
   /**
@@ -123,8 +126,9 @@ public final class SourceTime<T> {
   }
 
   /**
-   * Returns the handle through which the source's code reports on a split, and makes that split the
-   * current one. The split is added if it is new.
+   * Returns the object through which the source's code reports a split's progress. That split
+   * becomes the current one, to which the next records are attributed. The split is added if it is
+   * new.
    */
   InputSplit split(String id) {
     SplitWatermark whole = splitsById.get(WHOLE);
@@ -137,7 +141,8 @@ public final class SourceTime<T> {
   }
 
   /**
-   * Updates the splits and the combiner at the start of a step of the chain.
+   * Updates the splits and the combiner at the start of a step, which is one iteration of the
+   * task's main loop.
    *
    * @param nowNanos the time of a monotonic clock
    * @param wall the wall-clock time, in milliseconds since 1970
@@ -164,9 +169,9 @@ public final class SourceTime<T> {
    * Decides what to do with restored watermarks that are far ahead of the wall clock.
    *
    * <p>If all restored watermarks are far ahead, the stream really has future timestamps, so the
-   * watermarks are kept. If only some are far ahead, or a user has asked for a rewind, those that
-   * are far ahead are dropped. New records then determine these watermarks again. Dropping them is
-   * always safe, because keyed tasks store their own watermarks.
+   * watermarks are kept. If only some are far ahead, those are dropped. They are also dropped if a
+   * user has asked to rewind the watermark. New records then determine these watermarks again.
+   * Dropping them is always safe, because keyed tasks store their own watermarks.
    */
   private void judgeRestored(long limit) {
     LongSummaryStatistics known =
@@ -218,8 +223,8 @@ public final class SourceTime<T> {
   /**
    * Registers the timestamp of a record that the current split is about to emit.
    *
-   * @return the side output that must receive the record instead, if the timestamp is too far ahead
-   *     and the job has a side output for such records
+   * @return the side output to which the record must be diverted. The result is present only if the
+   *     timestamp is too far ahead and the job has a side output for such records.
    */
   Optional<SideOutput<T>> record(long millis) {
     if (!future.isAhead(millis, nowMillis)) {
@@ -258,8 +263,8 @@ public final class SourceTime<T> {
   }
 
   /**
-   * Returns the time as of which all splits were idle, in milliseconds since 1970, or a special
-   * value of {@link WatermarkValues}.
+   * Returns the latest time at which all splits are known to have been idle, in milliseconds since
+   * 1970. The result may also be a special value of {@link WatermarkValues}.
    */
   long idleAsOf() {
     long asOf = combiner.idleAsOf();
@@ -270,8 +275,8 @@ public final class SourceTime<T> {
       return wallMillis - (nowMillis - asOf);
     }
     // Agents of release 0.3.0 do not know idle markers. They can only wait for a sender's watermark
-    // or ignore the sender. So they are made to wait if this watermark still advances while the
-    // splits are idle, and to ignore this sender otherwise.
+    // or ignore the sender. If this source's watermark still advances while its splits are idle,
+    // those agents are told to wait for it. Otherwise they are told to ignore this source.
     return splits.stream().anyMatch(SplitWatermark::followsClock)
         ? WatermarkValues.ACTIVE
         : WatermarkValues.UNTIL_FURTHER_NOTICE;
@@ -331,7 +336,8 @@ public final class SourceTime<T> {
 
     @Override
     public void end() {
-      split.polled(nowMillis, false); // This includes the split's last records in its watermark.
+      // This call makes the split's watermark reflect its last records.
+      split.polled(nowMillis, false);
       ended.watermark(split.watermark());
       remove(split);
     }

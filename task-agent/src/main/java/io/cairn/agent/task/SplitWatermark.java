@@ -4,8 +4,8 @@ import io.cairn.api.Watermarks;
 
 /**
  * Tracks the watermark of one split of a source, and whether the split is idle. Only the task's
- * thread may use this class. All times other than timestamps and watermarks are milliseconds of a
- * monotonic clock.
+ * thread may use this class. Timestamps and watermarks are in event time. All other times are
+ * milliseconds of a monotonic clock.
  *
  * <p>A <em>proof</em> is the source's confirmation that it has read the split to its current end.
  * The split becomes idle after two proofs that are at least the idle timeout apart, with no record
@@ -13,8 +13,8 @@ import io.cairn.api.Watermarks;
  * a new proof, neither that time nor the watermark advances.
  *
  * <p>Each proof for an idle split advances the watermark, unless the job has chosen to wait for
- * idle splits. The new watermark is the estimate of the {@link IdleClock}, minus the idle timeout
- * and the allowed out-of-orderness.
+ * idle splits. An {@link IdleClock} estimates the split's current event time. The new watermark is
+ * that estimate minus the idle timeout and the allowed out-of-orderness.
  */
 final class SplitWatermark implements WatermarkCombiner.Input {
   /**
@@ -55,7 +55,8 @@ final class SplitWatermark implements WatermarkCombiner.Input {
 
   /**
    * The last timestamp that was far ahead of the wall clock. {@link #futureRun} is the number of
-   * the {@link FutureTimestamps#run run} that this timestamp belongs to.
+   * the {@link FutureTimestamps#run run} that this timestamp belongs to. A run is an unbroken
+   * series of such future timestamps.
    */
   private long future;
 
@@ -88,7 +89,10 @@ final class SplitWatermark implements WatermarkCombiner.Input {
     futureRun = run;
   }
 
-  /** Accepts the split's last future timestamp if it belongs to a run that has become trusted. */
+  /**
+   * Treats the split's last future timestamp as an ordinary one, if it belongs to the given run.
+   * The caller has decided that the timestamps of that run are genuine.
+   */
   void trustFutureRecords(long run) {
     if (futureRun == run) {
       record(future);
@@ -125,10 +129,10 @@ final class SplitWatermark implements WatermarkCombiner.Input {
   }
 
   /**
-   * Gives the newest timestamp to the {@link IdleClock}, at the start of a step of the chain. The
-   * {@link IdleClock} needs a clock reading that was taken after the record was read. The poll that
-   * read the record has no such reading: it knows only when its step began, which may be long ago
-   * if an operator is slow.
+   * Gives the newest timestamp to the {@link IdleClock}, at the start of a step, which is one
+   * iteration of the task's main loop. The {@link IdleClock} needs a clock reading that was taken
+   * after the record was read. No such reading is available during the poll that reads the record.
+   * The clock is read only when a step begins, and that may be long ago if an operator is slow.
    */
   void step(long nowMillis) {
     if (newest > clocked) {

@@ -16,15 +16,19 @@ import java.util.Map;
  * operator state. Every task restores the lists of all tasks, because a split may move to another
  * task.
  *
- * <p>An element consists of the version (1 byte, value 1), the watermark in milliseconds (8 bytes),
- * and the split's id as a length (2 bytes) and modified UTF-8.
+ * <p>Each element of the list consists of the version (1 byte, value 1), the watermark in
+ * milliseconds (8 bytes), and the split's id. The id is encoded as its length (2 bytes), followed
+ * by its text in modified UTF-8.
  */
 final class SplitWatermarks {
   private static final byte VERSION = 1;
 
   private SplitWatermarks() {}
 
-  /** Returns the restored watermarks of the splits of all tasks, by split id. */
+  /**
+   * Returns the restored watermark of every split, keyed by split id. The result includes the
+   * splits of other tasks.
+   */
   static Map<String, Long> read(OperatorStateStore state) throws IOException {
     Map<String, Long> restored = new HashMap<>();
     List<byte[]> kept = state.getList(OperatorStateNames.SPLIT_WATERMARKS);

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one stateless {@link Step}, such as a {@code map}, on the records of a {@link TaskOutput},
- * and passes the results to the step's own {@code TaskOutput}. Only the chain's thread may use it.
+ * and passes the results to the step's own {@code TaskOutput}. Only the task's thread may use this
+ * class.
  *
  * @param <T> the type of the records that the step reads
  * @param <R> the type of the records that the step emits
@@ -47,8 +48,8 @@ public final class StepEdge<T, R> implements Output<R> {
   }
 
   /**
-   * Runs the step. A {@link BadRecordException} makes the record a dead letter. Anything else that
-   * the step throws fails the task, even if the emitting code catches it.
+   * Runs the step. A {@link BadRecordException} sends the record to the dead-letter output.
+   * Anything else that the step throws fails the task, even if the emitting code catches it.
    */
   void accept(T record) throws TaskException {
     try {

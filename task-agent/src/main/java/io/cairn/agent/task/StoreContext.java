@@ -104,7 +104,10 @@ public final class StoreContext implements KeyedContext {
     return store;
   }
 
-  /** Forbids further declarations of keyed states and timers, after the code has been opened. */
+  /**
+   * Forbids further declarations of keyed states and timers. It is called once the user code has
+   * been opened.
+   */
   void seal() {
     sealed = true;
   }
@@ -178,7 +181,7 @@ public final class StoreContext implements KeyedContext {
 
   /**
    * Opens a state, and adds advice to the error if the stored state is incompatible. Without the
-   * advice, users might rename the state, which abandons its data.
+   * advice, users might rename the state, and so lose its data.
    */
   private <S> S opened(String name, Supplier<S> open) {
     try {
@@ -315,7 +318,8 @@ public final class StoreContext implements KeyedContext {
   }
 
   /**
-   * Returns how far the sources upstream of this task allow a timestamp to be ahead of the clock.
+   * Returns how far a timestamp may be ahead of the wall clock. This is the highest limit among the
+   * sources upstream of this task.
    */
   long maxAheadMillis() {
     return sourceTimes().mapToLong(time -> time.watermarks().maxAheadMillis()).max().orElse(0);

@@ -45,7 +45,8 @@ public final class Task {
   }
 
   /**
-   * Returns whether the task's input has ended, in this attempt or before the restored checkpoint.
+   * Returns whether the task's input has ended. It may have ended since the task started, or
+   * already before the restored checkpoint was taken.
    */
   boolean isEnded() {
     return ended;

@@ -12,7 +12,8 @@ final class TaskClock implements EventClock {
   private long inOther = WatermarkValues.UNKNOWN;
 
   /**
-   * Sets the watermarks of the current key and of the task, before a record or timer is handled.
+   * Sets the current key's watermark and the whole task's watermark. It is called before each
+   * record or timer is handled.
    */
   void at(long keysTime, long tasksTime) {
     lateBefore = keysTime;

@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The interface through which {@link ChainMachine} runs the user code of one task. Sources,
- * operators, keyed operators and sinks each have an implementation. The methods for watermarks,
- * timers and {@link #room} are called only on the first task of a chain.
+ * operators, keyed operators and sinks each have an implementation. The methods for watermarks and
+ * timers are called only on the first task of an operator chain, and so is {@link #room}.
  */
 public interface TaskCode {
 
@@ -16,7 +16,7 @@ public interface TaskCode {
   default void running() throws Exception {}
 
   /**
-   * Sets the processing time for the records and timers of the current step.
+   * Sets the processing time for the records and timers that are handled until the next call.
    *
    * @param wallMillis the wall-clock time, in milliseconds since 1970
    */
@@ -33,8 +33,8 @@ public interface TaskCode {
   }
 
   /**
-   * Passes the watermark of the second input alone, for an operator with two inputs. This method is
-   * called before {@link #time}.
+   * Passes the watermark of the second input to an operator that has two inputs. This method is
+   * called before {@link #time}, which passes the combined watermark.
    */
   default void timeOfOther(long millis) {}
 
@@ -48,7 +48,8 @@ public interface TaskCode {
 
   /**
    * Returns whether the code will emit results when the watermark advances, even without new
-   * records. Such a task must not report itself as idle, or its results would be late downstream.
+   * records. Such a task must not report itself as idle, because its results would then be late
+   * downstream.
    */
   default boolean hasPendingResults() {
     return false;
@@ -81,7 +82,9 @@ public interface TaskCode {
   /** Notifies the code that its input has ended. This happens once in the life of the job. */
   void endOfInput() throws Exception;
 
-  /** Writes everything but keyed state into the operator state, before a snapshot. */
+  /**
+   * Prepares a snapshot. The code writes all of its non-keyed state into the operator state store.
+   */
   void prepare(long checkpointId) throws Exception;
 
   /**

@@ -9,7 +9,8 @@ public final class TaskException extends Exception {
    * Wraps an exception from the task's user code, or from the runtime code that serves the task.
    */
   public TaskException(int task, Throwable thrown) {
-    super(null, thrown, false, false); // The cause's toString() is user code, so it is not called.
+    // The message is null so that the cause's toString(), which is user code, is not called.
+    super(null, thrown, false, false);
     this.task = task;
   }
 

@@ -5,7 +5,7 @@ import io.cairn.api.KeyGroupRange;
 import io.cairn.storage.state.KeyGroups;
 
 /**
- * Identifies one task of one attempt of a job.
+ * Identifies one task of one attempt of a job. An attempt is one run of the job between restarts.
  *
  * @param task the task's number in the job
  * @param operator the index of the task's operator in the job's plan
@@ -32,7 +32,7 @@ public record TaskIdentity(AttemptSpec spec, int task, int operator, int instanc
 
   /**
    * Returns the key groups that the task owns. An operator with more tasks than key groups cannot
-   * be keyed, so each of its tasks simply gets the whole range.
+   * be a keyed operator, so each of its tasks simply gets the whole range.
    */
   public KeyGroupRange keyGroups() {
     int groups = plan().keyGroups();

@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An output of an operator or of a stateless step. It passes each record to all of its consumers.
- * Stateless steps and operators of the same chain are called directly. Other operators receive the
- * record through channels.
+ * An output of an operator or of a stateless step, such as a map or a filter. It passes each record
+ * to all of its consumers. Stateless steps and operators of the same chain are called directly.
+ * Other operators receive the record through channels.
  */
 public final class TaskOutput<T> extends OperatorOutput<T> {
   private final Optional<RecordEncoder<T>> encoder;
@@ -37,7 +37,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   }
 
   /**
-   * Creates an output. It drops the records if all three lists are empty.
+   * Creates an output. If all three lists of consumers are empty, the output drops its records.
    *
    * @param serializer the serializer of the records, or empty if no edge begins here
    * @param sides the side outputs of the task
@@ -96,8 +96,8 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   }
 
   /**
-   * Passes on a record of a source. All checks that can reject the record run first, so that a
-   * rejected record has no effect, not even on the watermark.
+   * Passes on a record that a source has emitted. All checks that can reject the record run first,
+   * so that a rejected record has no effect, not even on the watermark.
    */
   private void enter(T record) throws Exception {
     if (record == null) {
@@ -125,7 +125,10 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     }
   }
 
-  /** Serializes a record for the channels, and returns the copy for the first chained operator. */
+  /**
+   * Serializes a record for the channels, and returns a copy of the record for the first chained
+   * operator.
+   */
   private T serialize(T record) {
     try {
       if (!edges.isEmpty()) {
@@ -142,7 +145,9 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     }
   }
 
-  /** Sends the record that the encoder holds over each edge. */
+  /**
+   * Sends the record over each edge. The encoder must already hold the record's serialized form.
+   */
   private void write(T record) throws Exception {
     for (int i = 0; i < edges.size(); i++) {
       RecordEncoder<T> encoded = encoder.orElseThrow();
@@ -167,7 +172,10 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     return all;
   }
 
-  /** Returns the ports of all channels, including those after stateless steps and side outputs. */
+  /**
+   * Returns the ports of all output channels, including the channels that are fed by stateless
+   * steps or by side outputs.
+   */
   List<OutputPort> ports() {
     List<OutputPort> ports = new ArrayList<>();
     addPorts(ports);

@@ -20,10 +20,11 @@ public interface TaskSnapshots {
   void prepared() throws InterruptedException;
 
   /**
-   * Captures the task's state, which does not change until this method returns. The snapshot's
+   * Captures the task's state. The state does not change while this method runs. The snapshot's
    * files are written in the background.
    *
-   * @param outside a future that must complete before the snapshot is acknowledged
+   * @param outside a future for the task's pending work in an external system; it must complete
+   *     before the snapshot is acknowledged
    */
   void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside)
       throws Exception;

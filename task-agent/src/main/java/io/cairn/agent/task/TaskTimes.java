@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 /**
  * Measures the tasks of an operator chain: how many records each has read, which one is running
  * now, and how the chain's time is divided among them. To keep the cost low, only one record in 64
- * is timed.
+ * is timed. A task is identified by its position in the chain, which is also called its stage.
  *
  * <p>Only the chain's thread may update the measurements. Other threads may read them, and may see
  * slightly stale values.
@@ -15,7 +15,7 @@ public final class TaskTimes {
   private static final int ONE_OF = 64;
 
   /**
-   * The number of polls that are timed after a poll that found the source idle. Other polls are not
+   * After a poll has found the source idle, this many further polls are timed. Other polls are not
    * timed, so a source that works at full speed and is never idle avoids the cost of reading the
    * clock.
    */

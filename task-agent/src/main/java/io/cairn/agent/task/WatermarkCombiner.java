@@ -12,11 +12,11 @@ import java.util.List;
  * candidate is the highest watermark of all inputs.
  *
  * <p>The candidate cannot be used at once. An input that was idle a moment ago may have new records
- * that are still on their way, delayed by a stalled task, a slow network or an unreachable server.
- * So an idle input repeatedly reports "idle as of time T". Such a report is called a
- * <em>proof</em>. The combiner regularly takes a <em>sample</em>, which is the candidate together
- * with the current time. The watermark advances to a sample's candidate only when every idle input
- * has a proof for the sample's time or later.
+ * that are still on their way. They may be delayed by a stalled task, a slow network or an
+ * unreachable server. So an idle input repeatedly reports "idle as of time T". Such a report is
+ * called a <em>proof</em>. The combiner regularly takes a <em>sample</em>, which is the candidate
+ * together with the current time. The watermark advances to a sample's candidate only when every
+ * idle input has a proof for the sample's time or later.
  *
  * <p>Suppose that an idle input sends a record after such a proof. That record was written after
  * the sample was taken, and so after the records that produced the sample's candidate. It is
@@ -45,8 +45,8 @@ final class WatermarkCombiner {
   /** One input of the combiner: a split or a channel. */
   interface Input {
     /**
-     * Returns the input's latest watermark other than the final one, or {@link
-     * WatermarkValues#UNKNOWN} if there is none.
+     * Returns the input's latest watermark, not counting the final watermark that marks the end of
+     * the input. Returns {@link WatermarkValues#UNKNOWN} if there is none.
      */
     long watermark();
 
@@ -84,15 +84,16 @@ final class WatermarkCombiner {
   private long oldestProof = WatermarkValues.UNTIL_FURTHER_NOTICE;
 
   /**
-   * Creates a combiner. The caller may change the list later, and each {@link #combine} reads it.
+   * Creates a combiner. The caller may change the list of inputs later, because each call of {@link
+   * #combine} reads the list again.
    */
   WatermarkCombiner(List<? extends Input> inputs) {
     this.inputs = inputs;
   }
 
   /**
-   * Samples the candidate at the start of a step of the chain. Only at this point is it certain
-   * that the candidate was computed before the clock was read.
+   * Samples the candidate at the start of an iteration of the chain's main loop. Only at this point
+   * is it certain that the candidate was computed before the clock was read.
    *
    * @param limit the highest watermark that does not count as far ahead of the wall clock
    */
@@ -152,7 +153,7 @@ final class WatermarkCombiner {
     candidate = active >= 0 || idle < 0 ? least : greatest;
     if (candidate > futureLimit && WatermarkValues.isKnown(greatestSaneIdle)) {
       // Some inputs are far ahead of the wall clock and others are not. The watermark must not jump
-      // into the future just because the plausible inputs are idle.
+      // into the future just because the inputs with plausible watermarks are idle.
       candidate = greatestSaneIdle;
     }
     // No idle input sends proofs, so there is nothing to wait for.
@@ -160,8 +161,8 @@ final class WatermarkCombiner {
       samples.clear();
       advanceTo(candidate);
     } else {
-      // The input with the oldest proof reached its watermark before any of the proofs was made, so
-      // that watermark is already proven.
+      // Take the idle input with the oldest proof. It reached its own watermark before any of the
+      // current proofs was made, so all those proofs cover that watermark.
       advanceTo(inputs.get(idle).watermark());
       releaseSamples();
     }
@@ -191,8 +192,8 @@ final class WatermarkCombiner {
   }
 
   /**
-   * Returns the time as of which all inputs that have not ended were idle. Returns {@link
-   * WatermarkValues#ACTIVE} if an input is active, or if all have ended.
+   * Returns the time of the oldest proof if every input that has not ended is idle. Returns {@link
+   * WatermarkValues#ACTIVE} if an input is active, or if all inputs have ended.
    */
   long idleAsOf() {
     return slowestActive < 0 && oldestIdle >= 0 ? oldestProof : WatermarkValues.ACTIVE;

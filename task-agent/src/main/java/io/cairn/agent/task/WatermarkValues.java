@@ -1,17 +1,19 @@
 package io.cairn.agent.task;
 
 /**
- * Defines the special values of a watermark, and of the time as of which an input is idle. An
- * ordinary watermark is a time in milliseconds since 1970, and says that no older record is
- * expected any more.
+ * Defines the special values of a watermark and of an "idle as of" time.
+ *
+ * <p>An ordinary watermark is a time in milliseconds since 1970, and says that no older record is
+ * expected any more. An ordinary "idle as of" time is the moment at which an input last found
+ * nothing to read. A sender reports that time in a channel element called an idle marker.
  */
 final class WatermarkValues {
   /** The watermark of an input that has not produced one yet. The receiver waits for the input. */
   static final long UNKNOWN = Long.MIN_VALUE;
 
   /**
-   * Replaces the watermark at format levels that have no idle markers. It says that the sender is
-   * idle until it sends a watermark again.
+   * The value that is sent instead of a watermark while the cluster may have old agents that do not
+   * know idle markers. It says that the sender is idle until it sends a watermark again.
    */
   static final long IDLE_WITHOUT_PROOF = Long.MIN_VALUE + 1;
 

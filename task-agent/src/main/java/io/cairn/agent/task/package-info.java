@@ -1,7 +1,7 @@
 /**
  * Runs an operator chain as a state machine. Records and barriers go in, and records, barriers and
- * snapshots come out. The package has no threads, clocks or sockets and never waits, which an
- * architecture test enforces. So the same code runs in an agent and in the simulator.
+ * snapshots come out. The package has no threads, clocks or sockets and never waits. An
+ * architecture test enforces this. So the same code runs in an agent and in the simulator.
  *
  * <p>Begin with {@link io.cairn.agent.task.ChainMachine}. Its main parts are:
  *
