@@ -35,7 +35,10 @@ import picocli.CommandLine.Command;
 public final class BenchMain implements Runnable {
   private BenchMain() {}
 
-  /** Runs one suite. The exit code is 0 if the suite could measure, even if a target was missed. */
+  /**
+   * Runs one suite. The exit code is 0 if the suite finished its measurements, even if a result
+   * missed its performance target.
+   */
   public static void main(String[] args) {
     CommonPool.prepare();
     int code = new CommandLine(new BenchMain()).execute(args);

@@ -40,12 +40,12 @@ import picocli.CommandLine.Spec;
     footer = {"", "Begin with 'cairn demo'. Each command explains itself with --help."})
 public final class CairnMain implements Runnable {
   /**
-   * The exit code of {@code status --check} after a usage error. The usual code, 2, would mean
-   * "critical" to Nagios and similar monitors.
+   * The exit code of {@code status --check} after a usage error. Other commands exit with 2 in that
+   * case, but to Nagios and similar monitors 2 would mean "critical".
    */
   private static final int CHECK_UNKNOWN = 3;
 
-  /** Picocli cannot lay out its help in fewer columns. */
+  /** The minimum width of the help text. Picocli cannot lay out the help in fewer columns. */
   private static final int NARROWEST_HELP = 55;
 
   @Option(
@@ -69,7 +69,7 @@ public final class CairnMain implements Runnable {
     System.exit(code);
   }
 
-  /** Returns the command line with all subcommands, for tests. */
+  /** Returns picocli's command-line parser with all subcommands registered, for tests. */
   public static CommandLine commandLine() {
     return line("");
   }
@@ -94,8 +94,8 @@ public final class CairnMain implements Runnable {
   }
 
   /**
-   * Sets the path of the examples jar that the help texts show. In an installation that jar is in
-   * {@code lib}, and in a checkout it is in {@code examples/target}.
+   * Determines which path the help texts show for the jar with the example jobs. In an installation
+   * that jar is in {@code lib}, and in a checkout it is in {@code examples/target}.
    */
   private static void nameExamples(String home) {
     if (!home.isEmpty() && Files.isDirectory(Path.of(home, "lib"))) {
@@ -123,7 +123,8 @@ public final class CairnMain implements Runnable {
     } else {
       line = VisibleText.of(e.toString()) + "; run again with --stacktrace to see where";
     }
-    // A coordinator or an agent that logs JSON reports an unexpected failure as JSON too.
+    // If this process is a coordinator or an agent that logs in JSON, report the failure in JSON
+    // too.
     if (LastLine.isJson()) {
       err.print(LastLine.text(line, e));
       err.flush();

@@ -24,8 +24,9 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * Registers the subcommands of {@code cairn} with picocli.
  *
- * <p>Picocli reads all annotations of every registered command. For all commands together, that
- * takes a third of an agent's start-up time. So only the command that the user typed is registered.
+ * <p>Picocli reads all annotations of every registered command. If all commands were registered,
+ * that would take a third of an agent's start-up time. So only the command that the user typed is
+ * registered.
  */
 final class Subcommands {
   /** The {@code completion} command needs all other commands to be registered. */
@@ -86,7 +87,8 @@ final class Subcommands {
   }
 
   /**
-   * Registers the subcommand that the first argument names, or all subcommands if it names none.
+   * Registers the subcommand that the user typed as the first argument. If that argument is not the
+   * name of a subcommand, registers all subcommands.
    */
   static void addFor(String typed, CommandLine line) {
     if (NAMES.contains(typed) && !typed.equals(COMPLETION)) {
@@ -111,8 +113,8 @@ final class Subcommands {
   }
 
   /**
-   * Returns the class of a subcommand of this module. A switch is used because it loads only the
-   * class that is asked for.
+   * Returns the class of a subcommand that is implemented in this module. Unlike a map of classes,
+   * a switch loads only the class that is asked for.
    */
   private static Class<?> own(String name) {
     return switch (name) {

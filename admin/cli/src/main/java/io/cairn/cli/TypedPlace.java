@@ -14,8 +14,8 @@ public final class TypedPlace {
   private TypedPlace() {}
 
   /**
-   * Returns the location as a URI with a path. A URI may contain spaces, either literally or as
-   * {@code %20}.
+   * Converts the typed location to a URI that has a path. A typed URI may contain spaces, either
+   * literally or as {@code %20}.
    *
    * @throws CliException if the text is neither a URI with a path nor a local path
    */
@@ -29,7 +29,7 @@ public final class TypedPlace {
         return uri;
       }
     } catch (URISyntaxException | InvalidPathException e) {
-      // The error below covers this case too.
+      // Fall through to the error below.
     }
     throw new CliException(
         ExitCode.USAGE,

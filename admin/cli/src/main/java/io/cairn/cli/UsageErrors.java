@@ -60,9 +60,9 @@ final class UsageErrors {
   }
 
   /**
-   * Returns a hint for a user who gave a duration with a unit, such as {@code 5s}, to an option
-   * that takes a plain number. The hint names the number to type. For any other error, returns an
-   * empty string.
+   * Returns a hint for a user who typed a duration such as {@code 5s} where an option takes a plain
+   * number without a unit. The hint says which number to type instead. For any other error, returns
+   * an empty string.
    */
   private static String inNumbers(String message, @Nullable ArgSpec option) {
     Matcher time = TIME.matcher(message);

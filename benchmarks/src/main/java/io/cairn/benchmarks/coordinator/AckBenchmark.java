@@ -12,28 +12,29 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Measures how many acks per second the coordinators make durable, and how the cost of an ack
- * depends on the number of tasks.
+ * depends on the number of tasks. An ack is a task's report that its snapshot for a checkpoint is
+ * stored.
  */
 final class AckBenchmark {
   /**
-   * The number of jobs that take checkpoints at the same time. It is high enough that no core idles
-   * while one checkpoint's metadata is being written.
+   * The number of jobs that take checkpoints at the same time. With this many jobs, the cores stay
+   * busy even while one job waits for its checkpoint's metadata to be written.
    */
   private static final int JOBS = 6;
 
   private static final int TASKS = 10_000;
 
   /**
-   * The points of the cost curve, each as tasks per job and number of jobs. The agents have enough
-   * slots for the jobs of all points together.
+   * The job sizes at which the cost of an ack is measured. Each pair holds the number of tasks per
+   * job and the number of jobs. The agents have enough slots to run the jobs of all pairs at once.
    */
   private static final int[][] CURVE = {{100, 32}, {300, 16}, {1_000, 8}, {3_000, 4}, {10_000, 4}};
 
   private static final int[] WARMING = {1_000, 8};
 
   /**
-   * The warm-up of each point. It lets the jobs drift apart, so that they no longer take
-   * checkpoints in lockstep.
+   * The warm-up before the measurement of each job size. During this time the jobs drift apart, so
+   * that they no longer take checkpoints in lockstep.
    */
   private static final Duration CURVE_WARMUP = Duration.ofSeconds(2);
 
@@ -54,8 +55,8 @@ final class AckBenchmark {
   }
 
   /**
-   * Measures the cost per ack for several job sizes. All points use the same warmed-up cluster, so
-   * that only the number of tasks differs.
+   * Measures the cost per ack for several job sizes. All sizes are measured on the same warmed-up
+   * cluster, so that only the number of tasks differs.
    */
   static void curve(BenchPlan plan, BenchReport report)
       throws IOException, InterruptedException, TimeoutException {

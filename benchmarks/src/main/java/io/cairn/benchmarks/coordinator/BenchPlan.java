@@ -32,12 +32,17 @@ record BenchPlan(
     return cluster(name, "");
   }
 
-  /** Starts a new cluster with additional settings in the configuration section {@code raft}. */
+  /**
+   * Starts a new cluster whose configuration has additional settings in its {@code raft} section.
+   */
   Coordinators cluster(String name, String raft) throws IOException, InterruptedException {
     return Coordinators.start(directory.resolve(name), options, raft);
   }
 
-  /** Starts a new cluster in which each coordinator has its own IP address in this network. */
+  /**
+   * Starts a new cluster in which each coordinator has its own IP address. All addresses begin with
+   * the prefix {@code network}.
+   */
   Coordinators clusterAt(String name, String network) throws IOException, InterruptedException {
     return Coordinators.start(directory.resolve(name), options, "", network);
   }

@@ -31,9 +31,11 @@ import picocli.CommandLine.Option;
     })
 public final class CoordinatorBench implements Callable<Integer> {
   /**
-   * The benchmarks that {@code --only} can select, each with its default warm-up. Warm-ups are long
-   * because real coordinators run for months, and JIT compilation in four JVMs takes two minutes on
-   * two cores.
+   * The benchmarks that {@code --only} can select, each with its default warm-up in seconds.
+   *
+   * <p>Real coordinators run for months, so only their speed after JIT compilation matters. That is
+   * why some warm-ups are long. A benchmark runs four JVMs: three coordinators and the load
+   * generator. On two cores, they need about two minutes for JIT compilation.
    */
   enum Benchmark {
     LIMITS(12),

@@ -31,8 +31,8 @@ final class Coordinators implements AutoCloseable {
   private final List<Integer> ports;
 
   /**
-   * The prefix of the coordinators' IP addresses, to which each appends its number. If it is empty,
-   * all use the loopback address.
+   * The prefix of the coordinators' IP addresses. An address is this prefix followed by the
+   * coordinator's number. If the prefix is empty, all coordinators use the loopback address.
    */
   private final String network;
 
@@ -46,12 +46,13 @@ final class Coordinators implements AutoCloseable {
   }
 
   /**
-   * Starts the coordinators on the loopback address, and waits until all of them serve.
+   * Starts the coordinators on the loopback address, and waits until all of them are ready for
+   * requests.
    *
    * @param directory the data directory, which must be empty or missing
    * @param options additional JVM options
-   * @param raft additional settings for the section {@code raft}, in YAML flow style; empty for the
-   *     defaults
+   * @param raft additional settings for the {@code raft} section of the configuration, in YAML flow
+   *     style; empty for the defaults
    */
   static Coordinators start(Path directory, List<String> options, String raft)
       throws IOException, InterruptedException {
@@ -59,8 +60,8 @@ final class Coordinators implements AutoCloseable {
   }
 
   /**
-   * Starts the coordinators, each on the IP address that consists of the prefix {@code network} and
-   * its number.
+   * Starts the coordinators, each on its own IP address. An address is the prefix {@code network}
+   * followed by the coordinator's number.
    */
   static Coordinators start(Path directory, List<String> options, String raft, String network)
       throws IOException, InterruptedException {
@@ -184,7 +185,9 @@ final class Coordinators implements AutoCloseable {
     processes.get(index).kill();
   }
 
-  /** Restarts a killed coordinator with its existing data, and waits until it serves. */
+  /**
+   * Restarts a killed coordinator with its existing data, and waits until it is ready for requests.
+   */
   void restart(int index) throws IOException, InterruptedException {
     processes.set(index, launch(index));
     processes.get(index).awaitReady(READY_BOUND);

@@ -14,9 +14,10 @@ import java.util.concurrent.TimeoutException;
 /**
  * Measures the time from killing the leader with SIGKILL until the next write is committed.
  *
- * <p>The write changes a job's settings. It is sent right after the kill by the same client that
- * the {@code cairn} command uses, and a coordinator holds it until there is a new leader. The
- * cluster has agents and a running job, which takes some checkpoints before each kill.
+ * <p>The write changes a job's settings. The benchmark sends it right after the kill, and uses the
+ * same client as the {@code cairn} command. The surviving coordinator that receives the write keeps
+ * it waiting until there is a new leader. The cluster has agents and a running job, which takes
+ * some checkpoints before each kill.
  */
 final class FailoverBenchmark {
   private static final int CHECKPOINTS_BEFORE = 20;

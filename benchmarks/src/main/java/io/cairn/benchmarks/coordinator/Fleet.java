@@ -16,16 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Generates load for the coordinators with simulated agents. The agents run in this process, each
- * with its own session, and only pretend to run the jobs. Any thread may call the methods of this
- * class.
+ * Uses simulated agents to generate load for the coordinators. The agents run in this process and
+ * only pretend to run the jobs. Each agent has its own session, which is its connection to the
+ * leader. Any thread may call the methods of this class.
  */
 final class Fleet implements AutoCloseable {
   static final int AGENTS = 11;
 
   /**
-   * The number of slots of each agent, which is the maximum that the coordinator accepts. With ten
-   * jobs of 10,000 tasks, one of the eleven agents stays free.
+   * The number of slots of each agent. This is the highest number that the coordinator accepts.
+   * With ten jobs of 10,000 tasks, one of the eleven agents stays free.
    */
   static final int SLOTS = 10_000;
 
@@ -67,8 +67,8 @@ final class Fleet implements AutoCloseable {
   }
 
   /**
-   * Submits a job without periodic checkpoints, waits until it runs, and returns its id. Half of
-   * its tasks are sources.
+   * Submits a job that takes no periodic checkpoints, waits until the job runs, and returns its id.
+   * Half of the job's tasks are sources.
    */
   long job(String name, int tasks) throws InterruptedException, TimeoutException {
     ObjectNode body = JSON.createObjectNode();

@@ -12,16 +12,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds the largest replicated state that Cairn supports. Then it measures the leader's heap, and
- * how long taking a Raft snapshot pauses a coordinator.
+ * Measures the coordinators when their replicated state has the largest size that Cairn supports.
+ * The benchmark reports the leader's heap usage, and how long a coordinator pauses to take a Raft
+ * snapshot.
  */
 final class HeapBenchmark {
   private static final int JOBS = 10;
   private static final int TASKS = 10_000;
 
   /**
-   * Each job takes one checkpoint more than it retains, so that the state also contains checkpoint
-   * history.
+   * The number of checkpoints that each job takes. It is one more than a job retains, so that the
+   * replicated state also contains the history entry of a discarded checkpoint.
    */
   private static final int CHECKPOINTS = 4;
 
@@ -83,7 +84,10 @@ final class HeapBenchmark {
     throw new IOException("jcmd gave no total");
   }
 
-  /** Reads from the replicas' logs how long each snapshot paused them, in milliseconds. */
+  /**
+   * Reads the coordinators' log files, and returns how many milliseconds each Raft snapshot paused
+   * its coordinator.
+   */
   private static List<Double> captures(Coordinators cluster) throws IOException {
     List<Double> millis = new ArrayList<>();
     for (int i = 0; i < Coordinators.REPLICAS; i++) {

@@ -15,8 +15,9 @@ import java.util.Locale;
 
 /**
  * A minimal HTTP client that sends GET requests to one coordinator over one connection, and
- * discards the answers. The benchmark shares the machine with the coordinators, and a full HTTP
- * client would use as much processor time as the server. This class is not thread-safe.
+ * discards the answers. A full HTTP client would use as much processor time as the server. That
+ * would distort the results, because the benchmark shares the machine with the coordinators. This
+ * class is not thread-safe.
  */
 final class HttpReader implements Closeable {
   private static final String OK = "HTTP/1.1 200 ";

@@ -6,9 +6,12 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits until the processors are mostly idle. A coordinator that has just restarted spends several
- * seconds on JIT compilation. If the leader were killed during that time, the cluster would
- * effectively lack two members, which would distort the failover time.
+ * Waits until the processors are mostly idle. The failover benchmarks do this before each kill of
+ * the leader.
+ *
+ * <p>The coordinator that was killed last has just restarted, and spends several seconds on JIT
+ * compilation. If the leader were killed during that time, the cluster would effectively lack two
+ * members, which would distort the failover time.
  */
 final class IdleMachine {
   private static final Path TIMES = Path.of("/proc/stat");
@@ -17,8 +20,8 @@ final class IdleMachine {
   private static final double BUSY = 0.15;
 
   /**
-   * The column of the idle time in {@code /proc/stat}. It follows the name and three kinds of busy
-   * time.
+   * The column of the idle time in {@code /proc/stat}. The columns before it hold the processor's
+   * name and three kinds of busy time.
    */
   private static final int IDLE = 4;
 

@@ -26,9 +26,9 @@ import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * A simulated agent. It uses the real session client but runs no tasks. When a checkpoint starts,
- * it immediately sends an ack for every task that is placed on it. Only the session's thread may
- * access its state.
+ * A simulated agent. It connects to the leader with the real {@link SessionClient}, but runs no
+ * tasks. When a checkpoint starts, it immediately acknowledges the checkpoint for every task that
+ * is assigned to this agent. Only the thread of the session client may access the agent's state.
  */
 final class LoadAgent implements SessionListener, AutoCloseable {
   private final String id;
@@ -39,8 +39,9 @@ final class LoadAgent implements SessionListener, AutoCloseable {
   /**
    * Creates an agent that is not connected until {@link #start} is called.
    *
-   * @param thread the session's thread
-   * @param watch receives completed checkpoints and changes of the session
+   * @param thread the thread on which the session client runs
+   * @param watch is notified when a checkpoint completes, and when the agent connects or loses its
+   *     connection
    */
   LoadAgent(
       String id,

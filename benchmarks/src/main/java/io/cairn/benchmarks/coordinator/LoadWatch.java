@@ -9,8 +9,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks which simulated agents have a session, and which completed checkpoints the agents have
- * learned of. A benchmark can wait for sessions or for a checkpoint. This class is thread-safe.
+ * Tracks which simulated agents have a session, that is, a connection to the leader. It also tracks
+ * which completed checkpoints the agents have learned of. A benchmark can wait until the agents are
+ * connected, or until a checkpoint is complete. This class is thread-safe.
  */
 final class LoadWatch {
   private final Map<Long, Long> completed = new HashMap<>();

@@ -12,13 +12,20 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the acks for one simulated agent's tasks of one job. The snapshot handles look like those
- * of small incremental snapshots. The index and the new blocks are in this checkpoint's segment,
- * and older blocks are in the base checkpoint's segment. Only the agent's thread may use this
- * class.
+ * Builds the checkpoint acks for those tasks of a job that are assigned to one simulated agent.
+ * Only the agent's thread may use this class.
+ *
+ * <p>Each ack describes a small incremental snapshot, although nothing is uploaded. A real agent
+ * uploads its snapshots into files called <em>segments</em>. An incremental snapshot reuses data of
+ * an earlier checkpoint, which is called its <em>base</em>. Therefore each ack names a segment of
+ * the current checkpoint, for the new data and the snapshot's index. It also names a segment of the
+ * base, for the reused data.
  */
 final class LoadedJob {
-  /** A checkpoint's base is at most this many checkpoints older. */
+  /**
+   * The names of segments are remembered for this many earlier checkpoints. An older base is
+   * ignored.
+   */
   private static final int KEPT_SEGMENTS = 8;
 
   private static final int INDEX_BYTES = 300;
@@ -45,7 +52,10 @@ final class LoadedJob {
     return attempt;
   }
 
-  /** Returns the acks for a checkpoint, or an empty list if they have already been returned. */
+  /**
+   * Returns the acks for a checkpoint. Returns an empty list if an earlier call has already
+   * returned them.
+   */
   List<Report> acks(long checkpoint, long base) {
     if (checkpoint <= newest) {
       return List.of();

@@ -19,9 +19,10 @@ import java.util.concurrent.TimeoutException;
 /**
  * Measures the time from the loss of the leader's machine until the next write is committed.
  *
- * <p>The benchmark suspends the leader's process, so that it sends nothing and closes no
- * connection. It also drops all packets to the leader's address. For that, each coordinator has its
- * own address in a network namespace that {@code bin/bench} creates.
+ * <p>To simulate the loss, the benchmark suspends the leader's process, so that the leader sends
+ * nothing and closes no connection. The benchmark also drops all packets that are sent to the
+ * leader. To make that possible, each coordinator has its own IP address in a network namespace
+ * that {@code bin/bench} creates.
  */
 final class MachineLossBenchmark {
   private static final String DEVICE = "void0";
@@ -57,8 +58,8 @@ final class MachineLossBenchmark {
   }
 
   /**
-   * Sets up the coordinators' addresses. Once an address is removed, its packets are routed to a
-   * virtual device whose other end discards them.
+   * Sets up the coordinators' addresses. If an address is removed later, packets for that address
+   * are routed to a virtual Ethernet device, which discards them.
    */
   private static void prepareNetwork() throws IOException, InterruptedException {
     ip("link", "add", DEVICE, "type", "veth", "peer", "name", OTHER_END);

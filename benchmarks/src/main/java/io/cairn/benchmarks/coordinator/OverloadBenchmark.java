@@ -23,9 +23,9 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Measures how a cluster starts and runs on an overloaded machine. The benchmark runs {@code cairn
- * dev} while fifty busy loops use the processors. Each loop runs in its own process session, so the
- * kernel gives it as much processor time as a coordinator. If etcd is installed, it runs at the
- * same time for comparison.
+ * dev} while fifty busy loops use the processors. Linux divides processor time equally among
+ * process sessions. Each loop therefore runs in its own session, where it gets as much time as a
+ * coordinator. If etcd is installed, an etcd cluster runs at the same time for comparison.
  */
 final class OverloadBenchmark {
   private static final int BUSY = 50;
@@ -123,7 +123,7 @@ final class OverloadBenchmark {
     }
   }
 
-  /** Starts a command in its own process session. */
+  /** Starts a command in its own process session, as {@code setsid} does. */
   static ChildProcess start(Path directory, String... command) throws IOException {
     String name = String.valueOf(Path.of(command[0]).getFileName());
     return Launch.of(command).inOwnSession().startUnread(name, directory.resolve("output"));

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Measures how long the dashboard's pages take to open when a follower serves them. The cluster has
- * ten jobs of 10,000 tasks and ten jobs of 100 tasks. Each job has taken one checkpoint more than
- * it retains.
+ * ten jobs of 10,000 tasks and ten jobs of 100 tasks. Each job has taken four checkpoints, of which
+ * it retains three.
  */
 final class PageBenchmark {
   private static final int LARGE_JOBS = 10;

@@ -13,9 +13,12 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
 /**
- * Times how long a dashboard page takes to open in a headless Chromium with its cache disabled. The
- * browser's own clock measures from the start of the navigation until the page's first card has
- * been painted. A card appears only after its data has been loaded.
+ * Times how long a dashboard page takes to open. The browser is a headless Chromium whose cache is
+ * disabled.
+ *
+ * <p>A page shows its content in boxes called <em>cards</em>, and a card appears only after its
+ * data has been loaded. The measured time runs from the start of the navigation until the first
+ * card has been painted. It is taken from the browser's own clock.
  */
 final class PageTimer implements AutoCloseable {
   private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
@@ -23,8 +26,8 @@ final class PageTimer implements AutoCloseable {
   private static final Duration BOUND = Duration.ofSeconds(30);
 
   /**
-   * A script that records the time two frames after the first card appears. By then the card has
-   * been painted.
+   * A script that waits for the first card to appear, lets two more frames pass, and then records
+   * the time. By then the card has been painted.
    */
   private static final String NOTE_OPENED =
       """

@@ -14,7 +14,8 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Measures the jraft library without a coordinator. It starts three {@link RawRaftMain} processes,
- * whose leader appends entries for a fixed time.
+ * whose leader appends log entries for a fixed time. Each entry stands for a batch of 128
+ * <em>items</em>, because a coordinator also puts many acks into one entry.
  */
 final class RawRaft {
   private static final Duration BOUND = Duration.ofSeconds(60);

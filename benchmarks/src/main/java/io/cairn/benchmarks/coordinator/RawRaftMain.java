@@ -23,9 +23,10 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * The main class of one replica of unmodified jraft, with fsync enabled. The replica that becomes
- * leader appends entries of 8 KiB and keeps 32 of them in flight. Each entry stands for 128 items.
- * The leader writes its measurements to a file.
+ * The main class of one replica in the benchmark of plain jraft. The library is unmodified, and
+ * fsync is enabled. The replica that becomes leader appends log entries of 8 KiB, and keeps 32 of
+ * them in flight. The leader writes its throughput and latency to a file. The throughput is given
+ * in items per second, where each entry counts as a batch of 128 items.
  */
 public final class RawRaftMain {
   private static final int ENTRY_BYTES = 8 << 10;

@@ -12,9 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Measures how much reads of the admin API slow down checkpoints. A job of 1,000 tasks takes two
- * checkpoints per second, alternately with and without a read load on each replica. The benchmark
- * also measures how long it takes to read the details of a checkpoint of 10,000 tasks.
+ * Measures how much checkpoints slow down while clients read from the admin API. A job of 1,000
+ * tasks takes two checkpoints per second. Periods in which every replica receives read requests
+ * alternate with periods without reads. The benchmark also measures how long it takes to read the
+ * details of a checkpoint that has 10,000 tasks.
  */
 final class ReadBenchmark {
   private static final int TASKS = 1_000;
@@ -25,8 +26,9 @@ final class ReadBenchmark {
   private static final Duration TURN = Duration.ofSeconds(5);
 
   /**
-   * Randomizes the pauses between checkpoints. Replicas answer readers in batches, 50 and 250 ms
-   * apart. With a fixed pause, each checkpoint would start at the same point of that cycle.
+   * Randomizes the pauses between checkpoints. Replicas answer read requests in batches, on fixed
+   * cycles of 50 ms and 250 ms. With a fixed pause, each checkpoint would start at the same point
+   * of those cycles.
    */
   private static final Random PAUSES = new Random(54);
 
@@ -38,9 +40,9 @@ final class ReadBenchmark {
         Fleet fleet = Fleet.connect(cluster)) {
       long job = fleet.job("tasks-" + TASKS, TASKS);
       try (ReadLoad reads = reads(cluster, fleet, job)) {
-        // Raise the rate gradually, because requests would pile up before the JIT compiler has run.
-        // The code for each kind of request is fully compiled only after a replica has answered
-        // thousands of them.
+        // Raise the rate of reads gradually. At the full rate, requests would pile up as long as
+        // the replicas' code is not JIT-compiled. The code for a kind of request is fully compiled
+        // only after a replica has answered thousands of such requests.
         Duration half = plan.warmup().dividedBy(2);
         for (int rate = 1; rate <= ReadLoad.FULL; rate++) {
           reads.go(rate);
@@ -57,8 +59,8 @@ final class ReadBenchmark {
   }
 
   /**
-   * Creates a load that reads everything about the job. It reads the details of the newest
-   * checkpoint, because older ones drop out of the history.
+   * Creates a load of requests that read everything about the job. The requests ask for details of
+   * the newest checkpoint only, because older checkpoints drop out of the job's history.
    */
   private static ReadLoad reads(Coordinators cluster, Fleet fleet, long job)
       throws InterruptedException, TimeoutException {

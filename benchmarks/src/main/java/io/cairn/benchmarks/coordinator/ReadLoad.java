@@ -38,7 +38,10 @@ final class ReadLoad implements AutoCloseable {
   private long ticks; // Only the scheduler's thread uses this field.
   private long sent; // Only the scheduler's thread uses this field.
 
-  /** One coordinator, with the requests to send to it in turn and its idle connections. */
+  /**
+   * The address of one coordinator, the requests that are sent to it in rotation, and the idle
+   * connections to it.
+   */
   private record Replica(
       HostPort address, List<byte[]> requests, ConcurrentLinkedDeque<HttpReader> idle) {}
 

@@ -12,8 +12,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Makes several jobs take checkpoints back to back, and measures the rate of acks. A checkpoint
- * counts, with all its acks, if it completes within the measurement period.
+ * Makes several jobs take checkpoints back to back, and measures the rate of acks. Each task sends
+ * one ack per checkpoint. The acks of a checkpoint are counted only if the checkpoint completes
+ * within the measurement period.
  */
 final class Rounds {
   /**

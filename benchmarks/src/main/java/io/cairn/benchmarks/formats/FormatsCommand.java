@@ -22,8 +22,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The command {@code bin/bench formats}, which compares the cost per row of each file format with
- * an older release. The two releases take turns reading and writing the same records.
+ * The command {@code bin/bench formats}. It measures how much processor time each file format needs
+ * per row, and compares this release with an older one. The two releases take turns reading and
+ * writing the same records.
  */
 @Command(
     name = "formats",
@@ -132,7 +133,8 @@ public final class FormatsCommand implements Callable<Integer> {
    * Loads a release in its own class loader, so that the JIT compiler optimizes each release
    * separately.
    */
-  @SuppressWarnings("unchecked") // RowCost implements this interface in every class loader.
+  // The cast is safe, because RowCost implements this BiFunction type in every class loader.
+  @SuppressWarnings("unchecked")
   private static Release release(List<Path> classes, Path directory) throws Exception {
     URL[] urls = new URL[classes.size()];
     for (int i = 0; i < urls.length; i++) {

@@ -27,15 +27,16 @@ import java.util.function.BiFunction;
 /**
  * Measures the processor time needed to read or write one row of a file.
  *
- * <p>{@link FormatsCommand} loads this class once for each release that it compares. Therefore the
- * class may use only the API of release 0.2.0, and is called through a JDK interface that all class
- * loaders share. It is not thread-safe.
+ * <p>{@link FormatsCommand} compares two releases of Cairn, and loads this class once for each, in
+ * separate class loaders. The older release may be as old as 0.2.0, so this class may use only the
+ * API of that release. It is called through {@link BiFunction}, because all class loaders share the
+ * JDK's interfaces. This class is not thread-safe.
  */
 public final class RowCost implements BiFunction<String, Path, Double> {
   private static final int ROWS = 20_000;
   private static final long SEED = 1;
 
-  /** A typical business record, with a mix of the types that release 0.2.0 could write. */
+  /** A row of typical business data, with a mix of the types that release 0.2.0 could write. */
   public record Sale(
       long id,
       String customer,
@@ -46,7 +47,7 @@ public final class RowCost implements BiFunction<String, Path, Double> {
       Instant at,
       BigDecimal price) {}
 
-  /** A record of only numbers and a string, which is the cheapest case for a format. */
+  /** A row that has only numbers and a string. Such a row is the cheapest to read and write. */
   public record Count(long id, String customer, int pieces, double weight) {}
 
   /** This directory has a subdirectory for each thread of the process. */
@@ -54,10 +55,10 @@ public final class RowCost implements BiFunction<String, Path, Double> {
 
   private final Map<String, Table<?>> tables = new HashMap<>();
 
-  /** The records to write, and their file format. */
+  /** The rows to write, and their file format. */
   private record Table<T>(FileFormat<T> format, List<T> rows) {}
 
-  /** Generates the records. {@link FormatsCommand} calls this constructor by reflection. */
+  /** Generates the rows. {@link FormatsCommand} calls this constructor by reflection. */
   public RowCost() {
     Random random = new Random(SEED);
     List<Sale> sales = new ArrayList<>();
@@ -92,8 +93,10 @@ public final class RowCost implements BiFunction<String, Path, Double> {
    * Reads or writes one file, and returns the processor time per row in nanoseconds.
    *
    * @param what the operation and the format, such as {@code read csv} or {@code write plain
-   *     parquet}
-   * @param file the file to write, or to read after it has been written
+   *     parquet}. The word {@code plain} selects rows of type {@link Count} instead of {@link
+   *     Sale}.
+   * @param file the file to read or write. It can be read only after an earlier call has written
+   *     it.
    */
   @Override
   public Double apply(String what, Path file) {

@@ -76,8 +76,8 @@ final class CairnJobs {
   }
 
   /**
-   * Writes messages to a topic and returns the rate in messages per second. The time runs from the
-   * first record until all are committed.
+   * Writes messages to a topic and returns the rate in messages per second. The rate is measured
+   * from the first message until all messages are committed.
    */
   double write(String topic, int messages) throws Exception {
     Written source = run(topic, messages, 0);
@@ -85,8 +85,9 @@ final class CairnJobs {
   }
 
   /**
-   * Writes messages at a fixed rate. Returns each checkpoint's completion time, keyed by the number
-   * of messages before the checkpoint.
+   * Writes messages at a fixed rate. Returns a map with an entry for each checkpoint. The key is
+   * the number of messages written before the checkpoint, and the value is the time at which the
+   * checkpoint completed.
    */
   Map<Long, Long> writeSlowly(String topic, int messages, int rate) throws Exception {
     return run(topic, messages, rate).completed;
@@ -103,7 +104,10 @@ final class CairnJobs {
     return source;
   }
 
-  /** A source that generates the messages and records when each checkpoint completes. */
+  /**
+   * A source that generates the messages. It also notes the time at which each checkpoint
+   * completes.
+   */
   private static final class Written implements Source<byte[]> {
     private final byte[] value = new byte[PlainClients.MESSAGE_BYTES];
     private final Map<Long, Long> completed = new HashMap<>();

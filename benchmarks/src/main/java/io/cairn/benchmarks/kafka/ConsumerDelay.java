@@ -21,9 +21,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Measures how long a job's open transactions delay other users of a topic.
  *
- * <p>A second producer writes to the job's output topic without transactions. A {@code
- * read_committed} consumer measures how long that producer's messages take to arrive. The consumer
- * recognizes them by their key, because the job's messages have no key.
+ * <p>The job writes to the topic in transactions. A second producer writes to the same topic
+ * without transactions. A {@code read_committed} consumer measures how long the second producer's
+ * messages take to arrive. The consumer can tell the messages apart, because only those of the
+ * second producer have a key.
  */
 final class ConsumerDelay {
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -32,7 +33,7 @@ final class ConsumerDelay {
   private volatile boolean ended;
   private volatile long mostNanos;
 
-  /** Maps a count of the job's messages to the time at which the consumer had read that many. */
+  /** For a number n, holds the time at which the consumer had read n of the job's messages. */
   private final NavigableMap<Long, Long> ownAtNanos = new ConcurrentSkipListMap<>();
 
   /** Starts the second producer and the consumer. */

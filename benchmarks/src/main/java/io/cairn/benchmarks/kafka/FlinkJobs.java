@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads and writes Kafka topics with Apache Flink, for comparison with {@link CairnJobs}. All
- * rounds use the same process, so that Flink also benefits from JIT compilation.
+ * Uses Apache Flink to read and write Kafka topics, for comparison with {@link CairnJobs}. All
+ * measurements run in the same Flink process, so that Flink benefits from JIT compilation as Cairn
+ * does.
  */
 final class FlinkJobs implements AutoCloseable {
   private final Worker worker;

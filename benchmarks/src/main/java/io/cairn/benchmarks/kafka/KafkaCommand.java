@@ -101,12 +101,15 @@ public final class KafkaCommand implements Callable<Integer> {
     report.detail("written", written);
   }
 
-  /** The rates of one round, in messages per second. */
+  /**
+   * The rates that Kafka's own clients ({@code plain}), Cairn and Flink reached in one round, in
+   * messages per second.
+   */
   private record Turn(double plain, double cairn, double flink) {}
 
   /**
-   * Returns the median ratio of Cairn's rate to the other rate. The first round is a warm-up and is
-   * ignored.
+   * Returns the median ratio of Cairn's rate to the rate that {@code other} selects. The first
+   * round is a warm-up and is ignored.
    */
   private static double over(List<Turn> turns, ToDoubleFunction<Turn> other) {
     return Contender.median(

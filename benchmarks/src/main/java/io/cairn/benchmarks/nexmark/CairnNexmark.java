@@ -81,7 +81,10 @@ final class CairnNexmark {
     };
   }
 
-  /** Returns query 0, 5 or 7 in the long form of the job API. */
+  /**
+   * Returns query 0, 5 or 7, written in the long form of the job API. In that form, each step is an
+   * explicit operator.
+   */
   static Job longForm(int query, long count, Events events) {
     return (builder, arguments) -> {
       LongFormQueries queries = new LongFormQueries(PARALLELISM);
@@ -95,8 +98,8 @@ final class CairnNexmark {
     };
   }
 
-  // bin/bench release also runs this class with an older release's jars, which lack the newer
-  // methods.
+  // This method uses the deprecated API, because bin/bench release also runs this class with the
+  // jars of an older release. Those jars lack the newer methods.
   @SuppressWarnings("deprecation")
   private static Stream<Event> events(JobBuilder builder, long count, Events events) {
     return builder

@@ -10,9 +10,13 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A {@link Worker} that runs a Nexmark query with a checkpoint every second. A request is {@code
- * QUERY EVENTS}. If the word {@code long} follows, the query uses the long form of the job API. The
- * answer is the number of events per second of processor time.
+ * The main class of a {@link Worker} process that runs Nexmark queries, with a checkpoint every
+ * second.
+ *
+ * <p>A request has the form {@code QUERY EVENTS}, which gives the query's number and the number of
+ * events. If the request ends with the additional word {@code long}, the query is built with the
+ * long form of the job API, in which each step is an explicit operator. The answer is the number of
+ * events processed per second of processor time.
  */
 public final class NexmarkWorker {
   /** How many events happen in a second of event time. */

@@ -16,15 +16,18 @@ import java.util.List;
  */
 record QueryRun(int query, long events, long perSecond, int warmup) {
   /**
-   * The number of events in an extra run that measures the cost of starting and ending a job. That
-   * cost is subtracted from the other runs.
+   * The number of events in an extra, very short run. That run measures the cost of starting and
+   * ending a job, which is then subtracted from the times of the other runs.
    */
   private static final long FEW_EVENTS = 100;
 
   /** The time limit of a process. It is generous, because the slowest query takes minutes. */
   private static final Duration BOUND = Duration.ofHours(2);
 
-  /** The measured rates, in events per second of processor time, and the number of results. */
+  /**
+   * The measured rates, in events per second of processor time, and the number of records that the
+   * query emitted.
+   */
   record Rates(double withoutCheckpoints, double withCheckpoints, long results) {}
 
   Rates by(List<String> java, Path work) throws IOException, InterruptedException {

@@ -8,23 +8,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rates of two contenders, measured in pairs of runs. The contenders take turns running first,
- * so that neither benefits if the machine gets faster or slower over time.
+ * The rates of two variants of a job, measured in pairs of runs. The variant called {@code older}
+ * is the baseline, and the one called {@code present} is compared with it. The variants take turns
+ * running first, so that neither benefits if the machine gets faster or slower over time.
  */
 record AlternatingPairs(List<Pair> pairs) {
   /**
-   * The processes are restarted after this many pairs. Each JVM compiles the same code a little
-   * differently, and using several JVMs averages that out.
+   * Each variant runs in its own process, which is restarted after this many pairs. Each JVM
+   * compiles the same code a little differently, and using several JVMs averages that out.
    */
   private static final int PAIRS_PER_PROCESS = 6;
 
   /** The number of warm-up runs in each process. */
   private static final int WARM_UP = 2;
 
-  /** The command that starts a {@link Worker}, and the request that it runs. */
+  /**
+   * One variant, given as the command that starts a {@link Worker} and the request to send to that
+   * worker.
+   */
   record Side(List<String> command, String request) {}
 
-  /** The rates of two consecutive runs, one of each contender. */
+  /** The rates of two consecutive runs, one of each variant. */
   record Pair(double older, double present) {}
 
   static AlternatingPairs measure(String name, Side older, Side present, int rounds, Path work)

@@ -15,7 +15,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The command {@code bin/bench forms}, which compares the two forms of the job API. */
+/**
+ * The command {@code bin/bench forms}, which compares the speed of two ways to write a job. In the
+ * long form of the job API, each step is an explicit operator. The short form expresses the same
+ * job more concisely.
+ */
 @Command(
     name = "forms",
     description = {

@@ -1,6 +1,7 @@
 /**
- * Compares this build with an older release, and the short form of the job API with the long form,
- * in alternating pairs of runs.
+ * Two benchmark suites that compare variants in alternating pairs of runs. The suite {@code
+ * release} compares this build with an older release. The suite {@code forms} compares the concise
+ * form of the job API with the long form, in which each step is an explicit operator.
  *
  * <p>The workloads are defined in the packages of the Nexmark and Kafka benchmarks. Begin reading
  * at {@link io.cairn.benchmarks.release.ReleaseCommand}.

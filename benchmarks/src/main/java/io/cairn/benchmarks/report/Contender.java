@@ -19,8 +19,8 @@ public final class Contender {
   private Contender() {}
 
   /**
-   * Returns the command that runs a benchmark class on this release. Temporary files go to {@code
-   * work}.
+   * Returns the command that runs a benchmark class with the jars of this release. Temporary files
+   * go to the directory {@code work}.
    */
   public static List<String> cairn(Class<?> main, Path work) {
     return of(List.of(), System.getProperty("java.class.path"), main.getName(), work);

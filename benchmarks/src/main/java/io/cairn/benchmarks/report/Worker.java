@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * A child process that runs measurements on request. The process is reused, so its code stays
- * JIT-compiled between measurements. It reads one request per line of its standard input, and
- * answers each with the line {@code ran RATE}.
+ * JIT-compiled between measurements. Each line of its standard input is one request, which it
+ * answers with the line {@code ran RATE}.
  */
 public final class Worker implements AutoCloseable {
   private static final String ANSWER = "ran ";

@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Measures how long checkpoints, a savepoint, a rescale and the drain of an agent take while a slow
- * sink causes backpressure.
+ * Measures how long operations take while a slow sink causes backpressure. The operations are
+ * checkpoints, a savepoint, a rescale, and draining an agent, which moves the agent's tasks
+ * elsewhere.
  */
 final class Backpressure {
   /**

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Compares the throughput of {@link KeyedCount} on this release and on an older one, with a
- * checkpoint every second. Each release runs in its own process, which is suspended while the other
- * is being measured.
+ * Compares the throughput of the job {@link KeyedCount} on this release and on an older one. The
+ * job takes a checkpoint every second. Each release runs in its own process, and one process is
+ * suspended while the other is being measured.
  *
  * @param older a directory with all jars of the older release
  */

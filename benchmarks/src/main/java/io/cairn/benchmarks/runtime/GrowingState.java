@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A job whose state keeps growing, for the {@link RecoveryGoal} benchmark. Each record adds a
- * kilobyte of state, and the input rate doubles halfway through. The input follows the wall clock,
- * so the job has a backlog after a restart.
+ * kilobyte of state, and the input rate doubles halfway through the benchmark. Records become due
+ * at fixed wall-clock times, even while the job is down, so the job has a backlog after a restart.
  */
 public final class GrowingState implements Job {
   static final String DIRECTORY = "directory";
@@ -28,7 +28,9 @@ public final class GrowingState implements Job {
   /** The argument that sets the initial rate of each source instance, in records per second. */
   static final String RATE = "rate";
 
-  /** The argument that sets after how many records a source instance doubles its rate. */
+  /**
+   * The argument that sets the number of records after which a source instance doubles its rate.
+   */
   static final String DOUBLES_AT = "doublesAt";
 
   static final int PARALLELISM = 2;
@@ -62,7 +64,7 @@ public final class GrowingState implements Job {
 
     private int instance;
 
-    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
+    @SuppressWarnings("NullAway.Init") // open() sets this field before any use.
     private ReplayFile positions;
 
     Numbers(Path directory, long rate, long doublesAt) {
@@ -119,7 +121,7 @@ public final class GrowingState implements Job {
   private static final class Pages implements KeyedOperator<Long, Long, Long> {
     private final byte[] bytes = new byte[PAGE_BYTES];
 
-    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
+    @SuppressWarnings("NullAway.Init") // open() sets this field before any use.
     private ValueState<byte[]> page;
 
     @Override

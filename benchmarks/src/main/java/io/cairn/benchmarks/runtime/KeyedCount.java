@@ -14,8 +14,8 @@ import java.nio.file.Path;
 
 /**
  * The job that most runtime benchmarks measure. It counts records by key. Keys and counts have 8
- * bytes each, and the keys are uniformly distributed. Every record reads and writes its key's count
- * in RocksDB.
+ * bytes each, and the keys are uniformly distributed. For every record, the job reads the key's
+ * count from RocksDB and writes the new count back.
  */
 public final class KeyedCount implements Job {
   static final String KEYS = "keys";
@@ -53,10 +53,10 @@ public final class KeyedCount implements Job {
   static final class Count implements KeyedOperator<Long, Long, Long> {
     private final Path directory;
 
-    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
+    @SuppressWarnings("NullAway.Init") // open() sets this field before any use.
     private ValueState<Long> count;
 
-    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
+    @SuppressWarnings("NullAway.Init") // open() sets this field before any use.
     private ProgressFile progress;
 
     Count(Path directory) {

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how long processing is interrupted when the leader or an agent is killed. The job is
- * {@link KeyedCount}, at a fixed rate and with a checkpoint every second.
+ * Measures how long processing is interrupted when the leader or an agent is killed. The measured
+ * job is {@link KeyedCount}. It runs at a fixed rate and takes a checkpoint every second.
  */
 final class Kills {
   private static final int SLOTS = 8;
@@ -14,8 +14,8 @@ final class Kills {
   private static final long INTERVAL_MILLIS = 1_000;
 
   /**
-   * How long after the kill the benchmark looks for pauses in processing. That is ample, because an
-   * election takes only half a second.
+   * After killing the leader, the benchmark looks for pauses in processing during a period of this
+   * length. The period is ample, because an election takes only half a second.
    */
   private static final long LOOKED_AT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -24,11 +24,12 @@ final class Kills {
   /**
    * The result of the measurement, in milliseconds.
    *
-   * @param agentRestart the time from starting the new agent until each of its tasks has processed
-   *     a record
-   * @param agentKill the time from the kill until each task has processed a record
-   * @param leaderGap the longest pause between two records of a task after the leader was killed
-   * @param calmGap the longest such pause in an equally long period before the kill
+   * @param agentRestart the time from restarting the killed agent until each of its tasks has
+   *     processed a record
+   * @param agentKill the time from killing the agent until each task has processed a record again
+   * @param leaderGap the longest pause between two records of a task, in the period after the
+   *     leader was killed
+   * @param calmGap the longest such pause in an equally long period before the leader was killed
    */
   record Result(double agentRestart, double agentKill, double leaderGap, double calmGap) {}
 

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures an agent with gigabytes of state: how much memory it uses, and how many bytes it uploads
- * compared with the bytes that the job has changed. The job is {@link RandomPages}.
+ * Measures an agent that holds gigabytes of state. The benchmark reports how much memory the agent
+ * uses. It also compares the bytes that the agent uploads with the bytes that the job has changed.
+ * The job is {@link RandomPages}.
  */
 final class LargeState {
   private static final String JOB = "random-pages";
@@ -34,7 +35,8 @@ final class LargeState {
    * The result of the measurement.
    *
    * @param mostResident the agent's peak resident memory in bytes
-   * @param allowed the agent's configured heap plus its state memory, in bytes
+   * @param allowed the agent's configured heap plus the memory that is configured for RocksDB, in
+   *     bytes
    * @param uploadedOverWritten for each checkpoint, the ratio of uploaded bytes to the bytes that
    *     the job wrote
    * @param mostHeldOverState the highest ratio of a checkpoint's size to the size of the live state
@@ -55,7 +57,8 @@ final class LargeState {
     try (MeasuredCluster cluster =
         MeasuredCluster.start(ClusterPlan.Store.FILE, 1, SLOTS, settings)) {
       fill(cluster, stateBytes, Map.of());
-      // Skip the last checkpoints of the filling phase.
+      // Skip the next two checkpoints, which still upload data from the initial filling of the
+      // state.
       return watch(cluster, newest(cluster).path("id").asLong() + 2);
     }
   }

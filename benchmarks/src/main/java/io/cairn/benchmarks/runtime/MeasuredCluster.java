@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * A cluster for the runtime benchmarks, with three coordinators and some agents as separate
- * processes. It can submit and control one job, which is {@link KeyedCount} by default. This class
- * is not thread-safe.
+ * A cluster for the runtime benchmarks. It has three coordinators and some agents, each in a
+ * separate process. This class can submit and control one job. By default that job is {@link
+ * KeyedCount}, which counts records by key. This class is not thread-safe.
  */
 final class MeasuredCluster implements Closeable {
   private static final String NAME = "keyed-count";
@@ -39,8 +39,8 @@ final class MeasuredCluster implements Closeable {
   private final LocalCluster cluster;
 
   /**
-   * All calls share one client, because each client has its own threads, which would compete with
-   * the measured processes.
+   * All calls share one client. Each additional client would have its own threads, which would
+   * compete with the measured processes.
    */
   private final AdminClient admin;
 
@@ -69,7 +69,10 @@ final class MeasuredCluster implements Closeable {
     return start(store, agents, slots, settings, Surroundings.loopback());
   }
 
-  /** Starts the cluster in the given surroundings, for example with an {@link OlderRelease}. */
+  /**
+   * Starts the cluster. The {@code surroundings} determine how its processes are launched. For
+   * example, {@link OlderRelease} launches them with the jars of an older release.
+   */
   static MeasuredCluster start(
       ClusterPlan.Store store,
       int agents,
@@ -136,7 +139,10 @@ final class MeasuredCluster implements Closeable {
     return progress;
   }
 
-  /** Returns how many records all tasks together have processed in the current attempt. */
+  /**
+   * Returns how many records all tasks together have processed since the job last started or
+   * restarted.
+   */
   long records() {
     return progress.stream().mapToLong(ProgressFile::records).sum();
   }

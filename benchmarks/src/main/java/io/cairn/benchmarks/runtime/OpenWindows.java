@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures an agent with millions of open windows: how much memory it uses, and how soon it
- * processes records again after a kill.
+ * Measures an agent whose job has millions of open windows. The benchmark reports how much memory
+ * the agent uses, and how soon the agent processes records again after it has been killed and
+ * restarted.
  */
 record OpenWindows(RuntimeSettings settings) {
   private static final long MANY_KEYS = 10_000_000;

@@ -55,7 +55,7 @@ final class ProgressFile {
     }
   }
 
-  /** Records that a new attempt of the task has started. */
+  /** Notes that the task has started or restarted. */
   void begin() {
     memory.putLong(FIRST, 0);
     memory.putLong(RECORDS, 0);
@@ -83,13 +83,14 @@ final class ProgressFile {
     return memory.getLong(RECORDS);
   }
 
-  /** Returns how many attempts of the task have started. */
+  /** Returns how often the task has started, including restarts. */
   long begun() {
     return memory.getLong(BEGUN);
   }
 
   /**
-   * Returns when the current attempt processed its first record, or 0 if it has not done so yet.
+   * Returns when the task processed its first record after its latest start, or 0 if it has not
+   * processed one yet.
    */
   long firstRecordNanos() {
     return memory.getLong(FIRST);

@@ -33,8 +33,8 @@ public final class RandomPages implements Job {
   static final String RATE = "rate";
 
   /**
-   * The argument that enables the additional reads. Its value is the directory in which each task
-   * counts these reads in a {@link ProgressFile}.
+   * The argument that enables the additional reads at full speed. Its value is a directory. Each
+   * task keeps a {@link ProgressFile} there, which counts these reads.
    */
   static final String READS = "reads";
 
@@ -57,8 +57,8 @@ public final class RandomPages implements Job {
   }
 
   /**
-   * Emits the number of each page to write. For a page that is only read, it emits the bitwise
-   * complement of the number.
+   * A source that emits page numbers. A plain number means that the page is to be written. The
+   * bitwise complement of a number means that the page is only to be read.
    */
   private static final class Numbers implements Source<Long> {
     private static final int MOST = 64;
@@ -123,7 +123,7 @@ public final class RandomPages implements Job {
     private final String directory;
     private @Nullable ProgressFile reads;
 
-    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
+    @SuppressWarnings("NullAway.Init") // open() sets this field before any use.
     private ValueState<byte[]> page;
 
     Pages(String directory) {

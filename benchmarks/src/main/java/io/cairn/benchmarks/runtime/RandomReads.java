@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how many random pages per second {@link RandomPages} reads while it also writes pages
- * and takes checkpoints. This release and an older one take turns, so that each has the machine to
- * itself.
+ * Measures the rate of random state reads in the job {@link RandomPages}, while the job also writes
+ * state and takes checkpoints. The benchmark compares this release with an older one. The releases
+ * take turns, so that each has the machine to itself.
  */
 final class RandomReads {
   private final RuntimeSettings settings;

@@ -15,8 +15,9 @@ import java.util.Random;
 import java.util.UUID;
 
 /**
- * Tests whether a job with growing state meets its recovery goal. The benchmark kills the agent
- * repeatedly, and measures how much input the job has to process again.
+ * Tests whether a job with growing state meets its recovery goal. The recovery goal is a setting
+ * that limits how many seconds of input a job has to process again after a failure. The benchmark
+ * kills the agent repeatedly, and measures that amount after each kill.
  */
 final class RecoveryGoal {
   static final long GOAL_MILLIS = 30_000;
@@ -42,7 +43,8 @@ final class RecoveryGoal {
    * @param replayMillis how many milliseconds of input each source instance replayed after each
    *     kill
    * @param stateBytes the size of the last checkpoint
-   * @param paces the reason that the job gave for its checkpoint interval before each kill
+   * @param paces for each kill, the job's explanation of the checkpoint interval that it was using
+   *     just before the kill
    */
   record Result(List<Long> replayMillis, long stateBytes, List<String> paces) {}
 

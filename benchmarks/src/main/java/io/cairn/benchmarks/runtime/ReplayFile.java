@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Logs when a source instance reached each position. From that log, the next attempt computes how
- * much input it has to read again.
+ * Logs the times at which a source instance reaches its input positions. An <em>attempt</em> is one
+ * run of the source, from a start or restart until it stops. The next attempt uses the log to
+ * compute how much input it has to read again.
  *
  * <p>Writes are unbuffered, so they survive a kill of the process. Times come from {@link
  * System#nanoTime}, which on Linux is the same clock in all processes.

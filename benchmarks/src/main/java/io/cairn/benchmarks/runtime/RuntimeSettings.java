@@ -4,14 +4,15 @@ package io.cairn.benchmarks.runtime;
  * The settings of a run of the runtime suite. A <em>window</em> here is a period in which
  * throughput is measured.
  *
- * @param rounds the number of pairs of windows, one with checkpoints and one without
+ * @param rounds the number of pairs of windows; a pair has one window with checkpoints and one
+ *     without
  * @param seconds the length of each window
  * @param warmupSeconds the warm-up before the first window
  * @param keys the number of distinct keys
  * @param agents the number of agents for the throughput benchmarks
- * @param rate the records per second in the kill benchmarks
- * @param shuffleTasks the number of tasks in the shuffle benchmark; each task of one half reads
- *     from all tasks of the other half
+ * @param rate the records per second in the benchmarks that kill the leader or an agent
+ * @param shuffleTasks the number of tasks in the shuffle benchmark. Half of them are sources, and
+ *     each of the other tasks reads from all sources.
  * @param kills the number of kills in the recovery goal benchmark
  * @param checkpoints the number of checkpoints to time
  * @param heapMegabytes the heap size of each agent

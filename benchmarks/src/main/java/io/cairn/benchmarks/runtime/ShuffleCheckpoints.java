@@ -16,14 +16,16 @@ final class ShuffleCheckpoints {
   private static final int KEYS = 1_000;
 
   /**
-   * The number of warm-up checkpoints, which take about 40 s. Without this warm-up, JIT compilation
-   * in the five processes would account for a third of the measured time.
+   * The number of warm-up checkpoints, which take about 40 s together. Without this warm-up, JIT
+   * compilation in the three coordinators and two agents would account for a third of the measured
+   * time.
    */
   private static final int WARMUP = 400;
 
   /**
-   * The polling interval. The leader measures the durations, so polling more often would add no
-   * precision, and would take processor time from the cluster.
+   * How often the benchmark asks whether a checkpoint is over. Asking more often would add no
+   * precision, because the leader measures the durations. It would only take processor time from
+   * the cluster.
    */
   private static final int POLL_MILLIS = 50;
 

@@ -22,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class SlowSink implements Job {
   /**
-   * The argument that sets the records per second of all sink instances together, or 0 for no
-   * limit.
+   * The argument that limits how many records per second all sink instances together accept. The
+   * value 0 means no limit.
    */
   static final String RATE = "rate";
 
@@ -44,7 +44,7 @@ public final class SlowSink implements Job {
   }
 
   private static final class Count implements KeyedOperator<Long, Long, Long> {
-    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
+    @SuppressWarnings("NullAway.Init") // open() sets this field before any use.
     private ValueState<Long> count;
 
     @Override

@@ -8,18 +8,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures how checkpoints affect the throughput of {@link KeyedCount}.
+ * Measures how a feature affects the throughput of the job {@link KeyedCount}. The feature is
+ * either checkpointing as a whole, or unaligned checkpoints.
  *
  * <p>A <em>window</em> here is a period in which throughput is measured. Windows with and without
- * the compared feature alternate within one run of the job. Thus any other load on the machine
- * affects both kinds equally.
+ * the feature alternate within one run of the job. Thus any other load on the machine affects both
+ * kinds of window equally.
  */
 final class Throughput {
   private static final long INTERVAL_MILLIS = 1_000;
 
   /**
-   * The checkpoint interval during the warm-up. At one checkpoint per second, the checkpoint code
-   * of the five processes would stay interpreted for an hour, and distort the measurement.
+   * The checkpoint interval during the warm-up. It is short so that the JIT compiler soon compiles
+   * the checkpoint code of the coordinators and agents. At one checkpoint per second, that code
+   * would stay interpreted for an hour, and would distort the measurement.
    */
   private static final long WARMUP_INTERVAL_MILLIS = 100;
 
@@ -54,7 +56,8 @@ final class Throughput {
    *
    * @param checkpoints whether the compared feature was switched on
    * @param completedPerSecond how many checkpoints completed per second
-   * @param reportedCostPercent the cost of checkpoints in percent, as the job itself reports it
+   * @param reportedCostPercent the cost of checkpoints in percent, as estimated by Cairn and shown
+   *     in the job's status
    */
   record Window(
       boolean checkpoints,
@@ -93,7 +96,8 @@ final class Throughput {
       System.err.printf("  %d checkpoints during the warm-up%n", cluster.completed());
       cluster.checkpointEvery(INTERVAL_MILLIS);
       for (int round = 0; round < settings.rounds(); round++) {
-        // Alternate the order within a pair, because the job keeps getting faster.
+        // Alternate the order within a pair. The job keeps getting faster, which would otherwise
+        // always favour the same kind of window.
         boolean withFirst = round % 2 == 1;
         windows.add(next(cluster, withFirst));
         windows.add(next(cluster, !withFirst));
@@ -153,8 +157,8 @@ final class Throughput {
   }
 
   /**
-   * Returns the mean cost of checkpoints that the job itself reported, or NaN if no window is
-   * valid.
+   * Returns the mean of Cairn's own estimates of the cost of checkpoints, in percent. Returns NaN
+   * if no window is valid.
    */
   static double reportedCostPercent(List<Window> windows) {
     return windows.stream()
@@ -165,8 +169,8 @@ final class Throughput {
   }
 
   /**
-   * Returns the median, over all pairs of windows, of the throughput with the feature divided by
-   * the throughput without it.
+   * Returns the median of the throughput ratios of all pairs of windows. A pair's ratio is the
+   * throughput with the feature divided by the throughput without it.
    */
   static double medianRatio(List<Window> windows) {
     double[] ratios = new double[windows.size() / 2];

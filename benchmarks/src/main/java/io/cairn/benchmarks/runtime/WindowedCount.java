@@ -15,8 +15,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A variant of {@link KeyedCount} for the {@link OpenWindows} benchmark. One task counts records in
- * tumbling windows of a day, which never close during a run. The records cycle through the keys.
+ * A variant of the job {@link KeyedCount} for the {@link OpenWindows} benchmark. One task counts
+ * records in tumbling windows. The windows are a day long, so they never close during a run. The
+ * source uses all keys in rotation.
  */
 public final class WindowedCount implements Job {
   @Override

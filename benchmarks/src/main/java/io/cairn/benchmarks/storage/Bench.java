@@ -18,8 +18,8 @@ import java.util.Arrays;
 record Bench(
     URI hdfs, Path work, HostMemory memory, BenchTasks tasks, int rounds, BenchReport report) {
   /**
-   * The number of warm-up rounds. They let the JIT compiler run, and let a virtual machine get its
-   * memory from the host.
+   * The number of warm-up rounds. They give the JIT compiler time to run. If the benchmark runs in
+   * a virtual machine, they also make the host allocate that machine's memory.
    */
   static final int ROUNDS_OF_WARMUP = 3;
 
@@ -39,8 +39,9 @@ record Bench(
   }
 
   /**
-   * Times an action that writes this many bytes to the local disk. First secures enough memory for
-   * the page cache; {@link HostMemory} explains why.
+   * Times an action that writes this many bytes to the local disk. Beforehand, makes sure that a
+   * virtual machine has obtained enough memory from its host to cache those bytes. {@link
+   * HostMemory} explains why.
    */
   double secondsOfWriting(long bytes, Work work) throws Exception {
     settle();

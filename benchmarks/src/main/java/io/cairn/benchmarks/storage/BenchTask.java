@@ -25,7 +25,10 @@ final class BenchTask implements AutoCloseable {
   private static final int KEY_GROUPS = 128;
   private static final int VALUE_BYTES = 1000;
 
-  /** The size of an entry: its value, plus the key, the key group and RocksDB's overhead. */
+  /**
+   * The size of one state entry. It includes the value, the key, the key group and RocksDB's
+   * overhead.
+   */
   private static final int ROW_BYTES = VALUE_BYTES + 30;
 
   private static final long BETWEEN_UPDATES_NANOS = 500_000;
@@ -80,8 +83,9 @@ final class BenchTask implements AutoCloseable {
   }
 
   /**
-   * Updates random keys until the number of updates since the last barrier is this share of all
-   * keys.
+   * Updates random keys until enough have been updated since the last checkpoint barrier.
+   *
+   * @param share the required number of updates, as a fraction of the number of keys
    */
   void update(double share) {
     long rows = (long) (keys * share);
@@ -102,7 +106,7 @@ final class BenchTask implements AutoCloseable {
   /**
    * Updates random keys at a steady rate until {@code done} returns true.
    *
-   * @param sharePerSecond the share of all keys to update each second
+   * @param sharePerSecond the fraction of all keys to update each second
    * @return the total duration, in milliseconds, of the writes that took longer than a millisecond
    */
   double updateUntil(BooleanSupplier done, double sharePerSecond) {

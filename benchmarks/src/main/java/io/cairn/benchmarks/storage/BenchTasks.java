@@ -89,7 +89,7 @@ final class BenchTasks implements AutoCloseable {
    * Takes a local snapshot of each task and uploads it. Each upload starts as soon as its snapshot
    * is complete on the local disk. Until then, the task keeps updating its keys.
    *
-   * @param sharePerSecond the share of its keys that a task updates each second
+   * @param sharePerSecond the fraction of a task's keys that the task updates each second
    */
   List<Uploaded> checkpoint(String jobRoot, double sharePerSecond) throws Exception {
     checkpoint++;
@@ -129,13 +129,14 @@ final class BenchTasks implements AutoCloseable {
   }
 
   /**
-   * How much a task is delayed by the local stage of a checkpoint, which writes the snapshot to the
-   * local disk. All values are in milliseconds.
+   * The delays that a task suffers during the local stage of a checkpoint. The <em>local stage</em>
+   * writes the task's snapshot to the local disk. All values are in milliseconds.
    *
    * @param barrier how long the task's thread was blocked at the barrier
-   * @param waits how long the task's writes waited for the local stage
-   * @param slow the total duration of the writes during the stage that took over a millisecond. It
-   *     includes waiting for the stage, for RocksDB and for a processor.
+   * @param waits how long the task's state updates waited for the local stage
+   * @param slow the total duration of the slow state updates during the stage. An update is slow if
+   *     it takes more than a millisecond, whether it waits for the stage, for RocksDB or for a
+   *     processor.
    * @param stage the time from the barrier until the local snapshot was durable
    */
   record Pause(double barrier, double waits, double slow, double stage) {

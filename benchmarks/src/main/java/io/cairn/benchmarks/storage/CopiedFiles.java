@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The input for the comparison with Hadoop's shell. The snapshots' files are concatenated into a
- * few large files, one for each of the shell's parallel streams. This favours the shell, which then
- * spends its time on copying bytes and not on creating files.
+ * The files that Hadoop's shell copies when the benchmark compares the shell with Cairn's uploader.
+ * They hold the same bytes as the snapshots, concatenated into one large file for each of the
+ * shell's parallel streams. This favours the shell, which then spends its time on copying bytes and
+ * not on creating files.
  */
 record CopiedFiles(Path directory, List<Path> list) {
   private static final int FILES = 4;
@@ -39,8 +40,8 @@ record CopiedFiles(Path directory, List<Path> list) {
   }
 
   /**
-   * Copies each file on the local disk and syncs the copy, one file after another. This measures
-   * the raw disk.
+   * Copies the files one after another within the local disk, and syncs each copy. Timing this
+   * method gives the speed of the raw disk.
    */
   void rawWrite() throws IOException {
     for (Path file : list) {

@@ -12,7 +12,7 @@ import java.util.Objects;
 
 /**
  * Measures how fast a full snapshot is restored from HDFS, compared with {@code hdfs dfs -get}.
- * Also measures a restore from the local copy.
+ * Also measures a restore that finds a copy of the snapshot on the local disk.
  */
 final class FullRestores {
   static final String JOB = "jobs/1000";
@@ -67,8 +67,10 @@ final class FullRestores {
   }
 
   /**
-   * Restores both tasks in parallel, as an agent does. If {@code copies} is not null, it is a
-   * directory with local copies, and all state must come from there instead of from HDFS.
+   * Restores the benchmark's two tasks in parallel, as an agent does.
+   *
+   * @param copies a directory with local copies of the snapshots, from which all state must come;
+   *     or null if all state must come from HDFS
    */
   private static void restore(
       Bench bench, Path target, @org.jspecify.annotations.Nullable Path copies) throws Exception {

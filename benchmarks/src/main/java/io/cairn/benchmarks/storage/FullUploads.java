@@ -14,8 +14,8 @@ final class FullUploads {
   private FullUploads() {}
 
   /**
-   * Runs the measurement if {@code measured} is true. In either case, leaves a snapshot and a plain
-   * copy of its bytes in HDFS for {@link FullRestores}.
+   * Uploads a snapshot to HDFS, together with ordinary files that hold the same bytes. {@link
+   * FullRestores} needs both. If {@code measured} is true, the upload speed is measured first.
    */
   static void run(Bench bench, boolean measured) throws Exception {
     List<BenchTasks.Taken> taken = bench.tasks().snapshot();
@@ -67,8 +67,9 @@ final class FullUploads {
   }
 
   /**
-   * The speeds of {@code hdfs dfs -put} in MiB/s. {@code plain} counts the time until the command
-   * returns, and {@code durable} the time until the bytes are on the disk.
+   * The speeds of {@code hdfs dfs -put} in MiB/s. The speeds in {@code plain} are based on the time
+   * until the command returns. Those in {@code durable} are based on the time until the bytes are
+   * on the disk.
    */
   private static final class Puts {
     final int streams;

@@ -31,7 +31,7 @@ final class HadoopShell {
     run(command.toArray(String[]::new));
   }
 
-  /** Downloads the files that {@link #put} has uploaded into a local directory. */
+  /** Downloads into a local directory all files that {@link #put} has uploaded. */
   void get(Path directory, int streams) throws Exception {
     run("-get", "-t", Integer.toString(streams), COPIES, directory.toUri().toString());
   }

@@ -6,16 +6,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Makes a virtual machine fetch memory for the page cache from its host before a measurement.
+ * Prepares a virtual machine for a measurement, by making it fetch memory from its host. The memory
+ * is needed for the page cache.
  *
- * <p>A host may reclaim a guest's free memory within a second, and the guest must fetch it again
- * when it writes a file. Writing a gibibyte then takes five to ten times as long, and that delay
- * would exceed the duration of the transfer that is being measured. This class is not thread-safe.
+ * <p>A host may reclaim a guest's free memory within a second. The guest must then fetch the memory
+ * again when it writes a file. As a result, writing a gibibyte takes five to ten times as long.
+ * That delay would be longer than the transfer that is being measured. This class is not
+ * thread-safe.
  */
 final class HostMemory {
   private static final int PIECE_BYTES = 1 << 20;
 
-  /** A pass counts as fast if it takes at most this many times as long as the fastest pass. */
+  /**
+   * A pass writes and deletes one file. It counts as fast if it takes at most this many times as
+   * long as the fastest pass.
+   */
   private static final double NEARLY = 1.3;
 
   private static final int FAST_PASSES = 3;

@@ -13,9 +13,10 @@ import io.cairn.examples.nexmark.Queries.Popularity;
 import java.time.Duration;
 
 /**
- * Queries 0, 5 and 7 of {@link Queries}, written in the long form of the job API. In that form,
- * each step is an explicit operator, and each record carries its timestamp in a field. {@code
- * bin/bench forms} compares it with the short form, which {@link Queries} uses.
+ * Nexmark queries 0, 5 and 7, written in the long form of the job API. In the long form, each step
+ * is an explicit operator, and each record carries its timestamp in a field. {@link Queries} has
+ * the same queries in the short form, and {@code bin/bench forms} compares the speed of the two
+ * forms.
  */
 public final class LongFormQueries {
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
@@ -31,7 +32,7 @@ public final class LongFormQueries {
     this.parallelism = parallelism;
   }
 
-  /** Returns the bids, which is query 0. */
+  /** Returns the bids among the events. These bids are also the result of query 0. */
   public Stream<Bid> bids(Stream<Event> events) {
     return events
         .process(

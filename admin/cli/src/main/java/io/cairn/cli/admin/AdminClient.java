@@ -21,16 +21,19 @@ import java.util.concurrent.ForkJoinPool;
 import javax.net.ssl.SSLContext;
 
 /**
- * Calls the admin API of a cluster, at whichever coordinator responds. This class is thread-safe.
+ * Calls the admin API of a cluster, using whichever coordinator responds. This class is
+ * thread-safe.
  *
- * <p>Both reads and commands may be sent to several coordinators. That is safe because a command
- * carries a request id, and the cluster executes each id only once. So a coordinator that hangs
- * delays a call by {@link #STAGGER}, but does not make it fail.
+ * <p>If a coordinator is slow to respond, the same request is also sent to the next one. So a
+ * coordinator that hangs delays a call by {@link #STAGGER}, but does not make the call fail. This
+ * is safe even for a request that changes something, because such a request carries an id, and the
+ * cluster executes each id only once.
  */
 public final class AdminClient {
   /**
-   * The default timeout of a call. Busy coordinators extend their own timeouts for each other. If a
-   * coordinator reports such an extension, the call's timeout grows by the same amount.
+   * The default timeout of a call. When coordinators are overloaded, they wait longer for each
+   * other before they assume a failure. If a coordinator reports that it waits longer, the call's
+   * timeout grows by the same amount.
    */
   public static final Duration BOUND = Duration.ofMillis(4_500);
 
@@ -68,15 +71,16 @@ public final class AdminClient {
     this.limits = limits;
   }
 
-  /** Returns a copy of this client with another timeout for each call. */
+  /** Returns a copy of this client whose calls have the given timeout. */
   public AdminClient within(Duration bound) {
     Duration stagger = bound.compareTo(BOUND) <= 0 ? STAGGER : bound;
     return with(new StaggeredCall.Limits(bound, stagger, Duration.ZERO, ""));
   }
 
   /**
-   * Returns a copy of this client for the command line. The time that this process spends on its
-   * own work does not count towards the timeout, and a timeout's message says how to wait longer.
+   * Returns a copy of this client for use by a command that a person runs. Time that this process
+   * spends on its own work, such as loading classes, does not count towards the timeout. After a
+   * timeout, the error message tells the user how to allow more time.
    */
   AdminClient forCommand(Duration requestTimeout) {
     return with(
@@ -89,8 +93,8 @@ public final class AdminClient {
   }
 
   /**
-   * Returns a copy of this client that sends this bearer token, or no token if the argument is
-   * empty.
+   * Returns a copy of this client that sends the given bearer token. If the argument is empty, the
+   * copy sends no token.
    */
   public AdminClient as(Optional<String> bearer) {
     return new AdminClient(http, scheme, coordinators, limits, bearer);
@@ -98,7 +102,7 @@ public final class AdminClient {
 
   /**
    * Returns a copy of this client that tries the given coordinator first. Callers pass the leader,
-   * because only the leader knows the live data that is not in the log.
+   * because only the leader knows data that is not replicated, such as the progress of uploads.
    */
   public AdminClient preferring(HostPort first) {
     List<HostPort> order = new ArrayList<>(coordinators);
@@ -140,8 +144,8 @@ public final class AdminClient {
    * Returns a client for a list of addresses such as {@code host:port,host:port}. An address may
    * begin with {@code http://} or {@code https://}.
    *
-   * @param tls the context for HTTPS; if it is empty and an address begins with {@code https://},
-   *     the JDK's default certificate authorities are trusted
+   * @param tls the context for HTTPS. Without a context, HTTPS connections trust the JDK's default
+   *     certificate authorities.
    * @throws IllegalArgumentException if an address is invalid, or if HTTP and HTTPS are mixed
    */
   public static AdminClient parse(String addresses, Optional<SSLContext> tls) {
@@ -181,8 +185,8 @@ public final class AdminClient {
    * Posts JSON to {@code /api/v1/PATH}, and returns the response. The body must contain a {@code
    * requestId}.
    *
-   * @throws AdminException if the response is an error, or no coordinator responded; in the second
-   *     case the command may have been executed
+   * @throws AdminException if the response is an error, or if no coordinator responded. Without a
+   *     response, the request may still have been executed.
    */
   public JsonNode post(String path, JsonNode body) throws InterruptedException {
     HttpRequest.Builder request =
@@ -254,8 +258,8 @@ public final class AdminClient {
   }
 
   /**
-   * Completes the request with its URI. The result is a future because the host name may have to be
-   * resolved first.
+   * Sets the request's URI and builds the request. The result is a future because the host name may
+   * have to be resolved first.
    */
   private CompletableFuture<HttpRequest> at(
       HostPort address, String path, HttpRequest.Builder request) {

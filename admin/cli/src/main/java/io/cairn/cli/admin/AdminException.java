@@ -26,14 +26,17 @@ public final class AdminException extends RuntimeException {
     this.code = code;
   }
 
-  /** Returns whether the call failed because another membership change is in progress. */
+  /**
+   * Returns whether the call failed because another change to the set of coordinators is in
+   * progress.
+   */
   boolean isBusy() {
     return code.equals("change-in-progress");
   }
 
   /**
-   * Returns whether a retry may succeed, because the cluster has no leader right now or the leader
-   * is slow.
+   * Returns whether a retry may succeed. That is the case if the cluster has no leader right now,
+   * or if the leader is slow.
    */
   public boolean isRetryable() {
     return code.equals(NO_LEADER) || code.equals(NO_ANSWER);

@@ -45,7 +45,8 @@ public final class AdminOptions {
   }
 
   /**
-   * Renders a response as lines of text that do not depend on the output format or the terminal.
+   * Renders a response as lines of text. The lines are the same for every output format and
+   * terminal.
    */
   public interface View {
     Iterable<String> lines(JsonNode answer);
@@ -94,7 +95,8 @@ public final class AdminOptions {
   }
 
   /**
-   * Converts a failed request into the exception that ends the command with the matching exit code.
+   * Converts the failure of a request into a {@link CliException}, which ends the command with a
+   * suitable exit code.
    */
   public static CliException failed(AdminException e) {
     int code = e.isForbidden() ? ExitCode.NOT_PERMITTED : ExitCode.FAILED;
@@ -106,12 +108,18 @@ public final class AdminOptions {
     return output;
   }
 
-  /** Prints a response whose text does not depend on the output format or the terminal. */
+  /**
+   * Prints a response in the selected format. Use this method if the text for people does not
+   * depend on the terminal or on {@code -o wide}.
+   */
   public void show(CommandSpec spec, JsonNode answer, View view) {
     output.show(spec, answer, (tree, look) -> view.lines(tree));
   }
 
-  /** Prints a response whose text depends on the output format or the terminal, such as a table. */
+  /**
+   * Prints a response in the selected format. Use this method if the text for people depends on the
+   * terminal or on {@code -o wide}, as a table does.
+   */
   public void show(CommandSpec spec, JsonNode answer, OutputOptions.Drawing drawing) {
     output.show(spec, answer, drawing);
   }
@@ -121,7 +129,7 @@ public final class AdminOptions {
     void add(Table table, JsonNode element);
   }
 
-  /** Returns the settings for rendering text at this moment. */
+  /** Returns the current settings for rendering text, such as the terminal's width. */
   Look look() {
     return output.look();
   }
@@ -133,8 +141,8 @@ public final class AdminOptions {
 
   /**
    * Returns the API path of the job that the user named, for use in a POST request. The user may
-   * give a number, an id such as {@code job-7}, a name, or the unambiguous forms {@code id:7} and
-   * {@code name:7}.
+   * give a number, an id such as {@code job-7}, or a name. Since a name can also be a number, the
+   * user may write {@code id:7} or {@code name:7} to say which is meant.
    */
   public static String job(String typed) {
     int colon = JOB_PREFIX.matcher(typed).lookingAt() ? typed.indexOf(':') + 1 : 0;
@@ -142,11 +150,12 @@ public final class AdminOptions {
   }
 
   /**
-   * Returns the API path of a resource below the job that the user named, for use in a GET request.
+   * Returns the API path of one of a job's resources, for use in a GET request.
    *
-   * <p>A number could be one job's id and another job's name. So if the user typed a number, the
-   * path gets the parameter {@code typed=true}. The coordinator then refuses the request if the
-   * number is ambiguous. For POST requests, it does so without the parameter.
+   * <p>If the user named the job by a number, that number could be one job's id and another job's
+   * name. In this case the path gets the parameter {@code typed=true}, which tells the coordinator
+   * to refuse an ambiguous number. POST requests need no such parameter, because the coordinator
+   * always checks them for ambiguity.
    */
   public static String ofJob(String typed, String rest) {
     String path = job(typed) + rest;

@@ -87,7 +87,10 @@ public final class AgentDrainCommand implements Callable<Integer> {
     return found;
   }
 
-  /** Returns an agent's number of tasks. Older coordinators report only slots, one per task. */
+  /**
+   * Returns an agent's number of tasks. Coordinators of older versions report only the number of
+   * used slots. In those versions, each task uses one slot.
+   */
   private static int tasks(JsonNode agent) {
     return agent.path("tasks").asInt(agent.path("usedSlots").asInt());
   }

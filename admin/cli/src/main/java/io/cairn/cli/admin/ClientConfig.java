@@ -40,10 +40,11 @@ record ClientConfig(
           Optional.empty());
 
   /**
-   * Reads the file that {@code CAIRN_CONFIG} names, or else the default file if it exists.
+   * Reads the file whose path is in the environment variable {@code CAIRN_CONFIG}. If the variable
+   * is not set, reads the default file, which need not exist.
    *
-   * @throws io.cairn.process.config.ConfigException if the file is invalid, or if a file that
-   *     {@code CAIRN_CONFIG} names is missing
+   * @throws io.cairn.process.config.ConfigException if the file is invalid, or if the variable is
+   *     set and its file is missing
    */
   static ClientConfig read(Map<String, String> environment, Path home) {
     String named = environment.getOrDefault(VARIABLE, "");

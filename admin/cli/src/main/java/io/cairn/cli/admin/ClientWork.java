@@ -6,8 +6,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs the HTTP client's own work, such as loading classes, resolving host names and computing TLS
- * handshakes. {@link WaitClock} asks it whether any such work is pending.
+ * The executor for the HTTP client's local work, such as loading classes, resolving host names and
+ * computing TLS handshakes. It tracks whether any such work is pending, so that {@link WaitClock}
+ * does not count that time towards a request's timeout.
  *
  * <p>This class is thread-safe. Its threads end when they are idle.
  */

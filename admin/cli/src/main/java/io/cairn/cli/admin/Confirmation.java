@@ -30,7 +30,7 @@ public final class Confirmation {
   /**
    * Asks the question, and returns normally if the user agrees.
    *
-   * @throws CliException if the user declines, or standard input has no answer
+   * @throws CliException if the user declines, or if no answer can be read from standard input
    */
   public void require(CommandSpec spec, String what) {
     if (yes) {

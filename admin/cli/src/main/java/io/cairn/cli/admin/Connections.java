@@ -16,7 +16,10 @@ final class Connections {
   private final ClientWork work = new ClientWork();
   private final HttpClient unlimited;
 
-  /** The clients that have a connect timeout, keyed by that timeout. A process uses one or two. */
+  /**
+   * The clients that have a connect timeout, keyed by that timeout. A process needs only one or two
+   * such clients.
+   */
   private final Map<Duration, HttpClient> limited = new ConcurrentHashMap<>();
 
   /**
@@ -37,8 +40,8 @@ final class Connections {
 
   /**
    * Returns the client for calls that enforce their own timeout. This client has no connect
-   * timeout. The JDK would count the time that this process spends computing the TLS handshake
-   * towards that timeout, so a busy machine could make a call fail.
+   * timeout, because the JDK's connect timeout includes the time that this process spends computing
+   * the TLS handshake. On a busy machine, that time alone could make a call fail.
    */
   HttpClient client() {
     return unlimited;
@@ -50,8 +53,9 @@ final class Connections {
   }
 
   /**
-   * Starts a clock that measures the wait for coordinators. The clock leaves out the time that this
-   * process spends on its own work, but at most {@code maxUncounted}.
+   * Starts a clock that measures how long a call waits for coordinators. The clock does not count
+   * the time that this process spends on its own work. At most {@code maxUncounted} is left out in
+   * this way.
    */
   WaitClock startClock(Duration maxUncounted) {
     return new WaitClock(System::nanoTime, work::isBusy, maxUncounted);

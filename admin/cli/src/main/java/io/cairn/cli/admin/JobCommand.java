@@ -79,8 +79,9 @@ public final class JobCommand implements Runnable {
       @Mixin AdminOptions admin,
       @Parameters(
               paramLabel = "JOB",
-              // JOB is declared optional, because picocli parses '--savepoint JOB' as an option
-              // with a value. StopArguments resolves that case.
+              // JOB is required, but is declared as optional here. In '--savepoint JOB', picocli
+              // takes JOB as the value of the option, and would then report the job as missing.
+              // StopArguments corrects that.
               arity = "0..1",
               hideParamSyntax = true,
               description = "The job's name or id.")

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Renders the lines of {@code cairn job show} about a job's sinks, its dropped records and its
+ * Renders the part of {@code cairn job show} that describes a job's sinks, dropped records and
  * alarms. This class has no side effects.
  */
 final class JobHealthLines {
@@ -16,8 +16,8 @@ final class JobHealthLines {
   private JobHealthLines() {}
 
   /**
-   * Renders the response of {@code GET jobs/JOB/movement}. The result is empty if the coordinator's
-   * version is too old to report a job's health.
+   * Renders the response of {@code GET jobs/JOB/movement}, which reports a job's progress and
+   * health. The result is empty if the coordinator's version is too old to report the health.
    */
   static List<String> of(JsonNode movement) {
     List<String> lines = new ArrayList<>();

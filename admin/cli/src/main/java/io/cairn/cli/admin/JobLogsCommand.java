@@ -48,8 +48,8 @@ final class JobLogsCommand implements Callable<Integer> {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
   /**
-   * The maximum number of lines that one API request may ask for. The leader keeps fewer lines, so
-   * this limit returns all of them.
+   * The maximum number of lines that one API request may ask for. The leader keeps fewer lines than
+   * this, so a request with this limit gets all of them.
    */
   private static final int ALL_LINES = 1_000;
 
@@ -114,9 +114,10 @@ final class JobLogsCommand implements Callable<Integer> {
   /**
    * Returns the lines that have not been seen before and have at least the wanted level.
    *
-   * <p>A line can carry a count of the earlier lines that its agent dropped. The user must see that
-   * count, because the dropped lines may have been errors. So if such a line is filtered out, its
-   * count is added to the next line of the same agent.
+   * <p>An agent may drop log lines instead of sending them to the leader. The next line that it
+   * sends then says how many it dropped. The user must see that count, because the dropped lines
+   * may have been errors. So if a line with a count is filtered out, the count moves to the next
+   * line from the same agent.
    */
   private List<JsonNode> select(JsonNode answer, Set<JsonNode> known) {
     List<JsonNode> selected = new ArrayList<>();

@@ -17,17 +17,20 @@ import org.jspecify.annotations.Nullable;
 final class JobProgress {
   private JobProgress() {}
 
-  /** Reads a job. If the job is running, adds its progress as the field {@code movement}. */
+  /**
+   * Reads a job's description from the admin API. If the job is running, also reads its progress,
+   * and adds the progress to the description as the field {@code movement}.
+   */
   static JsonNode with(AdminClient client, String path) throws InterruptedException {
     JsonNode job = client.get(path);
-    // A stopping job is included, because it may wait a long time for a store to accept its last
-    // output.
+    // A stopping job counts as running here, because it may wait a long time for an external system
+    // to accept its last output.
     boolean runs = Set.of("RUNNING", "STOPPING").contains(job.path("state").asText());
     if (job instanceof ObjectNode shown && runs) {
       try {
         shown.set("movement", client.get("jobs/id:" + job.path("id").asLong() + "/movement"));
       } catch (AdminException unknown) {
-        // The coordinator's version does not have this route, or there is no leader. The job is
+        // Either the coordinator is too old to report progress, or there is no leader. The job is
         // shown without its progress.
       }
     }
@@ -87,8 +90,8 @@ final class JobProgress {
   }
 
   /**
-   * Formats a task's records per second: the records that it reads or, for a source, the records
-   * that it emits.
+   * Formats a task's rate in records per second. For a source, the rate counts the emitted records.
+   * For any other task, it counts the records that the task reads.
    */
   private static String records(JsonNode pace) {
     double read = pace.path("readPerSecond").asDouble();

@@ -15,8 +15,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code cairn job restore}, which resumes a job of a lost cluster from that cluster's
- * blob store.
+ * Implements {@code cairn job restore}, which is used after a whole cluster has been lost. It
+ * resumes one of the lost cluster's jobs in this cluster, using the checkpoints in the lost
+ * cluster's blob store.
  */
 @Command(
     name = "restore",
@@ -65,8 +66,8 @@ final class JobRestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    // A local path is sent as a file URI. All coordinators and agents must see the same files
-    // there.
+    // A local path is sent as a file URI. All coordinators and agents must see the same files at
+    // that path.
     String from = TypedPlace.uri(directory).toString();
     ObjectNode body = RequestBodies.plain().put("from", from);
     if (name != null) {

@@ -44,7 +44,8 @@ final class JobShowCommand implements Callable<Integer> {
 
   /**
    * Returns a summary such as {@code job-7 word-count is RUNNING in attempt 2: lines 4, count 4,
-   * write 4}.
+   * write 4}. The attempt number grows with each restart of the job. The list after the colon gives
+   * each operator's name and parallelism.
    */
   static String summary(JsonNode job) {
     List<String> operators = new ArrayList<>();
@@ -121,8 +122,8 @@ final class JobShowCommand implements Callable<Integer> {
   }
 
   /**
-   * Renders the reason for the job's state. A command that the reason recommends gets its own line,
-   * so that it can be copied.
+   * Renders the reason for the job's state. If the reason recommends a command, that command is put
+   * on its own line, so that the user can copy it.
    */
   private static List<String> reason(JsonNode job, Look look) {
     String reason = job.path("reason").asText("");

@@ -10,31 +10,31 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Watches a newly submitted job for a few seconds, to tell the user whether it really runs. The
- * cluster can accept a job whose code does not work.
+ * Watches a newly submitted job for a few seconds, to tell the user whether the job really runs.
+ * This is needed because the cluster also accepts a job whose code does not work.
  *
- * <p>Two cases count as success although the job does not run at once. A job whose first attempt
- * has failed may succeed in its second attempt. A job that lacks slots may get them from agents
- * that the user's script is about to start.
+ * <p>Two cases count as success although the job does not run at once. The first is a job that has
+ * failed only once, because it may run after its automatic restart. The second is a job that waits
+ * for free slots, because the user's script may be about to start more agents.
  *
  * <p>Only one thread may use an instance.
  */
 final class JobStart {
   /**
-   * How long a job without restored state is watched. That is enough to load a class path of 200
-   * MB, and a user would not want to wait longer.
+   * How long to watch a job that starts without state. That is enough for agents to load a class
+   * path of 200 MB, and a user would not want to wait longer.
    */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
-   * How long a job with restored state is watched. It is watched longer, because incompatible state
-   * is detected only after the agents have fetched and opened it.
+   * How long to watch a job that restores state. This takes longer, because incompatible state is
+   * detected only after the agents have fetched and opened it.
    */
   static final Duration LONGEST_RESTORE = Duration.ofSeconds(30);
 
   /**
-   * How long a job must stay RUNNING to count as started. Code that fails on its first record is
-   * also RUNNING for a moment.
+   * How long a job must stay RUNNING to count as started. Even a job that fails on its first record
+   * is RUNNING for a moment.
    */
   private static final long STEADY_MILLIS = 1_000;
 
@@ -44,7 +44,7 @@ final class JobStart {
    */
   private static final long SLOTS_MILLIS = 2_000;
 
-  /** The number of consecutive failures after which another attempt is not expected to help. */
+  /** The number of consecutive failures after which another restart is not expected to help. */
   private static final int FAILURES = 3;
 
   private static final long POLL_MILLIS = 200;
@@ -64,7 +64,7 @@ final class JobStart {
    * Polls a newly submitted job until the outcome of its start is known. Prints the outcome, unless
    * the output format is JSON or YAML.
    *
-   * @throws CliException if the job does not run and will not recover by itself
+   * @throws CliException if the job is not running and is not expected to recover by itself
    */
   static int follow(AdminOptions admin, CommandSpec spec, String id, Duration patience)
       throws InterruptedException {
@@ -74,7 +74,8 @@ final class JobStart {
       Outcome outcome = null;
       try {
         outcome = start.look(client.get("jobs/" + id), now());
-      } catch (AdminException e) { // The cause may be an election, which does not affect the job.
+        // The request may have failed because of an election, which does not affect the job.
+      } catch (AdminException e) {
         if (e.isRefusal() || now() > start.untilMillis) {
           throw AdminOptions.failed(e);
         }

@@ -51,19 +51,19 @@ public record JobSubmission(
    * Selects the state that a job starts from.
    *
    * @param fresh whether the job starts without state
-   * @param savepoint a savepoint, as {@code JOB/NAME} or as its directory below the blob store's
-   *     root; if empty, the job starts from the newest checkpoint of the last job with the same
-   *     name, if there is one
-   * @param dropState the state that is not restored: ids of operators, or single states as {@code
-   *     OPERATOR/STATE}
+   * @param savepoint the savepoint to start from, given as {@code JOB/NAME} or as a directory
+   *     relative to the blob store's root. If it is empty and an earlier job had the same name, the
+   *     new job starts from that job's newest checkpoint.
+   * @param dropState the state that is not restored. Each element is either an operator's id, which
+   *     drops all states of that operator, or {@code OPERATOR/STATE}, which drops one state.
    */
   public record Restore(boolean fresh, String savepoint, List<String> dropState) {
     /** Starts the job without state. */
     public static final Restore FRESH = new Restore(true, "", List.of());
 
     /**
-     * Selects a savepoint or, if {@code savepoint} is empty, the newest checkpoint of the last job
-     * with the same name.
+     * Starts the job from the given savepoint. If {@code savepoint} is empty, the job starts from
+     * the newest checkpoint of the last job that had the same name.
      */
     public Restore(String savepoint, List<String> dropState) {
       this(false, savepoint, dropState);
@@ -74,7 +74,7 @@ public record JobSubmission(
    * The checkpoint and restart settings of a job.
    *
    * @param retained the number of completed checkpoints that are kept
-   * @param restartDelayMillis the delay between the end of one attempt and the start of the next
+   * @param restartDelayMillis how long the job waits after a failure before it restarts
    */
   public record Policy(
       long intervalMillis, long timeoutMillis, int retained, long restartDelayMillis) {
@@ -121,8 +121,8 @@ public record JobSubmission(
     try {
       return client.post("jobs", request);
     } catch (AdminException refused) {
-      // Coordinators before 0.4.0 refuse a graph whose edges have the newer fields. Retry without
-      // those fields.
+      // Coordinators older than 0.4.0 do not know some fields of the graph's edges, and refuse the
+      // job. Retry without those fields.
       if (refused.isRefusal()
           && String.valueOf(refused.getMessage()).contains("is not a known field")
           && GraphJson.removeEdgeDetails(request.path("graph"))) {
@@ -133,8 +133,9 @@ public record JobSubmission(
   }
 
   /**
-   * Checks that every secret argument is a reference to a secret, and not the secret's value. This
-   * happens before anything is sent, because the cluster's log stores all arguments.
+   * Checks that the user did not pass a secret, such as a password, directly as an argument. Such
+   * an argument must be a reference that says where the secret is kept. The check runs before
+   * anything is sent, because the cluster stores all arguments in its Raft log.
    */
   private void requireReferences() throws IOException {
     if (arguments.values().stream().allMatch(SecretArguments::isReference)) {
@@ -182,9 +183,11 @@ public record JobSubmission(
   }
 
   /**
-   * Returns the job's definition. If the argument {@code parallelism} is set but does not affect
-   * the job's graph, it is applied to every operator whose parallelism is not fixed. That works
-   * because agents take the parallelism from the submission, not from the job's code.
+   * Returns the job's definition.
+   *
+   * <p>The user may set the argument {@code parallelism} although the job's code ignores it. In
+   * that case, this method applies the value to every operator whose parallelism is not fixed. That
+   * works because agents take the parallelism from the submitted graph, not from the job's code.
    */
   private JobDefinition definition(Job job) {
     JobDefinition defined = JobDefinition.of(job, JobArguments.of(arguments));

@@ -146,7 +146,10 @@ final class JobSubmitCommand implements Callable<Integer> {
             admin, spec, id, job.has("origin") ? JobStart.LONGEST_RESTORE : JobStart.PATIENCE);
   }
 
-  /** Prints a note to standard error if the submission has undone a rescale of the earlier job. */
+  /**
+   * Prints a note to standard error if the new job continues an earlier job with a different
+   * parallelism. This happens, for example, if the earlier job was rescaled.
+   */
   private void noteChangedParallelism(JsonNode job) throws InterruptedException {
     JsonNode origin = job.path("origin");
     if (!origin.isObject() || origin.has("store")) {

@@ -5,8 +5,9 @@ import io.cairn.process.HostPort;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends reads to the leader first, if the leader is known. Only the leader has live data, such as
- * the number of bytes uploaded so far. Only one thread may use an instance.
+ * Sends read requests to the leader first, if the leader is known. Only the leader has data that is
+ * not replicated, such as the number of bytes that a checkpoint has uploaded so far. Only one
+ * thread may use an instance.
  */
 public final class LeaderFirst {
   private static final long KNOWN_FOR_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -16,7 +17,7 @@ public final class LeaderFirst {
   private long knownAt;
   private boolean known;
 
-  /** Creates a reader that finds the leader by asking the coordinators of the given client. */
+  /** Creates an instance that uses the given client to find out which coordinator is the leader. */
   public LeaderFirst(AdminClient any) {
     this.any = any;
     this.client = this.any;

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Requests a change of the cluster's coordinators, and waits until it is done. A change takes time,
- * because a new coordinator must first copy the log.
+ * Asks the cluster to add, remove or replace a coordinator, and waits until that change is done. A
+ * change takes time, because a new coordinator must first copy the Raft log.
  *
- * <p>The cluster continues the change even if this command ends, and repeating the request
- * completes the remaining steps. So after a timeout or an interrupt, this class reports how far the
- * change has got. Only one thread may use an instance.
+ * <p>The cluster continues the change even if this command ends. If any steps remain, the user can
+ * complete them by repeating the command. So after a timeout or an interrupt, this class reports
+ * how far the change has got. Only one thread may use an instance.
  *
  * @param removed the id of the coordinator to remove, or an empty string if there is none
  * @param added the id of the coordinator to add, or an empty string if there is none
@@ -28,8 +28,8 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, S
       "repeat the command to complete the remaining steps; 'cairn member list' shows the progress";
 
   /**
-   * How long requests are retried while there is no leader. The loss of the leader may be the
-   * reason why an earlier attempt at this change was interrupted.
+   * How long requests are retried while there is no leader. The user may be repeating a change that
+   * was interrupted by the loss of the leader, so an election may still be in progress.
    */
   private static final long ELECTION_MILLIS = 15_000;
 

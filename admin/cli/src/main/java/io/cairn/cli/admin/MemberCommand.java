@@ -40,8 +40,9 @@ public final class MemberCommand implements Runnable {
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn member list -o json"})
   int list(@Mixin AdminOptions admin) throws InterruptedException {
-    // A stale read is the fallback if the linearizable read fails. Both reads run at the same time,
-    // so that a slow coordinator delays the command only once.
+    // If the linearizable read fails, fall back to a stale read, which one coordinator answers
+    // alone. Both reads are sent at the same time, so that a slow coordinator delays the command
+    // only once.
     AdminClient client = admin.client();
     CompletableFuture<JsonNode> known =
         CompletableFuture.supplyAsync(

@@ -9,11 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes the project of {@code cairn job new}, from the templates in {@code /io/cairn/cli/project}.
+ * Writes the Maven project that {@code cairn job new} creates. The files come from the templates in
+ * {@code /io/cairn/cli/project}.
  *
- * @param name the project's name; the name {@code word-count} gives the class {@code WordCount}
+ * @param name the project's name, from which the name of the job's class is derived; for example,
+ *     {@code word-count} becomes {@code WordCount}
  * @param version the version of Cairn that the project depends on
- * @param repository the Maven repository with Cairn's artifacts; it does not exist in a checkout
+ * @param repository the local Maven repository with Cairn's artifacts. An installation of Cairn has
+ *     this directory, but a source checkout does not.
  */
 record NewProject(String name, String packageName, String version, Path repository) {
   private static final String TEMPLATES = "/io/cairn/cli/project/";

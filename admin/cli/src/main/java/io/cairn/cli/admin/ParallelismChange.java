@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells the user when the parallelism of a submitted job differs from that of the job whose state
- * it restores. A submission takes the parallelism from the job's code and arguments, so it undoes
- * an earlier {@code cairn job rescale}. This class has no side effects.
+ * Tells the user if a newly submitted job has a different parallelism than the earlier job whose
+ * state it restores. This can surprise the user after a {@code cairn job rescale}. A submission
+ * always takes the parallelism from the job's code and arguments, so it undoes the rescale. This
+ * class has no side effects.
  */
 final class ParallelismChange {
   private ParallelismChange() {}

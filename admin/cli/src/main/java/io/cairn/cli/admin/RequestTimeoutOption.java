@@ -17,7 +17,7 @@ final class RequestTimeoutOption {
   static final String VARIABLE = "CAIRN_REQUEST_TIMEOUT";
   static final int MAX_SECONDS = 3_600;
 
-  /** The advice that ends the error message when no coordinator has responded in time. */
+  /** The advice that is appended to the error message when no coordinator has responded in time. */
   static final String ADVICE = "; to wait longer, give " + NAME + " SECONDS or set " + VARIABLE;
 
   @Option(

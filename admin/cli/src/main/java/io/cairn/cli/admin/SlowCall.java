@@ -20,20 +20,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * An admin API call that may take a long time, because it uploads a file or makes the coordinator
- * read and write a lot of data. The coordinators are tried one after another until one handles the
- * call.
+ * An admin API call that may take a long time. Such a call either uploads a file, or makes the
+ * coordinator read and write a lot of data. The coordinators are tried one after another until one
+ * handles the call.
  *
- * <p>An upload has no overall timeout, and fails only if it stops making progress. The coordinator
- * itself refuses an upload that is too slow to finish.
+ * <p>An upload has no overall timeout. This class gives up only if the upload stops making
+ * progress. The coordinator, however, refuses an upload that is too slow.
  *
- * <p>After the last byte is sent, this process sees no more progress. Bytes may still be in the
- * operating system's buffers, or the coordinator may be waiting for its blob store. From then on,
- * the call regularly probes whether the coordinator is alive. Only one thread may use an instance.
+ * <p>After the last byte is sent, this process sees no more progress, although the call may still
+ * be healthy. For example, bytes may still be in the operating system's buffers, or the coordinator
+ * may be waiting for its blob store. So from then on, this class regularly sends a probe to check
+ * that the coordinator is alive. Only one thread may use an instance.
  *
- * @param request creates the request for a coordinator, without its body
- * @param living creates a probe that a live coordinator responds to at once
- * @param clocks starts a clock for the time that counts against a coordinator
+ * @param request creates the request for a given coordinator, without the body
+ * @param living creates a probe, which is a request that a live coordinator answers at once
+ * @param clocks starts a clock that measures how long this process has waited for a coordinator
  */
 record SlowCall(
     HttpClient http,
@@ -51,9 +52,9 @@ record SlowCall(
    */
   record Patience(Duration silence, Duration look, Duration working) {
     /**
-     * The default timeouts. After the last byte is sent, 2 MiB may still be in the operating
-     * system's buffers. Transferring them takes 35 minutes at the lowest speed that a coordinator
-     * accepts.
+     * The default timeouts. The value of {@code working} is 35 minutes because, after the last byte
+     * is sent, 2 MiB may still be in the operating system's buffers. Transferring them takes that
+     * long at the lowest speed that a coordinator accepts.
      */
     static final Patience USUAL =
         new Patience(Duration.ofSeconds(60), Duration.ofSeconds(5), Duration.ofMinutes(35));
@@ -98,9 +99,9 @@ record SlowCall(
         return attempt(address, new Moving(bytes), clock);
       } catch (ExecutionException e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
-        // After a connect timeout nothing has been sent, so a retry is safe. The call is retried if
-        // this process spent much of the timeout on its own work, because then the coordinator is
-        // not to blame.
+        // After a connect timeout, nothing has been sent, so a retry is safe. Retry only if this
+        // process spent much of that time on its own work, because then the coordinator was not the
+        // cause of the timeout.
         if (!(cause instanceof HttpConnectTimeoutException)
             || clock.waitedNanos() >= connectNanos * 3 / 4) {
           return failed(address, StaggeredCall.words(address, cause));

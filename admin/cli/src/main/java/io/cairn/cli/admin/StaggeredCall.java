@@ -24,17 +24,21 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one request to the first coordinator, and also to the next one whenever a coordinator fails
- * or is slow. The first response that is not "503 Unavailable" is the result.
+ * Sends one request to the coordinators, one after another. The request goes to the next
+ * coordinator whenever the previous one fails or is slow, and a slow coordinator may still respond
+ * later. The first response other than "503 Unavailable" is the result.
  *
- * <p>A slow coordinator is also asked whether it is only busy. A busy coordinator extends its own
- * timeouts for the other coordinators, and reports by how much. The timeout of this call then grows
- * by the same amount.
+ * <p>When coordinators are overloaded, they wait longer for each other before they assume a
+ * failure. This class asks a slow coordinator how much longer it waits, and extends the call's
+ * timeout by the same amount.
  *
  * <p>An instance is used once, by one thread.
  */
 final class StaggeredCall {
-  /** A coordinator's response or, in {@code failure}, the reason why there is none. */
+  /**
+   * The outcome of the request to one coordinator. If the coordinator did not respond, {@code
+   * failure} gives the reason.
+   */
   record Answer(HostPort from, int status, String body, @Nullable String failure) {}
 
   /**
@@ -42,9 +46,10 @@ final class StaggeredCall {
    *
    * @param bound the time to wait for a response, unless a coordinator reports that it is busy
    * @param stagger the time after which the request is also sent to the next coordinator
-   * @param maxUncounted how much time this process may spend on its own work before that time
-   *     counts towards the two timeouts above; see {@link WaitClock}
-   * @param advice the text that ends the error message after a timeout
+   * @param maxUncounted how much time this process may spend on its own work, such as loading
+   *     classes, without that time counting towards {@code bound} and {@code stagger}; see {@link
+   *     WaitClock}
+   * @param advice the text that is appended to the error message after a timeout
    */
   record Limits(Duration bound, Duration stagger, Duration maxUncounted, String advice) {
     /** Returns the longest time that a call can take, with all extensions. */
@@ -66,8 +71,9 @@ final class StaggeredCall {
   static final long MAX_LONGER_MILLIS = 30_000;
 
   /**
-   * After this many stagger periods of real time, the next coordinator is tried even if the HTTP
-   * client is still doing its own work. The HTTP client may be stuck resolving a host name.
+   * Limits the wait for one coordinator to this multiple of {@link Limits#stagger}, measured in
+   * wall-clock time. After that, the next coordinator is tried even if the HTTP client has been
+   * busy with its own work all along. For example, the client may be stuck resolving a host name.
    */
   private static final int MAX_STAGGERS = 4;
 
@@ -82,7 +88,8 @@ final class StaggeredCall {
   /**
    * Creates a call.
    *
-   * @param busy creates the request that asks a coordinator for its {@code waitsLongerMillis}
+   * @param busy creates the request that asks a coordinator by how much it has extended its
+   *     timeouts. The response gives that amount in the field {@code waitsLongerMillis}.
    */
   StaggeredCall(
       Connections connections,
@@ -148,8 +155,12 @@ final class StaggeredCall {
   }
 
   /**
-   * Asks the previously tried coordinator, which has not responded, whether it is busy. Returns
-   * {@code next}, which the caller passes as {@code slow} in its following call.
+   * Asks a coordinator whether it has extended its timeouts. If it has, extends the timeout of this
+   * call too.
+   *
+   * @param slow the coordinator that was tried before {@code next}, or null if there is none
+   * @param next the coordinator that has just been sent the request
+   * @return {@code next}, to be passed as {@code slow} the next time
    */
   private HostPort askWhetherBusy(@Nullable HostPort slow, HostPort next) {
     if (slow != null) {
@@ -191,8 +202,9 @@ final class StaggeredCall {
   }
 
   /**
-   * Returns the exception for a call that failed at all coordinators. The message begins with
-   * {@code otherwise}, unless a coordinator reported that there is no leader.
+   * Returns the exception for a call that failed at all coordinators. If a coordinator reported
+   * that there is no leader, the message says so. If not, the message begins with the text in the
+   * parameter {@code otherwise}.
    */
   static AdminException unreachable(List<String> failures, String otherwise) {
     String why = failures.isEmpty() ? "" : ": " + String.join("; ", failures);

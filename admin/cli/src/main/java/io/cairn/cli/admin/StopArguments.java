@@ -9,12 +9,12 @@ import picocli.CommandLine.Model.ArgSpec;
 /**
  * Resolves an ambiguity in the arguments of {@code cairn job stop}.
  *
- * <p>The value of {@code --savepoint} is optional. So in {@code cairn job stop --savepoint
- * flights}, picocli parses {@code flights} as the savepoint's name. But the command needs a job, so
- * {@code flights} must be the job's name.
+ * <p>The option {@code --savepoint} may be followed by a name, but need not be. In {@code cairn job
+ * stop --savepoint flights}, picocli parses {@code flights} as the savepoint's name. But the
+ * command needs a job, so {@code flights} must be the job's name.
  *
- * @param savepoint the savepoint's name, an empty string for the default name, or null to stop
- *     without a savepoint
+ * @param savepoint the savepoint's name. An empty string selects the default name, and null means
+ *     that the job stops without a savepoint.
  */
 record StopArguments(String job, @Nullable String savepoint) {
   private static final String SAVEPOINT = "--savepoint";

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Finds the user's token in a file or in the environment. No option takes the token itself, because
- * other users can see command lines and shells keep them in their history.
+ * Finds the user's token in a file or in the environment. The token itself cannot be given as an
+ * option. Other users of the machine could see it on the command line, and the shell would keep it
+ * in its history.
  */
 final class TokenOption {
   static final String FILE_VARIABLE = "CAIRN_TOKEN_FILE";

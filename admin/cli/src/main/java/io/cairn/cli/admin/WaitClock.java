@@ -8,10 +8,11 @@ import java.util.function.LongSupplier;
  * Measures how long one call has waited for coordinators. One thread uses an instance, and must
  * read it at least once every {@link #TICK}.
  *
- * <p>On a busy machine, a new JVM needs many seconds for its first request. The coordinators did
- * not cause that delay, so the clock leaves out two kinds of time. It skips a tick if the HTTP
- * client is still doing its own work at the end of the tick. It also skips the time by which a tick
- * is overdue, because this process was not running then.
+ * <p>On a busy machine, a new JVM needs many seconds for its first request. The coordinators do not
+ * cause that delay, so the clock leaves out two kinds of time. First, if the HTTP client is busy
+ * with local work when the clock is read, the time since the previous reading is left out. Second,
+ * if two readings are more than a tick apart, the excess is left out, because this process was not
+ * running then.
  */
 final class WaitClock {
   static final Duration TICK = Duration.ofMillis(50);
@@ -38,7 +39,7 @@ final class WaitClock {
     this.lastNanos = startNanos;
   }
 
-  /** Returns the time that counts against the coordinators so far. */
+  /** Returns how long the call has waited for coordinators so far. */
   long waitedNanos() {
     long now = nanoTime.getAsLong();
     if (!clientIsBusy.getAsBoolean()) {

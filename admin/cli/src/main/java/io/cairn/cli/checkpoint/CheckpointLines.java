@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Renders checkpoints as text for {@code cairn checkpoint list} and {@code show}. This class has no
- * side effects.
+ * Renders checkpoints as text for {@code cairn checkpoint list} and {@code cairn checkpoint show}.
+ * This class has no side effects.
  */
 final class CheckpointLines {
   /**
@@ -26,8 +26,8 @@ final class CheckpointLines {
 
   /**
    * Returns whether to show a checkpoint as COMPLETED although its state is SUBSUMED or DISCARDED.
-   * A user would mistake DISCARDED for a failure. Output to a pipe and wide output keep the state
-   * that the API reports.
+   * This is done because a user would mistake DISCARDED for a failure. If the output goes to a
+   * pipe, or if {@code -o wide} is given, the real state is always shown.
    */
   private static boolean showsAsCompleted(JsonNode checkpoint, Look look) {
     return look.wraps()
@@ -92,10 +92,10 @@ final class CheckpointLines {
   }
 
   /**
-   * Renders the response of {@code GET jobs/JOB/checkpoints/ID}, with the {@code limit} slowest
-   * tasks.
+   * Renders the response of {@code GET jobs/JOB/checkpoints/ID}.
    *
    * @param edges the edges of the job's graph, or a missing node if they are not known
+   * @param limit how many of the slowest tasks to list
    */
   static List<String> detail(String job, JsonNode c, JsonNode edges, int limit, Look look) {
     List<String> lines = new ArrayList<>();

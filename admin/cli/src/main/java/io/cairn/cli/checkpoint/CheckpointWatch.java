@@ -30,7 +30,10 @@ import picocli.CommandLine.Model.CommandSpec;
 final class CheckpointWatch {
   private static final long POLL_MILLIS = 400;
 
-  /** Output to a pipe or a file gets a line at this interval even if nothing has changed. */
+  /**
+   * If the output goes to a pipe or a file, a line is printed at this interval even if nothing has
+   * changed.
+   */
   private static final long LINE_MILLIS = 5_000;
 
   /**
@@ -86,7 +89,8 @@ final class CheckpointWatch {
 
   /**
    * Returns the id of the oldest checkpoint in progress. If there is none, waits for the next
-   * checkpoint and returns its id, even if it has already ended.
+   * checkpoint and returns its id. That checkpoint may already have ended by the time this method
+   * sees it.
    *
    * @throws CliException if no checkpoint begins within {@code seconds}
    */

@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the task or operator whose barrier delays a checkpoint. A task with a long alignment is
- * only waiting, and the cause is upstream of it.
+ * Finds the task or operator whose late barrier delays a checkpoint. A task whose barrier alignment
+ * takes long is not the cause of the delay. It is only waiting for a barrier from upstream.
  *
- * <p>While a task is aligning, the leader reports which upstream task it waits for. After the
- * alignment only its duration is known, so the late operator is inferred from the job's graph. This
- * class has no side effects.
+ * <p>While a task is aligning, the leader reports which upstream task it waits for. Once the
+ * alignment is over, only its duration is known. This class then infers the late operator from the
+ * job's graph. It has no side effects.
  */
 final class LateBarrier {
-  /** The shortest alignment that is explained to the user. A shorter one is normal. */
+  /** Alignments that take at least this long are explained to the user. Shorter ones are normal. */
   private static final long NOTABLE_MILLIS = 100;
 
   private LateBarrier() {}
@@ -39,7 +39,10 @@ final class LateBarrier {
         .or(() -> longestAlignment(checkpoint).map(task -> inferred(task, checkpoint, edges)));
   }
 
-  /** Names a task whose barrier is awaited, and that is not itself waiting for a barrier. */
+  /**
+   * Describes a task that is delaying the checkpoint right now. That is a task for whose barrier
+   * another task waits, and that is not itself waiting for a barrier.
+   */
   private static Optional<String> awaitedNow(JsonNode checkpoint) {
     Set<String> aligning = new HashSet<>();
     for (JsonNode task : checkpoint.path("tasks")) {
@@ -76,8 +79,9 @@ final class LateBarrier {
           task.path("operator").asText(), task.path("alignMillis").asLong(), Math::max);
     }
     List<String> suspects = lastInputs(waiting.path("operator").asText(), edges);
-    // If an input operator itself waited at least half as long for a barrier, it only passed the
-    // delay on. Continue the search with that operator's inputs.
+    // An input operator may itself have waited for a barrier. If it waited at least half as long as
+    // the waiting task, it only passed the delay on. Continue the search with that operator's
+    // inputs.
     for (int step = 0; step < edges.size(); step++) {
       Optional<List<String>> upstream =
           suspects.stream()

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.OptionalLong;
 
 /**
- * Picks the checkpoint to watch when the user names none: the one in progress, or else the next
- * one. This class has no side effects.
+ * Picks the checkpoint to watch when the user names none. That is the checkpoint in progress or, if
+ * there is none, the next one to begin. This class has no side effects.
  *
- * <p>A short checkpoint can begin and end between two polls, so it is never seen in progress. Ids
- * only grow, so such a checkpoint is recognized by an id above the newest id of the previous poll.
+ * <p>A short checkpoint can begin and end between two polls, so it is never seen in progress. Such
+ * a checkpoint is recognized by its id, which is higher than any id that the previous poll saw.
  *
- * @param seen the newest id of the previous poll, or a negative number before the first poll
+ * @param seen the highest id that the previous poll saw, or a negative number before the first poll
  */
 record NextCheckpoint(long seen) {
   /** The number of rows to request from {@code GET jobs/JOB/checkpoints}. */

@@ -17,8 +17,8 @@ final class WatchLines {
   private static final int LAST_STEP = 3;
 
   /**
-   * Rows that are reserved for the table's header, the count of omitted tasks, a connection error
-   * and the cursor.
+   * The number of screen rows that are not available for tasks. They hold the table's header, the
+   * count of omitted tasks, a possible connection error, and the cursor.
    */
   private static final int OTHER_LINES = 4;
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a checkpoint, accumulated over the polls of {@link CheckpointWatch}. Times are
- * measured by this process. This record is immutable.
+ * The progress of a checkpoint, accumulated from the responses that {@link CheckpointWatch} gets
+ * when it polls the cluster. Times are measured by this process. An instance is immutable.
  *
  * @param checkpoint the latest response of {@code GET jobs/JOB/checkpoints/ID}
  * @param tasks the tasks, the slowest first
@@ -37,14 +37,14 @@ record WatchedCheckpoint(
    * @param phase the phase that the coordinators report, or {@code ALIGNING} while the task has
    *     received only some of its barriers
    * @param barriers the state of the alignment while the phase is {@code ALIGNING}, otherwise null
-   * @param phaseMillis how long the task has been in this phase; a lower bound unless {@code
-   *     startKnown} is true
+   * @param phaseMillis how long the task has been in this phase. If the start of the phase is not
+   *     known, this is only a lower bound.
    * @param startKnown whether the start of the phase is known
-   * @param tookMillis the time for alignment, local snapshot and upload together, once the task is
-   *     done
+   * @param tookMillis the total time of the alignment, the local snapshot and the upload;
+   *     meaningful only once the task is done
    * @param rate the task's upload rate
-   * @param trouble the error of the task's last upload attempt, or an empty string if it did not
-   *     fail
+   * @param trouble the error of the task's last upload attempt, or an empty string if that attempt
+   *     did not fail
    */
   record WatchedTask(
       int task,
@@ -63,8 +63,8 @@ record WatchedCheckpoint(
     }
 
     /**
-     * Returns the phase for display. During alignment it includes the blocked and the total number
-     * of channels, as in {@code ALIGNING 3/4}.
+     * Returns the phase for display. During alignment, the text also says how many input channels
+     * are blocked. For example, {@code ALIGNING 3/4} means that three of four are blocked.
      */
     String shownPhase() {
       return barriers == null
@@ -94,8 +94,8 @@ record WatchedCheckpoint(
   }
 
   /**
-   * An upload rate. The next rate is measured from the time {@code fromMillis}, at which {@code
-   * fromBytes} had been uploaded.
+   * An upload rate, together with the starting point for the next measurement. That point is the
+   * time {@code fromMillis}, at which {@code fromBytes} had been uploaded.
    */
   record Rate(long fromMillis, long fromBytes, long bytesPerSecond) {
     Rate at(long millis, long bytes) {
@@ -110,12 +110,12 @@ record WatchedCheckpoint(
     tasks = List.copyOf(tasks);
   }
 
-  /** Returns the state before the first response. */
+  /** Returns the progress before the first response has arrived. */
   static WatchedCheckpoint none(long millis) {
     return new WatchedCheckpoint(MissingNode.getInstance(), List.of(), 0, millis);
   }
 
-  /** Returns the state after one more response. */
+  /** Returns the progress, updated with one more response. */
   WatchedCheckpoint next(JsonNode answer, long now) {
     Map<Integer, WatchedTask> before = new HashMap<>();
     tasks.forEach(task -> before.put(task.task(), task));
@@ -148,8 +148,8 @@ record WatchedCheckpoint(
       startKnown = true;
     }
     if (row.path("since").isNumber()) {
-      // Subtract two times from the coordinator's clock, because the clock of this process may
-      // differ from it.
+      // Both times in the subtraction come from the coordinator's clock. The clock of this process
+      // is not used, because it may differ from the coordinator's.
       long there = answer.path("requestedAt").asLong() + answer.path("durationMillis").asLong();
       inPhase = Math.max(0, there - row.path("since").asLong());
       startKnown = true;
@@ -176,8 +176,8 @@ record WatchedCheckpoint(
   }
 
   /**
-   * Returns whether a checkpoint has completed or was aborted. The argument is a single checkpoint
-   * or a row of a list.
+   * Returns whether a checkpoint has completed or was aborted. The argument may be the API's
+   * response about one checkpoint, or an element of the API's list of checkpoints.
    */
   static boolean hasEnded(JsonNode checkpoint) {
     return switch (checkpoint.path("state").asText()) {
@@ -187,8 +187,8 @@ record WatchedCheckpoint(
   }
 
   /**
-   * Returns the checkpoint's state. An aborted checkpoint is reported as ABORTED even after its
-   * files are deleted.
+   * Returns the checkpoint's state. For an aborted checkpoint the result is always ABORTED, even
+   * though the API reports another state once the checkpoint's files are deleted.
    */
   String state() {
     String state = checkpoint.path("state").asText();

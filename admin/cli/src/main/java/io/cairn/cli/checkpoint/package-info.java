@@ -3,9 +3,9 @@
  * a running cluster.
  *
  * <p>This package knows the admin API's responses about checkpoints. {@code CheckpointWatch}
- * contains the polling loop. {@code WatchedCheckpoint} accumulates the responses, and {@code
- * CheckpointLines} and {@code WatchLines} render them; these three have no side effects. Begin
- * reading at {@link io.cairn.cli.checkpoint.CheckpointCommand}.
+ * contains the polling loop, and is helped by three classes without side effects. {@code
+ * WatchedCheckpoint} accumulates the responses. {@code CheckpointLines} and {@code WatchLines}
+ * render them. Begin reading at {@link io.cairn.cli.checkpoint.CheckpointCommand}.
  */
 @NullMarked
 package io.cairn.cli.checkpoint;

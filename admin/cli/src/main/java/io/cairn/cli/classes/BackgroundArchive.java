@@ -8,9 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the {@link ClassArchive} in the background when a coordinator or an agent starts without
- * one. The process does not wait for the archive, which speeds up only later starts. If several
- * processes start together, only one of them creates it.
+ * Creates the JVM's class data sharing archive ({@link ClassArchive}) in the background, if a
+ * coordinator or an agent finds that it is missing. The process does not wait for the archive,
+ * because the archive speeds up only later starts. If several processes start together, only one of
+ * them creates the archive.
  */
 public final class BackgroundArchive {
   private static final Logger LOG = LoggerFactory.getLogger(BackgroundArchive.class);
@@ -18,8 +19,8 @@ public final class BackgroundArchive {
   private BackgroundArchive() {}
 
   /**
-   * Starts creating the archive, if {@code bin/cairn} has named a path for it and the file does not
-   * exist.
+   * Starts creating the archive. Does nothing if {@code bin/cairn} has not passed a path for the
+   * archive, or if the archive already exists.
    */
   public static void begin() {
     String place = System.getProperty(JavaOptions.CLASS_ARCHIVE, "");

@@ -42,16 +42,17 @@ final class ClassArchive {
   private static final long BOUND_SECONDS = 1_800;
 
   /**
-   * The program that lowers the priority of the process that creates the archive, so that this
-   * process does not slow down a coordinator or an agent. It is not used for {@code cairn prepare},
-   * because a user waits for that command.
+   * The {@code nice} program. It lowers the priority of the child process that creates the archive,
+   * so that the child does not slow down a coordinator or an agent. {@code cairn prepare} does not
+   * lower the priority, because a user waits for that command.
    */
   private static final Path NICE = Path.of("/usr/bin/nice");
 
   /**
-   * A shell script that creates the archive and then moves it into place. The child process does
-   * the move, because its parent may be killed before the archive is ready. If the parent did the
-   * move, the finished archive would be lost, and the next start would have to create it again.
+   * The shell script that the child process runs. It creates the archive and then moves the archive
+   * into place. The child does the move itself, because its parent may be killed before the archive
+   * is ready. If the move were left to the parent, the finished archive would then be lost, and the
+   * next start would have to create it again.
    */
   private static final String FINISH =
       "part=$0 archive=$1; shift; PATH=$PATH:/usr/bin:/bin;"
@@ -71,8 +72,9 @@ final class ClassArchive {
 
   /**
    * Creates the archive, and deletes the archives of other versions in the same directory. If
-   * another process is already creating it, waits for that process instead. After a failure an
-   * empty file is left, which tells later starts not to try again.
+   * another process is already creating the archive, waits for that process instead. After a
+   * failure, an empty file is left in place of the archive, which tells later starts not to try
+   * again.
    */
   void make() throws IOException, InterruptedException {
     make(true);

@@ -12,14 +12,14 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * Lists the classes that go into the {@link ClassArchive}. These are the JDK's default classes, all
- * of Cairn's own classes, and the library classes that coordinators, agents and commands are known
- * to load.
+ * Lists the classes that go into the JVM's class data sharing archive ({@link ClassArchive}). The
+ * list contains the JDK's default classes and all of Cairn's own classes. It also contains those
+ * library classes that Cairn's processes are known to load.
  */
 final class ClassList {
   /**
-   * The resource that lists the library classes, with slashes in their names. {@link ClassArchive}
-   * explains how to regenerate it.
+   * The resource that lists the library classes, in the form {@code org/example/Name}. {@link
+   * ClassArchive} explains how to regenerate the resource.
    */
   static final String LIBRARIES = "libraries.txt";
 

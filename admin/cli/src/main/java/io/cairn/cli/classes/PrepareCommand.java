@@ -14,8 +14,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code cairn prepare}, which creates the {@link ClassArchive} at the path where {@code
- * bin/cairn} looks for it.
+ * Implements {@code cairn prepare}, which creates the JVM's class data sharing archive ({@link
+ * ClassArchive}). The archive is written to the path where {@code bin/cairn} looks for it.
  */
 @Command(
     name = "prepare",
@@ -42,7 +42,8 @@ public final class PrepareCommand implements Callable<Integer> {
     }
     Path archive = Path.of(place);
     long begun = System.nanoTime();
-    RocksLibrary.load(); // This unpacks the native library for later processes.
+    // Unpack RocksDB's native library now, so that later processes need not do so.
+    RocksLibrary.load();
     try {
       new ClassArchive(archive).make();
       spec.commandLine()

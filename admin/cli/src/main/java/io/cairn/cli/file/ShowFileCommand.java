@@ -35,8 +35,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code cairn file show}, which prints a data file's columns, its first rows, and a
- * Java record for reading it.
+ * Implements {@code cairn file show}, which prints a data file's columns and first rows. It also
+ * prints the source code of a Java record class into which a job can read the rows.
  */
 @Command(
     name = "show",
@@ -109,8 +109,9 @@ public final class ShowFileCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the first data file in a directory, and prefers files that are not empty. In a sink's
-   * output directory it considers only the committed files, as a job would.
+   * Returns the first data file in a directory, and prefers files that are not empty. If the
+   * directory holds a file sink's output, only the committed files are considered, because a job
+   * would read only those.
    */
   private static String first(BlobStore directory) throws IOException {
     boolean ofSink =
@@ -144,8 +145,8 @@ public final class ShowFileCommand implements Callable<Integer> {
   }
 
   /**
-   * Renders the table transposed, with one line for each column of the file. A file may have more
-   * columns than fit side by side on a screen.
+   * Renders the rows as a transposed table, with one line for each column of the file. The table is
+   * transposed because a file may have more columns than fit side by side on a screen.
    */
   private List<String> lines(JsonNode json, Look look) {
     JsonNode rows = json.path("rows");

@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  * The location of a checkpoint or savepoint in a blob store.
  *
  * @param root the root of the blob store
- * @param jobRoot the directory that segment paths are relative to, as a path below the root. For a
- *     checkpoint it is the job's directory, such as {@code jobs/7}. For a savepoint it is the
+ * @param jobRoot the directory against which the paths of the checkpoint's data files are resolved.
+ *     For a checkpoint it is the job's directory, such as {@code jobs/7}. For a savepoint it is the
  *     savepoint's own directory.
- * @param directory the checkpoint's directory below the root
+ * @param directory the checkpoint's directory. Like {@code jobRoot}, it is relative to the store's
+ *     root.
  */
 record CheckpointPlace(URI root, String jobRoot, String directory) {
   private static final Pattern DIRECTORY =
@@ -30,10 +31,11 @@ record CheckpointPlace(URI root, String jobRoot, String directory) {
   /**
    * Parses a location that the user typed.
    *
-   * @param typed the URI or path of the directory of a checkpoint, a savepoint or a copied
-   *     savepoint; or {@code JOB/ID} or {@code JOB/NAME}, where JOB is the job's number and NAME is
-   *     a savepoint's name
-   * @param root the root of the blob store, which only the forms with JOB need
+   * <p>The long form is the URI or path of a checkpoint's or savepoint's directory. A savepoint's
+   * directory may have been copied anywhere. The short forms are {@code JOB/ID} for a checkpoint
+   * and {@code JOB/NAME} for a savepoint, where JOB is the job's number.
+   *
+   * @param root the root of the blob store; only the short forms need it
    * @throws CliException if the text has none of these forms
    */
   static CheckpointPlace parse(String typed, @Nullable String root) {
@@ -66,8 +68,8 @@ record CheckpointPlace(URI root, String jobRoot, String directory) {
   }
 
   /**
-   * Returns the location of a copied savepoint. A savepoint contains all its files, so its
-   * directory can be anywhere.
+   * Returns the location of a savepoint that was copied out of its job's directory. A savepoint is
+   * self-contained, so its directory can be anywhere.
    */
   private static CheckpointPlace copied(String typed, URI whole) {
     String path = whole.getPath().replaceFirst("/+$", "");

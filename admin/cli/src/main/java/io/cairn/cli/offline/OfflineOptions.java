@@ -29,7 +29,10 @@ final class OfflineOptions {
    */
   private static final Pattern JOB_NUMBER = Pattern.compile("(?:job-|id:)?([0-9]{1,18})");
 
-  /** Matches {@code JOB/ID} with a job's name, which could also be a relative path. */
+  /**
+   * Matches {@code JOB/ID}, where JOB is a job's name. Text of this form could also be a relative
+   * path.
+   */
   private static final Pattern NAME_AND_ID = Pattern.compile("([A-Za-z0-9_-]+)/([a-z0-9-]+)");
 
   @Mixin private AdminOptions admin = new AdminOptions();
@@ -82,7 +85,8 @@ final class OfflineOptions {
       try {
         return work.with(store, StoredCheckpoint.read(store, place.jobRoot(), place.directory()));
       } catch (IOException e) {
-        // A running cluster has deleted the checkpoint in the meantime.
+        // The failure may only mean that a running cluster has deleted the checkpoint in the
+        // meantime.
         if (!store.exists(place.directory())) {
           throw StoredPlaces.gone(store, place);
         }

@@ -17,11 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A checkpoint as its metadata file describes it. Reading it needs no cluster. This record is
+ * A checkpoint as its metadata file describes it. Reading the file needs no cluster. An instance is
  * immutable.
  *
- * @param jobRoot the directory that segment paths are relative to; for a savepoint, its own
- *     directory
+ * @param jobRoot the directory against which the paths of the checkpoint's data files are resolved.
+ *     It is the job's directory for a checkpoint, and the savepoint's own directory for a
+ *     savepoint.
  * @param directory the checkpoint's directory
  */
 public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata metadata) {
@@ -31,7 +32,8 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
   public record Task(String name, StoredSnapshot snapshot) {}
 
   /**
-   * Reads the metadata of a published checkpoint.
+   * Reads a checkpoint's metadata file. The file exists only after the cluster has completed the
+   * checkpoint and has given the file its final name.
    *
    * @throws CorruptSnapshotException if the metadata file is missing or damaged; the message names
    *     the file

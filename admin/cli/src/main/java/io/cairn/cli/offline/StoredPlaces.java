@@ -12,9 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the checkpoint that the user means in a blob store, or explains why it is not there. A
- * missing checkpoint is usually not damage, because a cluster deletes the checkpoints that it no
- * longer retains. This class looks only at the names of directories.
+ * Looks in a blob store for the checkpoint that the user named, and explains what happened if the
+ * checkpoint is not there. A missing checkpoint usually does not indicate damage, because a cluster
+ * deletes the checkpoints that it no longer retains. This class looks only at the names of
+ * directories.
  */
 final class StoredPlaces {
   private static final Pattern IN_JOB =
@@ -27,11 +28,15 @@ final class StoredPlaces {
   private StoredPlaces() {}
 
   /**
-   * Returns the given location if it exists, or else the location of the savepoint with that id or
-   * name.
+   * Returns the given location if its directory exists.
    *
-   * @throws CliException if neither exists; the message says what probably happened to the
-   *     checkpoint
+   * <p>If the directory does not exist, the user may have meant a savepoint. A savepoint's
+   * directory is called {@code NAME-ID}, and the user may have typed only the NAME or only the ID.
+   * This method then returns the location of the job's newest savepoint that matches the typed
+   * text.
+   *
+   * @throws CliException if no savepoint matches either; the message says what probably happened to
+   *     the checkpoint
    */
   static CheckpointPlace find(BlobStore store, CheckpointPlace place) throws IOException {
     if (store.exists(place.directory())) {

@@ -29,7 +29,10 @@ final class TaskStates {
     this.out = out;
   }
 
-  /** Prints the task's states or, if {@code keysOf} names a state, the first keys of that state. */
+  /**
+   * Prints a list of the task's keyed states. If {@code keysOf} is the name of a state, prints the
+   * first keys of that state instead.
+   */
   void show(StoredCheckpoint.Task task, @Nullable String keysOf, int limit) throws IOException {
     Path directory = Files.createTempDirectory("cairn-inspect");
     try {

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * Implements {@code cairn cluster backup}, which takes a savepoint of each running job and copies
- * it to another store.
+ * the savepoints to another store.
  */
 @Command(
     name = "backup",
@@ -134,7 +134,10 @@ public final class BackupCommand implements Callable<Integer> {
     return lines;
   }
 
-  /** Backs up one job, and returns the directory of the copy below the target. */
+  /**
+   * Backs up one job. Returns the directory of the copied savepoint, relative to the backup
+   * directory.
+   */
   private String backup(JobBackup backup, JsonNode job) throws IOException, InterruptedException {
     String path = "jobs/id:" + job.path("id").asLong() + "/savepoints";
     String name = JobBackup.PREFIX + STAMP.format(Instant.now());

@@ -68,8 +68,9 @@ final class ClusterFiles {
     String token = Token.create();
     StoredToken admin =
         StoredToken.made("admin", Role.ADMIN, token, Instant.now(), Optional.empty());
-    // A job can read any token that is sent to its agent. So agents get a separate token for
-    // metrics, which has only the viewer role.
+    // Prometheus sends a token when it reads an agent's metrics, and the jobs on that agent could
+    // read the token. So agents accept only a separate token for metrics, which has just the viewer
+    // role.
     String metricsToken = Token.create();
     StoredToken metrics =
         StoredToken.made("metrics", Role.VIEWER, metricsToken, Instant.now(), Optional.empty());
@@ -105,7 +106,10 @@ final class ClusterFiles {
     String of(String id, String host);
   }
 
-  /** Writes the files of one process into the directory of its machine. */
+  /**
+   * Writes the files of one process into the output directory for the machine that will run the
+   * process.
+   */
   private void process(String kind, String id, String host, Text yaml) throws IOException {
     Path kept = directory.resolve("authority");
     Path machine = Files.createDirectories(directory.resolve("machines").resolve(host));
@@ -170,8 +174,9 @@ final class ClusterFiles {
   }
 
   /**
-   * Returns the address that listens on all interfaces. Binding to the host name would be wrong,
-   * because a machine's own name often resolves to an address that other machines cannot reach.
+   * Returns the wildcard address, with which a process listens on all interfaces. Binding to the
+   * host name would be wrong, because a machine's own name often resolves to an address that other
+   * machines cannot reach.
    */
   private static String everywhere(String host, int port) {
     return quoted(host.indexOf(':') >= 0 ? "::" : "0.0.0.0", port);

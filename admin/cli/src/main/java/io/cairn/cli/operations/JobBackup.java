@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Copies savepoints and their jobs' jars to a backup store. The paths stay the same, so restoring a
- * job from the backup works like restoring it from the store of a lost cluster. Only one thread may
- * use an instance.
+ * Copies savepoints, and the jars of their jobs, to a backup store. Each file has the same path in
+ * the backup store as in the cluster's store. Therefore {@code cairn job restore} can read the
+ * backup just as it reads the store of a lost cluster. Only one thread may use an instance.
  */
 final class JobBackup {
   /**
-   * The prefix of the names of backup savepoints. This class never deletes a savepoint with another
-   * name.
+   * The names of backup savepoints begin with this prefix. This class never deletes a savepoint
+   * whose name lacks the prefix.
    */
   static final String PREFIX = "backup-";
 
@@ -62,8 +62,8 @@ final class JobBackup {
   }
 
   /**
-   * Copies a directory except for its metadata file. The metadata is copied last, so that only a
-   * complete copy has it.
+   * Copies a directory except for its metadata file. The caller copies that file last, so that only
+   * a complete copy has metadata.
    */
   private void copyTree(String directory) throws IOException {
     for (BlobInfo info : from.list(directory)) {

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code cairn cluster restart}, which restarts all coordinators and agents one by one
- * with a shell command of the user.
+ * Implements {@code cairn cluster restart}, which restarts all coordinators and agents one by one.
+ * The user supplies the shell command that restarts a process.
  */
 @Command(
     name = "restart",
@@ -77,8 +77,8 @@ public final class RestartCommand implements Callable<Integer> {
   }
 
   private void run(String kind, String id, String host) throws InterruptedException {
-    // The shell command's output goes to standard error, so that standard output contains only this
-    // command's result.
+    // The shell command's output goes to standard error, so that standard output contains only the
+    // result of 'cairn cluster restart'.
     ProcessBuilder command = new ProcessBuilder("sh", "-c", "exec >&2\n" + shell).inheritIO();
     command.environment().put("KIND", kind);
     command.environment().put("ID", id);

@@ -102,16 +102,16 @@ final class RollingRestart {
 
   private void coordinator(JsonNode member) throws InterruptedException {
     String id = member.path("id").asText();
-    // The request is repeated, because a leadership transfer is refused while another one is in
-    // progress.
+    // Keep asking for the leadership transfer, because a transfer is refused while another one is
+    // in progress.
     await(() -> leadsNoMore(id), id + " still leads, and was not restarted; see 'cairn status'");
     restart.of("coordinator", id, HostPort.parse(member.path("admin").asText()).host());
     awaitWell(id);
   }
 
   /**
-   * Returns whether another coordinator is the leader. If the given coordinator is the leader, asks
-   * it to transfer leadership.
+   * Returns whether a coordinator other than the given one is the leader. If the given coordinator
+   * is still the leader, also asks it to transfer leadership.
    */
   private boolean leadsNoMore(String id) throws InterruptedException {
     String leader = admin.ask(client -> client.get("cluster")).path("leader").path("id").asText();

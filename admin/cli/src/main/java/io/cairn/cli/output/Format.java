@@ -4,7 +4,9 @@ package io.cairn.cli.output;
 public enum Format {
   /** Text for people. On a terminal, it is wrapped to the terminal's width. */
   TABLE,
-  /** Text for people with additional columns and absolute times. It is never wrapped. */
+  /**
+   * Like {@link #TABLE}, but with additional columns and absolute times. The text is never wrapped.
+   */
   WIDE,
   /** JSON for programs. */
   JSON,

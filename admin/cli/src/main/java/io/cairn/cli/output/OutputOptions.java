@@ -43,7 +43,7 @@ public final class OutputOptions {
     out.flush();
   }
 
-  /** Prints lines of text. On a terminal they are wrapped, unless the format is wide. */
+  /** Prints lines of text. On a terminal they are wrapped, unless the user gave {@code -o wide}. */
   public void print(PrintWriter out, Iterable<String> lines) {
     for (String line : lines) {
       if (format == Format.TABLE) {
@@ -55,7 +55,7 @@ public final class OutputOptions {
     out.flush();
   }
 
-  /** Returns the settings for rendering text at this moment. */
+  /** Returns the current settings for rendering text, such as the terminal's width. */
   public Look look() {
     return Look.ofThisProcess(format == Format.WIDE);
   }

@@ -32,7 +32,7 @@ final class Yaml {
 
   /**
    * Puts a string in double quotes if it contains invisible characters, because YAML allows escape
-   * codes only there.
+   * codes only inside double quotes.
    */
   private static final class Texts extends Representer {
     private Texts(DumperOptions options) {

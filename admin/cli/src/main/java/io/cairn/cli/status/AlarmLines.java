@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Renders the alarms of {@code cairn status}. An alarm's first line has its subject, the problem
- * and the cause. Its second line says when the problem began and what to do next. On a terminal,
- * both lines are wrapped. With {@code -o wide}, the details of the cause follow. This class has no
- * side effects.
+ * Renders the alarms of {@code cairn status}. An alarm's first line names what is affected, such as
+ * a job, and gives the problem and its cause. The second line says when the problem began and what
+ * to do next. On a terminal, both lines are wrapped. With {@code -o wide}, the details of the cause
+ * follow. This class has no side effects.
  */
 final class AlarmLines {
   private static final String INDENT = "   ";
@@ -17,8 +17,9 @@ final class AlarmLines {
   private AlarmLines() {}
 
   /**
-   * Renders any problems that occurred while the status was read, followed by the first {@code
-   * shown} alarms.
+   * Renders any problems that occurred while the status was read, followed by the alarms.
+   *
+   * @param shown the maximum number of alarms to render
    */
   static List<String> of(ClusterStatus status, int shown, Look look) {
     List<String> lines = new ArrayList<>(problems(status, look));

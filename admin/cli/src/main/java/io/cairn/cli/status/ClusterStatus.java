@@ -13,13 +13,13 @@ import java.util.Locale;
  * The state of a cluster at one moment, as the admin API reports it.
  *
  * @param cluster the response of {@code GET cluster}
- * @param members the members in the response of {@code GET health}; empty if no coordinator could
- *     compare them
+ * @param members the coordinators and their states, from the response of {@code GET health}. The
+ *     list is empty if the health check could not compare the coordinators' states.
  * @param alarms the alarms, the most severe first
  * @param jobs the jobs in the response of {@code GET jobs}
  * @param recent the recent checkpoints of jobs that have not ended
- * @param problems the reasons why this status is incomplete or may be out of date; empty if it is
- *     complete and a majority has confirmed it
+ * @param problems the reasons why this status is incomplete or may be out of date. The list is
+ *     empty if the status is complete and a majority of the coordinators has confirmed it.
  */
 record ClusterStatus(
     JsonNode cluster,

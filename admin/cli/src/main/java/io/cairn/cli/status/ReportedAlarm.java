@@ -21,8 +21,9 @@ record ReportedAlarm(JsonNode fields) {
   }
 
   /**
-   * Returns the alarm for a cluster in which no majority responds. The CLI creates this alarm
-   * itself, because only the CLI knows that its linearizable read has failed.
+   * Returns the alarm for a cluster in which no majority of the coordinators responds. The CLI
+   * creates this alarm itself, because only the CLI knows that its request has failed for lack of a
+   * majority.
    */
   static ReportedAlarm noMajority() {
     return ofCluster("critical", "no-leader", "no majority answers");

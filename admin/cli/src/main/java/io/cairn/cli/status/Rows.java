@@ -4,9 +4,9 @@ import io.cairn.cli.terminal.Look;
 import java.util.List;
 
 /**
- * The numbers of alarms, agents and jobs that {@code cairn status} lists, chosen so that the output
- * fits on one screen. Alarms take priority over agents and jobs. An alarm is shown completely or
- * not at all, and the most severe alarm is always shown. With {@code -o wide} there is no limit.
+ * Decides how many alarms, agents and jobs {@code cairn status} lists, so that the output fits on
+ * one screen. Alarms take priority over agents and jobs. An alarm is shown completely or not at
+ * all, and the most severe alarm is always shown. With {@code -o wide} there is no limit.
  */
 record Rows(int alarms, int agents, int jobs) {
   private static final int MIN_AGENTS = 1;
@@ -15,12 +15,15 @@ record Rows(int alarms, int agents, int jobs) {
   private static final int MAX_AGENTS = 6;
 
   /**
-   * Output to a pipe need not fit on a screen, so it lists up to this many alarms even if they
-   * exceed the usual number of rows.
+   * If the output goes to a pipe, up to this many alarms are listed even if they would not fit on a
+   * screen.
    */
   private static final int MIN_ALARMS_IN_PIPE = 3;
 
-  /** The rows for headings, blank lines, notes such as "and 12 more", and the shell's prompt. */
+  /**
+   * The number of screen rows that are reserved for headings, blank lines, notes such as "and 12
+   * more", and the shell's prompt.
+   */
   private static final int FRAME = 11;
 
   static Rows of(ClusterStatus status, Look look) {

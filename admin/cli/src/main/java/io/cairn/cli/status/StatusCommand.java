@@ -79,8 +79,9 @@ public final class StatusCommand implements Callable<Integer> {
               ? "nothing needs attention"
               : alarms.get(0).subject() + ": " + alarms.get(0).what() + more);
     } catch (AdminException e) {
-      // A cluster that refuses the request may still be healthy. A cluster in which no coordinator
-      // responds cannot complete checkpoints, which is critical.
+      // If the cluster refuses the request, it may still be healthy, so the verdict is UNKNOWN. If
+      // no coordinator responds, the cluster cannot complete checkpoints, so the verdict is
+      // CRITICAL.
       return say(
           e.isRefusal() ? StatusVerdict.UNKNOWN : StatusVerdict.CRITICAL,
           String.valueOf(e.getMessage()));

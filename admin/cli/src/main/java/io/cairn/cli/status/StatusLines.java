@@ -60,8 +60,9 @@ final class StatusLines {
   }
 
   /**
-   * Returns a note with the cluster's format level if that level is not the newest. This happens
-   * while a coordinator or an agent runs an older version. Otherwise returns an empty string.
+   * Returns a note if the cluster does not use the newest format level yet, and otherwise an empty
+   * string. The format level is the version of the data formats that the cluster uses. It stays
+   * below the newest level while a coordinator or an agent runs an older version of Cairn.
    */
   private static String format(JsonNode cluster) {
     int level = cluster.path("formatLevel").asInt();
@@ -70,8 +71,8 @@ final class StatusLines {
   }
 
   /**
-   * Shortens a cluster id, unless the output is wide. The first characters are enough to tell
-   * clusters apart.
+   * Shortens a cluster id, unless the user gave {@code -o wide}. The first characters are enough to
+   * tell clusters apart.
    */
   private String name(String clusterId) {
     boolean cut = !look.wide() && clusterId.length() > SHORT_ID;
@@ -167,7 +168,10 @@ final class StatusLines {
     more(jobs.subList(shown, jobs.size()), "cairn job list");
   }
 
-  /** Builds the table of jobs. Leaving out the checkpoints' durations makes it narrower. */
+  /**
+   * Builds the table of jobs. If {@code withDurations} is false, the table is narrower, because it
+   * omits the checkpoints' durations.
+   */
   private Table jobTable(
       List<JsonNode> jobs, Map<Long, ClusterStatus.JobCheckpoints> recent, boolean withDurations) {
     Table table =

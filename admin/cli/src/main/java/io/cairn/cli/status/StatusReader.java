@@ -18,12 +18,16 @@ import java.util.concurrent.Future;
 /**
  * Reads the status of a cluster from the admin API.
  *
- * <p>Each request is sent twice at the same time: as a linearizable read, which a majority must
- * confirm, and as a stale read, which one coordinator answers alone. If there is no majority, the
- * stale response is ready as soon as the linearizable read has failed.
+ * <p>Each request is sent in two forms at the same time. One is a linearizable read, which a
+ * majority of the coordinators must confirm. The other is a stale read, which one coordinator
+ * answers alone. Thus, if the linearizable read fails for lack of a majority, the stale response is
+ * already there as a fallback.
  */
 final class StatusReader implements AutoCloseable {
-  /** The number of jobs whose recent checkpoints are read. One screen has no room for more. */
+  /**
+   * The maximum number of jobs whose recent checkpoints are read. More jobs would not fit on one
+   * screen.
+   */
   static final int MAX_DETAILED = 8;
 
   private static final int RECENT_CHECKPOINTS = 20;
@@ -104,8 +108,8 @@ final class StatusReader implements AutoCloseable {
   }
 
   /**
-   * Waits for the responses. The health request is awaited first, because it fails at once in cases
-   * where the other requests keep retrying.
+   * Waits for the responses. The health request is awaited first, because it fails at once in some
+   * cases in which the other requests keep retrying.
    */
   private static Answers answers(Asked asked) throws InterruptedException {
     JsonNode health = result(asked.health());

@@ -28,8 +28,8 @@ public enum Colours {
   }
 
   /**
-   * Returns the text in this colour, or unchanged if {@code on} is false. Coloured text must be
-   * printed through a {@link Screen}.
+   * Returns the text in this colour. If the parameter {@code on} is false, returns the text
+   * unchanged. Coloured text must be printed through a {@link Screen}.
    */
   public String paint(String text, boolean on) {
     return on ? Sequence.of(code + "m") + text + Sequence.of("0m") : text;
@@ -64,8 +64,8 @@ public enum Colours {
   }
 
   /**
-   * Marks the colour codes in picocli's help as Cairn's own, so that a {@link Screen} lets them
-   * through.
+   * Converts the colour codes in picocli's help text into the form that {@link Sequence} creates. A
+   * {@link Screen} passes only escape codes of that form to the terminal.
    */
   public static String ofHelp(String text) {
     return text.replace("\u001b[", Sequence.of(""));

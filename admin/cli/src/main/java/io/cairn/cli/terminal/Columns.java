@@ -36,8 +36,8 @@ public final class Columns {
   }
 
   /**
-   * Returns the longest prefix of the text that fits into the given number of columns. Control
-   * characters in the text must already have been made visible.
+   * Returns the longest prefix of the text that fits into the given number of columns. The caller
+   * must already have replaced the text's control characters with printable codes.
    */
   static String head(String text, int columns) {
     int taken = 0;

@@ -9,20 +9,27 @@ import java.util.regex.Pattern;
 /**
  * Wraps a line to the width of a terminal, without losing any of its text.
  *
- * <p>Lines are broken at spaces. A word, a path or a {@code cairn} command is never broken, so that
- * it can be copied. If it is wider than the terminal, it gets a line of its own. Continuation lines
- * are indented. This class has no side effects.
+ * <p>Lines are broken at spaces. Words, paths and {@code cairn} commands are never broken, so that
+ * the user can copy them. If one of them is wider than the terminal, it gets a line of its own.
+ * Continuation lines are indented. This class has no side effects.
  */
 public final class LineWrap {
   private static final int USUAL_INDENT = 2;
 
-  /** Matches an alarm's mark, a label that is padded to a column, or the line's indentation. */
+  /**
+   * Matches the prefix of a line whose width determines how far continuation lines are indented.
+   * The prefix can be an alarm symbol such as {@code !!}, a label followed by padding, or just
+   * leading spaces.
+   */
   private static final Pattern LEAD = Pattern.compile("!! | [!?] |\\S{1,12} {2,8}(?=\\S)| {1,16}");
 
   /** Matches a command in quotes, with the punctuation around it. */
   private static final String QUOTED_COMMAND = "\\(?'(?:bin/)?cairn [^']{1,200}'\\S*";
 
-  /** Matches a command that ends the line, and that begins the line or follows punctuation. */
+  /**
+   * Matches an unquoted command that extends to the end of the line. The command must start at the
+   * beginning of the line, or after a colon or semicolon.
+   */
   private static final String FINAL_COMMAND =
       "(?<=^ {0,16}|[:;] )(?:(?:bin/)?cairn|export) [^,;()]{1,300}$";
 
@@ -31,7 +38,10 @@ public final class LineWrap {
 
   private LineWrap() {}
 
-  /** Returns the line in pieces of at most {@code columns} columns. A line that fits is kept. */
+  /**
+   * Splits the line into pieces that are at most {@code columns} wide. A line that already fits is
+   * returned as the only piece.
+   */
   public static List<String> of(String line, int columns) {
     if (Columns.of(line) <= columns) {
       return List.of(line);

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.List;
 
 /**
- * A block of lines at the bottom of a terminal that is redrawn in place. Only one thread may use an
+ * A group of lines that is redrawn in place at the bottom of a terminal. Only one thread may use an
  * instance.
  */
 public final class LiveBlock {
@@ -17,7 +17,7 @@ public final class LiveBlock {
   private int drawn;
 
   /**
-   * Creates the block without drawing anything.
+   * Creates an instance without drawing anything.
    *
    * @param look the size of the terminal; one row stays free for the cursor
    */
@@ -33,8 +33,8 @@ public final class LiveBlock {
     if (drawn > 0) {
       text.append(Sequence.of(drawn + "A")).append(Sequence.of("G"));
     }
-    // Even a long word is broken here. If the terminal wrapped it, the count of rows would be
-    // wrong.
+    // Break even long words here. If the terminal wrapped a word itself, this class would miscount
+    // the rows that it has to redraw.
     List<String> shown =
         lines.stream()
             .flatMap(line -> LineWrap.of(line, columns).stream())
@@ -42,8 +42,8 @@ public final class LiveBlock {
             .limit(maxLines)
             .toList();
     for (String line : shown) {
-      // The line is cleared before it is written. After a line of full width the cursor still
-      // stands on the last character, so clearing afterwards would erase that character.
+      // Clear the row before writing to it. After text that fills a whole row, the cursor stays on
+      // the last character, so clearing afterwards would erase that character.
       text.append(CLEAR_LINE).append(line).append('\n');
     }
     text.append(CLEAR_REST);

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings for rendering text: the output format, the terminal's size, and the current time.
- * This record is immutable.
+ * The settings for rendering text: the output format, the terminal's size, and the current time. An
+ * instance is immutable.
  *
- * @param wide whether the user asked for additional columns and absolute times with {@code -o wide}
+ * @param wide whether the user gave {@code -o wide}, which asks for additional columns and absolute
+ *     times
  * @param colours whether text may be coloured
  * @param terminal whether the output goes to a terminal, and not to a pipe or a file
  * @param columns the terminal's width
@@ -77,8 +78,8 @@ public record Look(
   }
 
   /**
-   * Formats a time as an age, such as {@code 12 s ago}. Wide output also has the absolute time.
-   * Returns an empty string for 0, which stands for an unknown time.
+   * Formats a time as an age, such as {@code 12 s ago}. With {@code -o wide}, the result also
+   * contains the absolute time. Returns an empty string for 0, which stands for an unknown time.
    */
   public String ago(long epochMillis) {
     if (epochMillis <= 0) {
@@ -88,7 +89,10 @@ public record Look(
     return wide ? Words.clock(epochMillis) + " (" + relative + ")" : relative;
   }
 
-  /** Formats a time as {@code 2026-11-23T08:01:22Z (12 s ago)}, so that it can be found in logs. */
+  /**
+   * Formats a time as {@code 2026-11-23T08:01:22Z (12 s ago)}. The absolute time helps the user to
+   * find the event in logs.
+   */
   public String since(long epochMillis) {
     String relative = Words.span(Math.max(0, now.toEpochMilli() - epochMillis)) + " ago";
     return Words.clock(epochMillis) + " (" + relative + ")";
@@ -102,7 +106,10 @@ public record Look(
     return terminal && !wide;
   }
 
-  /** Returns the rows that a line takes on the screen. Views use this to count their rows. */
+  /**
+   * Splits a line into the rows that it will take on the screen. Callers use this to count how many
+   * rows their output needs.
+   */
   public List<String> wrap(String line) {
     return wraps() ? LineWrap.of(line, columns) : List.of(line);
   }

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The writer through which every command prints. It replaces control characters with visible codes,
- * so that text that comes from users or jobs cannot control the terminal.
+ * The writer through which every command prints. It replaces control characters with visible codes.
+ * Thus text from users or jobs cannot control the terminal.
  *
- * <p>{@code println} treats its argument as one line, and shows a line break in it as {@code \n}.
- * On a terminal it wraps a line that is too long. For a pipe or a file it never wraps, so scripts
- * get whole lines.
+ * <p>{@code println} treats its argument as one line. A line break inside the argument is shown as
+ * {@code \n}. If the output goes to a terminal, a line that is too long is wrapped. Output to a
+ * pipe or a file is never wrapped, so scripts get whole lines.
  *
  * <p>{@code print} keeps line breaks and never wraps. JSON and YAML pass through it unchanged,
  * because their control characters are already escaped.
@@ -37,15 +37,18 @@ public final class Screen extends PrintWriter {
     this.columns = columns;
   }
 
-  /** Prints one line without wrapping it. This is for lines that must stay whole to be copied. */
+  /**
+   * Prints one line without wrapping it. This is for lines that the user may want to copy in one
+   * piece.
+   */
   public static void printUnwrapped(PrintWriter out, String line) {
     out.print(VisibleText.of(line) + "\n");
     out.flush();
   }
 
   /**
-   * Prints a text with its own line breaks, and adds no line break at the end. On a terminal, long
-   * lines are wrapped.
+   * Prints a text that may contain line breaks, and keeps them. No line break is added at the end.
+   * On a terminal, long lines are wrapped.
    */
   public static void printWrapped(PrintWriter out, String text) {
     List<String> rows = new ArrayList<>();

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 /**
  * Creates the escape sequences that colour text and move the cursor.
  *
- * <p>Cairn's own escape sequences must reach the terminal, but those in a user's text must not. To
- * tell them apart, Cairn's sequences begin with an unpredictable marker instead of the escape
- * character. {@link Screen} first makes all control characters visible, and then replaces each
- * marker with the escape character.
+ * <p>Cairn's own escape sequences must reach the terminal, but those in a user's text must not. So
+ * that the two can be told apart, Cairn's sequences begin with an unpredictable marker instead of
+ * the escape character. When {@link Screen} prints a text, it first replaces all real control
+ * characters with harmless printable codes. Then it replaces each marker with the escape character.
  */
 public final class Sequence {
   private static final String MARK =
@@ -19,9 +19,9 @@ public final class Sequence {
   private static final Pattern WHOLE = Pattern.compile(MARK + "(\\[[?0-9;]*[A-Za-z]|\\|)");
 
   /**
-   * A marker that is written after a table cell with Hebrew or Arabic text. Without it, a terminal
-   * would treat that cell and a number in the next cell as one right-to-left text, and draw the
-   * number first.
+   * Marks the end of a table cell that contains Hebrew or Arabic text. Without this, a terminal
+   * would treat that cell and a number in the next cell as one right-to-left text, and would swap
+   * the two.
    */
   static final String EDGE = MARK + "|";
 
@@ -30,8 +30,8 @@ public final class Sequence {
   private Sequence() {}
 
   /**
-   * Returns the marked escape sequence with this code. For example, the code {@code 31m} makes text
-   * red.
+   * Returns the escape sequence with this code, beginning with the marker. For example, the code
+   * {@code 31m} makes text red.
    */
   public static String of(String code) {
     return MARK + "[" + code;
@@ -48,7 +48,8 @@ public final class Sequence {
   }
 
   /**
-   * Returns the length of the marked sequence that starts at this index, or 0 if none starts there.
+   * Returns the length of the sequence that starts with a marker at this index, or 0 if there is
+   * none.
    */
   static int lengthAt(String text, int place) {
     if (!text.startsWith(MARK, place)) {
@@ -58,7 +59,7 @@ public final class Sequence {
     return ours.lookingAt() ? ours.end() - place : 0;
   }
 
-  /** Returns the text without its marked sequences. */
+  /** Returns the text without the sequences that this class has created. */
   static String without(String text) {
     return text.contains(MARK) ? WHOLE.matcher(text).replaceAll("") : text;
   }

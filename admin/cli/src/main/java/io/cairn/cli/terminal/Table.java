@@ -25,7 +25,9 @@ public final class Table {
   private static final int NARROW_GAP = 1;
   private static final String BELOW_ROW = "    ";
 
-  /** A column that is wider than this is the first to be moved below the rows. */
+  /**
+   * When columns must be taken out of a table, those that are wider than this are taken out first.
+   */
   private static final int LONG_COLUMN = 32;
 
   private final List<String> headings;
@@ -51,7 +53,10 @@ public final class Table {
     return !look.wraps() || width(visibleColumns(look), widths(), NARROW_GAP) <= look.columns();
   }
 
-  /** Returns the table's lines, without trailing spaces. Cells that name a state are coloured. */
+  /**
+   * Returns the table's lines, without trailing spaces. Cells that name a state, such as RUNNING,
+   * are coloured.
+   */
   public List<String> lines(Look look) {
     int[] widths = widths();
     List<Integer> inRow = visibleColumns(look);

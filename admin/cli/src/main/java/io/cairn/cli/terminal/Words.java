@@ -28,7 +28,7 @@ public final class Words {
 
   /**
    * Formats a duration, for example {@code 812} as {@code 812 ms} and {@code 12345} as {@code 12.3
-   * s}. From two minutes on, the result is that of {@link #span}.
+   * s}. Durations of two minutes or more are formatted by {@link #span}.
    */
   public static String millis(long millis) {
     if (millis >= SPAN_FROM_MILLIS) {
@@ -67,7 +67,8 @@ public final class Words {
 
   /**
    * Breaks the text into lines of at most {@code width} columns. Lines are broken at spaces where
-   * possible, and inside a word that is too long. {@link LineWrap} keeps such words whole.
+   * possible. A word that is too long for a line is split. To keep such words whole, use {@link
+   * LineWrap} instead.
    */
   public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();

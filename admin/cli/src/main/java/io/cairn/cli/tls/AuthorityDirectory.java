@@ -32,9 +32,9 @@ final class AuthorityDirectory {
   }
 
   /**
-   * Writes the files of a new authority.
+   * Writes the files of a new authority. An existing authority is never replaced.
    *
-   * @throws IOException if the directory already contains an authority, which is never replaced
+   * @throws IOException if the directory already contains an authority
    */
   void create(CertificateAuthority authority) throws IOException {
     if (Files.exists(authorities()) || Files.exists(authorityKey())) {

@@ -204,7 +204,8 @@ public final class ChaosCommand implements Callable<Integer> {
     long until = System.nanoTime() + (long) (minutes * TimeUnit.MINUTES.toNanos(1));
     int number = 0;
     int faults = 0;
-    // A short job can finish before a fault is due. Such a run proves nothing, so more runs follow.
+    // A short job can finish before any fault is injected. Such a run proves nothing, so continue
+    // until at least one run has had a fault.
     while (faults == 0 || System.nanoTime() < until) {
       Round round = trial.next();
       page.round(round);
@@ -229,7 +230,7 @@ public final class ChaosCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** Prints a text that may have several lines, such as a description of a difference. */
+  /** Prints a text that may have several lines, such as a description of how two outputs differ. */
   static void say(PrintWriter out, String text) {
     text.lines().forEach(out::println);
     out.flush();

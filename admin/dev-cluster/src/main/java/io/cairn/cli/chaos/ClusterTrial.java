@@ -31,8 +31,8 @@ final class ClusterTrial {
   private static final long PATIENCE_MILLIS = 180_000;
 
   /**
-   * The maximum time between two faults. If the shortest run so far took less than this, that run's
-   * duration is the maximum instead, so that short runs get faults too.
+   * The maximum time between two faults. If any run so far was shorter than this, the duration of
+   * the shortest run is used as the maximum instead. That way, short runs get faults too.
    */
   private static final long LONGEST_REST_MILLIS = 5_000;
 
@@ -44,8 +44,8 @@ final class ClusterTrial {
   private long usualMillis;
 
   /**
-   * The duration of the shortest run so far. The duration of the first run is not used instead,
-   * because that run can take ten times as long while the JIT compiles the code.
+   * The duration of the shortest run so far. The first run alone would be a poor estimate of how
+   * long a run takes, because JIT compilation can make it ten times slower.
    */
   private long shortestMillis = Long.MAX_VALUE;
 
@@ -101,8 +101,8 @@ final class ClusterTrial {
   }
 
   /**
-   * Submits the job, and retries while there is no leader. That can happen after a fault, or on a
-   * busy machine.
+   * Submits the job, and retries while there is no leader. The cluster can be without a leader
+   * after a fault, or on a busy machine.
    */
   private long submit(JobSubmission submission) throws IOException, InterruptedException {
     long deadline = now() + PATIENCE_MILLIS;
@@ -153,8 +153,8 @@ final class ClusterTrial {
     }
 
     /**
-     * Takes the next step if it is due: injects a fault, ends the fault, or notices that the victim
-     * is ready again.
+     * Takes the next step if it is due. The steps of a fault are to inject it, to end it, and to
+     * notice that the affected process is ready again.
      */
     void step() throws IOException, InterruptedException {
       if (now.isEmpty() && now() >= dueMillis) {
@@ -173,7 +173,7 @@ final class ClusterTrial {
       }
     }
 
-    /** Ends the active fault, and waits until the cluster is complete again. */
+    /** Ends the active fault, and waits until the affected process is ready again. */
     void end() throws IOException, InterruptedException {
       dueMillis = Math.min(dueMillis, now());
       while (now.isPresent()) {

@@ -23,8 +23,8 @@ final class Commits {
   /**
    * Checks for new output. The caller must call this method regularly.
    *
-   * @param checkpoint the id of the newest completed checkpoint, or 0; if the job does not write
-   *     files, a new id counts as new output
+   * @param checkpoint the id of the newest completed checkpoint, or 0 if it is not known. For a job
+   *     that does not write files, each newly completed checkpoint counts as new output.
    */
   void look(long nowMillis, long checkpoint) {
     long now = Files.exists(directory.resolveSibling("")) ? files() : Math.max(seen, checkpoint);

@@ -11,8 +11,9 @@ import java.sql.Driver;
 import java.util.ServiceLoader;
 
 /**
- * A job that is loaded from its jar into this process. Until it is closed, the job's class loader
- * is the thread's context class loader, because the job's libraries rely on that.
+ * A job that is loaded from its jar into this process. Until {@link #close} is called, the job's
+ * class loader is installed as the thread's context class loader, because the job's libraries rely
+ * on that.
  */
 final class LoadedJob implements Closeable {
   private final URLClassLoader loader;

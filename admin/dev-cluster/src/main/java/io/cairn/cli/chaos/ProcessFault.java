@@ -17,7 +17,8 @@ import java.util.Random;
  */
 record ProcessFault(String victim, boolean kill, long millis) {
   /**
-   * The longest pause exceeds an agent's lease, so that a paused agent sometimes loses its tasks.
+   * The longest pause. It exceeds the lease that an agent holds from the coordinators, so that a
+   * paused agent is sometimes declared lost and loses its tasks.
    */
   private static final int LONGEST_PAUSE_MILLIS = 12_000;
 

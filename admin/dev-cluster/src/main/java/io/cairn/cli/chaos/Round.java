@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of one run of the job on the cluster.
+ * The result of one run of a job on the cluster that {@code cairn chaos} starts.
  *
  * @param millis the time from the submission until all output was committed
  * @param stalledMillis the longest time during which nothing was committed
  * @param faults the faults that were injected during the run
- * @param wrong how the output differs, or why the job did not finish; empty if the output is exact
+ * @param wrong a description of how the output differs from that of a run without faults, or of why
+ *     the job did not finish; empty if the output is correct
  */
 record Round(long millis, long stalledMillis, List<Injected> faults, Optional<String> wrong) {
 

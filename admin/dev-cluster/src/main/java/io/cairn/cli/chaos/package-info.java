@@ -1,10 +1,11 @@
 /**
- * The command {@code cairn chaos}, which checks that the output of a user's job stays exact when
- * processes die.
+ * The command {@code cairn chaos}, which checks that a user's job commits the same output whether
+ * or not processes die.
  *
- * <p>First, {@link io.cairn.trial.JobTrial} fails the job's tasks inside this process, where it can
- * name the operator that causes a difference. Then the job runs on a local cluster whose processes
- * are killed and paused. Begin reading at {@link io.cairn.cli.chaos.ClusterTrial}.
+ * <p>First, {@link io.cairn.trial.JobTrial} runs the job inside this process and makes its tasks
+ * fail. If the output differs in this stage, the command can name the operator that is responsible.
+ * Then the job runs on a local cluster whose processes are killed and paused. Begin reading at
+ * {@link io.cairn.cli.chaos.ClusterTrial}.
  */
 @NullMarked
 package io.cairn.cli.chaos;

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The tokens and shared secrets of one local cluster. There is one user for each role, and the user
- * has the role's name. The files are in the cluster's directory. An instance is thread-safe once it
- * is created.
+ * The tokens and shared secrets of one local cluster. For each {@link Role}, there is one user who
+ * is named after that role. The tokens and secrets are stored in files in the cluster's directory.
+ * An instance is thread-safe once it is created.
  */
 public final class ClusterAccess {
   private final Path directory;

@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Describes the {@link LocalCluster} to start.
  *
- * @param name the prefix of the name of the cluster's directory
+ * @param name the text with which the name of the cluster's directory begins
  * @param coordinators the ids of the coordinators
  * @param agents the ids of the agents
  * @param store the kind of blob store to create
@@ -17,8 +17,8 @@ import java.util.Map;
  * @param uploadBytesPerSecond the upload limit of each agent, by id; a missing entry or 0 means no
  *     limit
  * @param slots the number of slots of each agent
- * @param agentJvm the options of the agents' JVMs, or an empty list for options that favour a quick
- *     start; {@code {agent}} in an option stands for the agent's id
+ * @param agentJvm the options of the agents' JVMs. An empty list selects options that favour a
+ *     quick start. In each option, {@code {agent}} is replaced by the agent's id.
  * @param tls whether the processes use TLS
  * @param access whether agents must authenticate with a secret, and users with a token
  * @param keep whether the cluster's directory is kept at the end
@@ -44,8 +44,9 @@ public record ClusterPlan(
     FILE;
 
     /**
-     * Checks that HDFS can work in the temporary directory. Hadoop's DataNode uses its directory's
-     * URI as a format string, so it fails on the {@code %20} of a space.
+     * Checks that HDFS can work in the temporary directory. Hadoop's DataNode uses the URI of its
+     * directory as a format string. So it fails if the path contains a character that a URI encodes
+     * with a percent sign, such as a space.
      */
     void checkTemporaryDirectory() {
       Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
@@ -126,7 +127,8 @@ public record ClusterPlan(
   }
 
   /**
-   * Returns a copy that authenticates its clients, with its own secrets and one user for each role.
+   * Returns a copy of this plan in which clients must authenticate. The cluster gets its own
+   * secrets, and one user for each role.
    */
   public ClusterPlan withAccess() {
     return guarded(tls, true);

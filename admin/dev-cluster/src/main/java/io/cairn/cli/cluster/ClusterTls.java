@@ -76,7 +76,7 @@ public final class ClusterTls {
     return PemFiles.write(id, issue(new PeerName(kind, id), validity), directory);
   }
 
-  /** Adds host names to all certificates that are issued from now on. */
+  /** Adds host names that all certificates will contain from now on. */
   synchronized void reachedBy(Collection<String> more) {
     hosts.addAll(more);
   }

@@ -26,11 +26,11 @@ import java.util.stream.Stream;
 
 /**
  * Runs coordinators, agents and their blob store as child processes on this machine. The children
- * end when this process ends, even if it is killed. {@link #close} stops them and removes the
- * cluster's directory.
+ * end when this process ends, even if this process is killed. {@link #close} stops them and removes
+ * the cluster's directory.
  *
- * <p>Only one thread may start, kill and restart processes. Any thread may call {@code close}, even
- * repeatedly, because a shutdown hook calls it too.
+ * <p>Only one thread may start, kill and restart processes. Any thread may call {@code close}, and
+ * it may be called more than once. That is needed because a shutdown hook calls it too.
  */
 public final class LocalCluster implements Closeable {
   private static final Duration STOP_BOUND = Duration.ofSeconds(5);
@@ -72,7 +72,8 @@ public final class LocalCluster implements Closeable {
    * Creates the cluster's directory and chooses its ports, without starting any process. Also
    * registers a shutdown hook that calls {@link #close}.
    *
-   * @param progress receives a line for each step
+   * @param progress receives a message for the user at each step of starting and stopping the
+   *     cluster
    */
   public static LocalCluster create(ClusterPlan plan, Consumer<String> progress)
       throws IOException {
@@ -118,7 +119,7 @@ public final class LocalCluster implements Closeable {
   /**
    * Works like {@link #start}, but uses an existing blob store.
    *
-   * @param root the root of the store, which no other cluster may own
+   * @param root the root of the store; it must not belong to another cluster
    */
   public void startOn(String root) throws IOException, InterruptedException {
     store = root;
@@ -126,8 +127,8 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * Starts all coordinators and agents at once. That saves time on a busy machine, and is safe
-   * because an agent waits for a leader.
+   * Starts all coordinators and agents at once, which saves time on a busy machine. The order does
+   * not matter, because an agent waits until there is a leader.
    */
   private void startNodes() throws InterruptedException {
     progress.accept(
@@ -165,7 +166,7 @@ public final class LocalCluster implements Closeable {
       return;
     }
     if (plan.store() == ClusterPlan.Store.FILE) {
-      // The path goes through a URI, so that a space is encoded as %20.
+      // Convert the path to a URI first, so that a space is encoded as %20.
       store = "file://" + directory.path().resolve("store").toUri().getRawPath();
       store = store.endsWith("/") ? store.substring(0, store.length() - 1) : store;
       return;
@@ -208,7 +209,7 @@ public final class LocalCluster implements Closeable {
     List<String> jvm = plan.agentJvm().isEmpty() ? Jvm.quickStart(AGENT_HEAP_MIB) : plan.agentJvm();
     List<String> own = new ArrayList<>(jvm);
     own.replaceAll(option -> option.replace("{agent}", id));
-    own.add("-XX:-ExitOnOutOfMemoryError"); // bin/cairn does the same.
+    own.add("-XX:-ExitOnOutOfMemoryError"); // bin/cairn also sets this option for agents.
     startNode("agent", id, own, yaml + surroundings.agentSettings());
   }
 
@@ -252,14 +253,14 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * Kills a coordinator, an agent or {@code hdfs} with SIGKILL, and waits until the process has
-   * ended.
+   * Kills a process with SIGKILL, and waits until it has ended. The name is the id of a coordinator
+   * or an agent, or {@code hdfs} for the HDFS process.
    */
   public void kill(String name) {
     child(name).kill();
   }
 
-  /** Sends a signal to a coordinator, an agent or {@code hdfs}. */
+  /** Sends a signal to a process. The name has the same meaning as in {@link #kill}. */
   public void signal(String name, Signal signal) throws IOException, InterruptedException {
     child(name).signal(signal);
   }
@@ -297,8 +298,8 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * Returns text for an error message that says whether each of these processes is alive, with the
-   * last lines of its log.
+   * Describes the named processes for an error message. For each process, the text says whether it
+   * is alive, and gives the last lines of its log.
    */
   public String described(List<String> names) {
     return names.stream().map(name -> child(name).described()).collect(Collectors.joining());
@@ -351,12 +352,15 @@ public final class LocalCluster implements Closeable {
     return directory.path().resolve("config").resolve(id + ".yaml");
   }
 
-  /** Returns the log file of a process. The file covers all runs of the process. */
+  /** Returns the log file of a process. A restarted process appends to the same file. */
   public Path log(String name) {
     return directory.path().resolve("logs").resolve(name + ".log");
   }
 
-  /** Returns the file with the event history of a coordinator or an agent. */
+  /**
+   * Returns the file in which a coordinator or an agent logs structured events, such as elections
+   * and acks.
+   */
   public Path history(String id) {
     return dataDir(id).resolve(HistoryWriter.FILE_NAME);
   }
@@ -392,7 +396,7 @@ public final class LocalCluster implements Closeable {
     return guard.access();
   }
 
-  /** Returns a client of this cluster with the admin role. */
+  /** Returns a client for this cluster's admin API. The client has the admin role. */
   public AdminClient admin() {
     return guard.client(adminAddresses());
   }

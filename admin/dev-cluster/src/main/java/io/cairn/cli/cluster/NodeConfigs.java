@@ -28,8 +28,9 @@ final class NodeConfigs {
   private NodeConfigs() {}
 
   /**
-   * Returns the configuration of a coordinator that will be added to a running cluster. It has
-   * {@code bootstrap: false}, so that it does not found a cluster of its own.
+   * Returns the configuration of a coordinator that will be added to a running cluster. The
+   * configuration has {@code bootstrap: false}, so that the coordinator does not start a new
+   * cluster of its own.
    */
   static String addedCoordinator(Member self, List<Member> all, Path dataDir, String store) {
     return coordinator(self, all, dataDir, store)

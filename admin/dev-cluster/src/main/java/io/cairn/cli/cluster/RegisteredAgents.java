@@ -11,8 +11,8 @@ final class RegisteredAgents {
   private RegisteredAgents() {}
 
   /**
-   * Returns the ids of the registered agents. The list is empty while no coordinator responds,
-   * which is common when many processes start at once.
+   * Returns the ids of the registered agents. Returns an empty list if no coordinator responds.
+   * That is common while many processes are starting at once.
    */
   static List<String> of(AdminClient admin) {
     List<String> ids = new ArrayList<>();

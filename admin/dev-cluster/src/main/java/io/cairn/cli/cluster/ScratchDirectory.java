@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary directory that is removed at the end, even if this process is killed. To handle a
- * kill, a helper shell reads from a pipe that only this process holds open. The pipe closes when
- * this process dies, and the shell then removes the directory.
+ * A temporary directory that is removed when it is closed, or when this process is killed. To
+ * handle a kill, a helper shell reads from a pipe that only this process holds open. The pipe
+ * closes when this process dies, and the shell then removes the directory.
  */
 final class ScratchDirectory implements Closeable {
   /**
-   * The script of the helper shell. It ignores the terminal's signals, and waits a moment so that
-   * the other child processes can end first.
+   * The script of the helper shell. It ignores the terminal's signals. Before it removes the
+   * directory, it waits a moment so that the other child processes can end.
    */
   private static final String REAPER =
       "trap '' INT TERM HUP; cat >/dev/null; sleep 1;"

@@ -32,8 +32,9 @@ final class StartWatch {
   private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /**
-   * A process counts as working once it has spent this much time running or waiting for a
-   * processor. An idle JVM stays below this amount during {@link #STANDSTILL_NANOS}.
+   * A process counts as having done work whenever it has spent this much more time running or
+   * waiting for a processor. An idle JVM accumulates less than this within {@link
+   * #STANDSTILL_NANOS}.
    */
   private static final long WORK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -52,7 +53,8 @@ final class StartWatch {
    * Waits until the list of missing processes is empty.
    *
    * @param missing returns the names of the processes that are still awaited
-   * @param what the verb that completes the message "waiting for c1, c2 to"
+   * @param what a verb for progress messages, such as "register" in "waiting for a1, a2 to
+   *     register"
    * @throws ChildFailedException if an awaited process ends, or no process makes progress
    */
   void await(Supplier<List<String>> missing, String what) throws InterruptedException {

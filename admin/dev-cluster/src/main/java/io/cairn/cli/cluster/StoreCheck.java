@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Checks that a blob store of the user is writable. The check runs before the cluster starts, so
- * that the user gets an error instead of a cluster that waits for the store.
+ * Checks that an existing blob store, which the user has named, is writable. The check runs before
+ * the cluster starts. Without it, the cluster would keep waiting for the store, and the user would
+ * get no error.
  */
 final class StoreCheck {
   private static final int SECONDS = 60;

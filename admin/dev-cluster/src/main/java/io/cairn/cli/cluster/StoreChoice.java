@@ -21,9 +21,9 @@ import picocli.CommandLine.TypeConversionException;
  * The value of the option {@code --store}. It selects either a store that the local cluster
  * creates, or an existing store.
  *
- * @param made the kind of store to create; it is ignored if {@code at} is set
- * @param at a directory in an existing store, or an empty string if a store is created; each run
- *     creates its own subdirectory there
+ * @param made the kind of store to create; it is ignored if an existing store is selected
+ * @param at the URI of a directory in an existing store, under which each run creates its own
+ *     subdirectory. It is an empty string if the cluster creates a store.
  */
 public record StoreChoice(ClusterPlan.Store made, String at) {
 
@@ -61,8 +61,8 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
   }
 
   /**
-   * Returns the plan with a new subdirectory of the existing store as its root. If no existing
-   * store was chosen, returns the plan unchanged.
+   * Returns a copy of the plan whose blob store is a new subdirectory in the existing store. If no
+   * existing store was chosen, returns the plan unchanged.
    */
   public ClusterPlan of(ClusterPlan plan) {
     if (at.isEmpty()) {
@@ -74,9 +74,9 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
   }
 
   /**
-   * Passes each regular file directly inside a directory of the store to the visitor. A store that
-   * was created for the run is read with Hadoop's client, so that the check of the output does not
-   * rely on Cairn's code.
+   * Calls the visitor for each regular file directly inside the given directory of the store. If
+   * the store was created for this run, it is read with Hadoop's client, so that checking a job's
+   * output does not rely on Cairn's code.
    */
   public void read(URI directory, HadoopFiles.Visitor visitor) throws IOException {
     if (at.isEmpty()) {
@@ -94,7 +94,10 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
     }
   }
 
-  /** Removes a run's subdirectory from the existing store, if one was chosen. */
+  /**
+   * Removes a run's subdirectory from the existing store. Does nothing if no existing store was
+   * chosen.
+   */
   public void clean(String root) throws IOException {
     if (!at.isEmpty()) {
       try (BlobStore store = BlobStores.open(URI.create(at), Map.of())) {

@@ -37,7 +37,8 @@ public interface Surroundings {
   List<Address> ofCoordinator(String id) throws IOException;
 
   /**
-   * Returns a free address for an agent's data channels. This method is called once for each agent.
+   * Returns a free address on which an agent receives records from other agents. This method is
+   * called once for each agent.
    */
   Address ofAgent(String id) throws IOException;
 
@@ -51,8 +52,9 @@ public interface Surroundings {
   }
 
   /**
-   * Returns the command that starts a process. A wrapper command must run as long as the process,
-   * forward its standard streams, and exit with its exit code.
+   * Returns the command that starts a process. An implementation may wrap the given command in
+   * another one. The wrapper must run as long as the process, forward the process's standard
+   * streams, and exit with the process's exit code.
    *
    * @param cluster the cluster's directory, which the process must be able to access
    * @param command the command that starts the process directly on this machine
@@ -72,8 +74,8 @@ public interface Surroundings {
   }
 
   /**
-   * Returns lines for every coordinator's configuration that set the election timeout and the
-   * agents' lease.
+   * Returns lines to add to the configuration of every coordinator. They can set the election
+   * timeout and the duration of the agents' leases.
    */
   default String patience() {
     return "";

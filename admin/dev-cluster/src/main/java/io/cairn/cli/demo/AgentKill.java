@@ -8,8 +8,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * The demo's fault that kills an agent in the middle of a checkpoint, and measures how the job
- * recovers.
+ * A fault that the demo injects. It kills an agent in the middle of a checkpoint, and measures how
+ * the job recovers.
  */
 final class AgentKill implements Fault {
   private enum Phase {
@@ -19,7 +19,10 @@ final class AgentKill implements Fault {
     DONE
   }
 
-  /** The delay before the agent is restarted, which imitates an operator or an init system. */
+  /**
+   * The delay before the agent is restarted. It imitates the time that an administrator or an init
+   * system needs to react.
+   */
   private static final long DOWN_MILLIS = 1_500;
 
   private final LocalCluster cluster;

@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Searches the agents' event histories for work that was repeated because of a kill. This class has
- * no side effects.
+ * Searches the events that the agents have logged, to find work that was repeated because a process
+ * was killed. This class has no side effects.
  */
 final class Audit {
   private Audit() {}
 
   /**
-   * Counts the tasks that repeated work for this checkpoint by sending their ack again or taking
-   * their snapshot again. Only tasks whose ack was confirmed at or before the time {@code byMillis}
-   * are counted.
+   * Counts the tasks that repeated work for this checkpoint. A task repeated work if it sent its
+   * ack again, or took its snapshot again. A task is counted only if the leader had confirmed its
+   * ack by the time {@code byMillis}.
    */
   static int acksRepeated(List<HistoryEvent> events, CheckpointFacts checkpoint, long byMillis) {
     Map<Integer, Long> kept = confirmedBy(checkpoint, byMillis);
@@ -40,8 +40,8 @@ final class Audit {
   }
 
   /**
-   * Returns the tasks whose acks were confirmed to their agents at or before the time {@code
-   * byMillis}. The map's values are the times of the confirmations.
+   * Returns the tasks whose acks the leader had confirmed by the time {@code byMillis}. The map's
+   * values are the times at which the agents received the confirmations.
    */
   static Map<Integer, Long> confirmedBy(CheckpointFacts checkpoint, long byMillis) {
     Map<Integer, Long> kept = new TreeMap<>(checkpoint.confirmed());
@@ -59,8 +59,10 @@ final class Audit {
   }
 
   /**
-   * Returns the id of the checkpoint from which an attempt's tasks were restored, or 0 if they
-   * started without state.
+   * Returns the id of the checkpoint from which the job's tasks were restored, or 0 if they started
+   * without state.
+   *
+   * @param attempt the number of the job's run; it grows with each restart
    */
   static long restoredFrom(List<HistoryEvent> events, long attempt) {
     return events.stream()

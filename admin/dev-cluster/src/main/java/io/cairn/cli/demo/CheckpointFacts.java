@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Collects what the event histories say about one checkpoint. Only the demo's thread may use an
- * instance.
+ * Collects facts about one checkpoint from the events that the coordinators and agents log. Only
+ * the demo's thread may use an instance.
  */
 final class CheckpointFacts {
   /**
-   * The order of a checkpoint's states. A replica may report an earlier state late or a second
-   * time, and such reports are ignored.
+   * The order of a checkpoint's states. A coordinator may report an earlier state late or a second
+   * time. This order is used to recognize and ignore such reports.
    */
   private static final List<String> ORDER =
       List.of(
@@ -97,20 +97,26 @@ final class CheckpointFacts {
     return tasks;
   }
 
-  /** Returns the number of acks that a coordinator has applied. */
+  /**
+   * Returns the number of tasks whose acks have been committed to the Raft log and applied by a
+   * coordinator.
+   */
   int acks() {
     return applied.size();
   }
 
   /**
-   * Returns the tasks whose acks were confirmed to their agents, each with the time of the
-   * confirmation in milliseconds since 1970.
+   * Returns the tasks whose acks the leader has confirmed. The map's values are the times at which
+   * the agents received the confirmations, in milliseconds since 1970.
    */
   Map<Integer, Long> confirmed() {
     return confirmed;
   }
 
-  /** Returns when the first replica applied COMPLETED or ABORTED, or 0 if none has yet. */
+  /**
+   * Returns when the checkpoint first became COMPLETED or ABORTED on any coordinator, or 0 if that
+   * has not happened yet.
+   */
   long decidedAt() {
     return decidedAt;
   }

@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads the event histories of all coordinators and agents of a local cluster as they grow. */
+/**
+ * Follows the history files of a local cluster, in which each coordinator and agent logs its
+ * events.
+ */
 final class ClusterHistory {
   private final List<HistoryTail> tails;
 

@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code cairn demo}, which kills processes of a local cluster during checkpoints and
- * then checks the job's output.
+ * Implements {@code cairn demo}. It runs a job on a local cluster, kills processes while
+ * checkpoints are in progress, and then checks the job's output.
  */
 @Command(
     name = "demo",
@@ -56,9 +56,10 @@ public final class DemoCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   /**
-   * The name of another demo. In a checkout, {@code bin/cairn} starts the Kafka demo without this
-   * class, because that demo needs other libraries. So if a name arrives here, that demo is not
-   * available, and the command reports an error.
+   * The name of another demo, of which only {@code kafka} exists. That demo needs other libraries,
+   * so in a source checkout {@code bin/cairn} starts it directly, and this class never sees the
+   * name. If this field is set, the named demo is therefore not available, and the command reports
+   * an error.
    */
   @Parameters(
       arity = "0..1",

@@ -12,9 +12,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * One run of the demo on a cluster that is already started. It submits the job, reads the event
- * histories, injects the faults one after another, and returns when the job has ended. One thread
- * does all of this.
+ * One run of the demo on a cluster that is already started. It submits the job, follows the events
+ * that the cluster's processes log, and injects the faults one after another. The run is over when
+ * the job has ended. One thread does all of this.
  */
 final class DemoRun {
   /** The job has a source, two keyed operators and a sink, each with parallelism 2. */
@@ -23,7 +23,10 @@ final class DemoRun {
   private static final long POLL_MILLIS = 5;
   private static final long STATUS_NANOS = 150_000_000L;
 
-  /** How long to wait for a killed process that is still restarting when the job ends. */
+  /**
+   * If the job ends while a killed process is still restarting, the run waits at most this long for
+   * that process.
+   */
   private static final long SETTLE_NANOS = 10_000_000_000L;
 
   private final DemoSettings settings;

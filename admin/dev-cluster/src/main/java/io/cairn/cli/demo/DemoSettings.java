@@ -60,9 +60,12 @@ record DemoSettings(
   private static final int LEAST_INPUT_SECONDS = 34;
 
   /**
-   * Returns the rate, in flights per second, at which the input lasts for the rest of the run. If
-   * the cluster was slow to start, the rate is lower. Killed processes will then be slow to restart
-   * too, and they must be running again before the input ends.
+   * Returns the rate, in flights per second, at which the job must read so that the input lasts for
+   * the rest of the run.
+   *
+   * <p>If the cluster was slow to start, this method stretches the input over a longer time. On
+   * such a machine, killed processes are also slow to restart, and they must be running again
+   * before the input ends.
    *
    * @param spentSeconds how long the cluster took to start
    */

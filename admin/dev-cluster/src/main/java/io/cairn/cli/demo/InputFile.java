@@ -19,8 +19,8 @@ public final class InputFile {
   private InputFile() {}
 
   /**
-   * Returns the given file or, if it is null, the example data that comes with Cairn. That data has
-   * the same relative path in a checkout and in an installation.
+   * Returns the given file. If {@code given} is null, returns the example file that comes with
+   * Cairn. The example file has the same relative path in a checkout and in an installation.
    */
   public static Path find(@Nullable Path given) {
     if (given != null) {

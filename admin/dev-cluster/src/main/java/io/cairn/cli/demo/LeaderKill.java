@@ -8,8 +8,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * The demo's fault that kills the leader in the middle of a checkpoint, and checks that the same
- * checkpoint completes under the new leader.
+ * A fault that the demo injects. It kills the leader of the coordinators in the middle of a
+ * checkpoint, and checks that the same checkpoint completes under the new leader.
  */
 final class LeaderKill implements Fault {
   private enum Phase {

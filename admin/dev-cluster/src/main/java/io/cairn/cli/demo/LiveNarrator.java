@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Prints the demo's progress to a terminal. Events scroll by, and a status block below them is
+ * Prints the demo's progress to a terminal. Events scroll by, and a few status lines below them are
  * redrawn in place.
  */
 final class LiveNarrator implements Narrator {

@@ -4,16 +4,17 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * The moment for a kill, which lies in the middle of a checkpoint. At that moment some acks are
- * confirmed, and at least one ack has not been applied yet.
+ * The moment at which the demo kills a process. The moment lies in the middle of a checkpoint: the
+ * leader has confirmed the acks of some tasks, but has not yet applied the acks of all tasks. An
+ * ack is a task's report that its snapshot is stored.
  *
  * @param afterCompleted the number of checkpoints that must have completed first
  * @param acks the number of acks that must be confirmed, which is at least 1
  */
 record Moment(long afterCompleted, int acks) {
   /**
-   * If the chosen number of acks was not observed during this many checkpoints, the kill waits for
-   * only one confirmed ack.
+   * For this many checkpoints, the kill waits for the chosen number of confirmed acks. After that,
+   * one confirmed ack is enough.
    */
   private static final int PATIENCE = 2;
 
@@ -28,9 +29,11 @@ record Moment(long afterCompleted, int acks) {
   }
 
   /**
-   * Returns the checkpoint in progress if the moment has come, and otherwise an empty result. If
-   * several tasks of an agent upload into one file, their acks are confirmed together, so the
-   * chosen number of acks may never be observed. In that case, any number is eventually accepted.
+   * Returns the checkpoint in progress if the moment has come, and otherwise an empty result.
+   *
+   * <p>The chosen number of acks may never be observed, because tasks that upload into the same
+   * file have their acks confirmed together. Therefore one confirmed ack is enough after {@link
+   * #PATIENCE} checkpoints.
    */
   Optional<CheckpointFacts> in(RunFacts facts) {
     long completed = facts.completed();

@@ -8,13 +8,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Collects what the event histories of all processes say about the leader, the job and its
- * checkpoints. Only the demo's thread may use an instance.
+ * Collects facts about the leader, the job and the job's checkpoints during a run of the demo. The
+ * facts come from the events that each process logs in its history file. Only the demo's thread may
+ * use an instance.
  */
 final class RunFacts {
   /**
-   * The order of a job's states within one attempt. A restarted replica replays its log and reports
-   * earlier states again, and such reports are ignored.
+   * The order of a job's states within one attempt, that is, between two restarts of the job. A
+   * restarted coordinator replays its Raft log and reports earlier states again. This order is used
+   * to recognize and ignore such reports.
    */
   private static final List<String> JOB_ORDER =
       List.of(
@@ -50,7 +52,7 @@ final class RunFacts {
                 .computeIfAbsent(event.number("checkpoint"), CheckpointFacts::new)
                 .take(event);
         default -> {
-          // Other events are only stored, for Audit.
+          // Other events are only stored in the list of all events, which the class Audit examines.
         }
       }
     }
@@ -117,8 +119,8 @@ final class RunFacts {
   }
 
   /**
-   * Returns the checkpoints by id. A checkpoint that only an agent has reported so far has an empty
-   * state.
+   * Returns the checkpoints by id. The state of a checkpoint is an empty string as long as only
+   * agents, and no coordinator, have reported the checkpoint.
    */
   NavigableMap<Long, CheckpointFacts> checkpoints() {
     return checkpoints;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Renders the demo's status block, which shows the processes, the job and the current checkpoint in
- * at most 80 columns.
+ * Renders the demo's status lines, which show the processes, the job and the current checkpoint.
+ * The lines are at most 80 columns wide.
  */
 final class StatusBlock {
   private static final int BAR = 24;

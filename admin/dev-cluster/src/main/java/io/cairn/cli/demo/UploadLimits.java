@@ -3,8 +3,8 @@ package io.cairn.cli.demo;
 import java.util.Map;
 
 /**
- * The upload limits of the demo's agents. They slow checkpoints down, so that there is time to kill
- * a process in the middle of one.
+ * Limits the upload speed of the demo's agents. The limits slow checkpoints down, so that there is
+ * time to kill a process in the middle of a checkpoint.
  */
 final class UploadLimits {
   /**

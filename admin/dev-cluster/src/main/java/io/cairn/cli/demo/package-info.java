@@ -1,8 +1,9 @@
 /**
  * The command {@code cairn demo}. It runs a job on a local cluster, kills processes in the middle
- * of checkpoints, measures the recovery, and compares the output with a direct computation.
+ * of checkpoints, and measures the recovery. Then it compares the job's output with results that it
+ * computes directly from the input.
  *
- * <p>All measurements come from the processes' event histories or from the job's output. This
+ * <p>All measurements come from the events that the processes log, or from the job's output. This
  * package takes no part in the checkpoints. Begin reading at {@link io.cairn.cli.demo.DemoRun}.
  */
 @NullMarked

@@ -44,7 +44,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class DevCommand implements Callable<Integer> {
-  /** The number of times that the job reads its input. It is enough for several weeks. */
+  /**
+   * The number of times that the job reads its input. This keeps the job running for several weeks.
+   */
   private static final int ENDLESS = 1_000_000;
 
   /** The maximum number of slots that an agent's configuration allows. */
@@ -151,8 +153,8 @@ public final class DevCommand implements Callable<Integer> {
   }
 
   /**
-   * Prints a message whenever a process ends, so that a user who killed one sees the effect. This
-   * method never returns normally.
+   * Prints a message whenever a process of the cluster ends, so that a user who killed the process
+   * sees the effect. This method never returns normally.
    */
   private static void watch(LocalCluster cluster, ClusterSummary card, PrintWriter out)
       throws InterruptedException {

@@ -12,9 +12,9 @@ import org.apache.hadoop.metrics2.lib.DefaultMetricsSystem;
 
 /**
  * Runs Hadoop's NameNode and one DataNode in this process, on free ports of the loopback interface.
- * It is meant for trying Cairn on one machine, and has neither redundancy nor security.
+ * This HDFS is meant for trying Cairn on one machine, and has neither redundancy nor security.
  *
- * <p>Only {@link #close} may be called from another thread.
+ * <p>An instance belongs to the thread that started it. Other threads may call only {@link #close}.
  */
 public final class EmbeddedHdfs implements Closeable {
   private final NameNode nameNode;
@@ -28,7 +28,8 @@ public final class EmbeddedHdfs implements Closeable {
   /**
    * Starts both servers, and returns when files can be written.
    *
-   * @param dir the directory for the namespace and the blocks; it is formatted if it is new
+   * @param dir the directory for the namespace and the blocks. If it has no namespace yet, HDFS is
+   *     formatted first.
    * @throws IOException if a server does not start; no server is left running
    */
   public static EmbeddedHdfs start(Path dir) throws IOException {

@@ -16,7 +16,7 @@ public final class EmbeddedHdfsMain {
   /**
    * Runs HDFS. The only argument is the directory for the namespace and the blocks.
    *
-   * @throws InterruptedException if the main thread is interrupted, which nothing does
+   * @throws InterruptedException if the main thread is interrupted; no code in Cairn interrupts it
    */
   public static void main(String[] args) throws InterruptedException {
     ParentWatch.startIfEnabled();
@@ -29,10 +29,12 @@ public final class EmbeddedHdfsMain {
       System.out.println("ready hdfs://127.0.0.1:" + hdfs.port());
       new CountDownLatch(1).await();
     } catch (IOException e) {
-      // The exception's class is printed too. If a command is missing, Hadoop's message has only an
-      // exit code.
+      // The exception's class is printed too, because the message alone can be unclear. For
+      // example, if a shell command that Hadoop needs is missing, the message has only an exit
+      // code.
       System.err.println("HDFS did not start in " + args[0] + ": " + e);
-      // A server that did start has non-daemon threads, which would keep the JVM alive.
+      // Halt the JVM. One of the two servers may have started, and its non-daemon threads would
+      // keep the JVM alive.
       Runtime.getRuntime().halt(ExitCode.FAILED);
     }
   }

@@ -19,7 +19,7 @@ public final class HadoopFiles {
   /** Receives the files one by one. */
   @FunctionalInterface
   public interface Visitor {
-    /** Reads one file. The caller closes the stream. */
+    /** Reads one file. The visitor need not close the stream. */
     void visit(String name, InputStream content) throws IOException;
   }
 

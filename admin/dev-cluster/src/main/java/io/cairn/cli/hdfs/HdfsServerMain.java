@@ -21,7 +21,7 @@ public final class HdfsServerMain {
    * Runs the server. The two arguments are the action ({@code format}, {@code namenode} or {@code
    * datanode}) and a Hadoop configuration file.
    *
-   * @throws InterruptedException if the main thread is interrupted, which nothing does
+   * @throws InterruptedException if the main thread is interrupted; no code in Cairn interrupts it
    */
   public static void main(String[] args) throws InterruptedException {
     ParentWatch.startIfEnabled();
@@ -39,7 +39,8 @@ public final class HdfsServerMain {
       new CountDownLatch(1).await();
     } catch (IOException e) {
       System.err.println("the " + args[0] + " of " + args[1] + " did not start: " + e);
-      // A server that did start has non-daemon threads, which would keep the JVM alive.
+      // Halt the JVM. A partly started server may have non-daemon threads, which would keep the JVM
+      // alive.
       Runtime.getRuntime().halt(ExitCode.FAILED);
     }
   }

@@ -27,8 +27,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Implements {@code bin/cairn demo kafka}. It runs a job between two Kafka topics, kills the
- * leader, an agent and the broker in turn, and checks that every result arrives exactly once.
+ * Implements {@code bin/cairn demo kafka}. The command runs a job that reads orders from one Kafka
+ * topic, and writes each customer's running total to another topic. Meanwhile the command kills the
+ * leader of the coordinators, an agent and the Kafka broker in turn. It checks that every total
+ * arrives exactly once.
  */
 @Command(
     name = "cairn demo kafka",
@@ -72,7 +74,8 @@ public final class KafkaDemo implements Callable<Integer> {
 
   /** Runs the demo. The option {@code --help} lists the arguments. */
   public static void main(String[] args) {
-    // Kafka's clients would log a warning for each connection to the killed broker.
+    // Log only the errors of libraries. Otherwise Kafka's clients would log a warning for each
+    // connection to the killed broker.
     System.setProperty("cairn.log.others", System.getProperty("cairn.log.others", "ERROR"));
     CommandLine line = new CommandLine(new KafkaDemo());
     line.setExecutionExceptionHandler(
@@ -152,7 +155,9 @@ public final class KafkaDemo implements Callable<Integer> {
         cluster.restart(name);
       }
       long before = orders.written();
-      await(reader, before + 1); // This total belongs to an order from after the kill.
+      // Each order yields one total, so this waits for the total of an order that was written after
+      // the kill.
+      await(reader, before + 1);
       double outage = (System.nanoTime() - since) / 1e9;
       say(
           "%s was killed%s; new orders are added up after %.1f s"

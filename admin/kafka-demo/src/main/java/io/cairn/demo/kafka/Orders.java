@@ -18,8 +18,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Writes about 2,000 random orders a second to Kafka, and keeps the expected total of each
- * customer.
+ * Writes about 2,000 random purchase orders per second to Kafka, as the input of the demo's job. It
+ * also adds up each customer's orders, so that the demo can check the totals that the job computes.
  */
 final class Orders implements AutoCloseable {
   private static final int CUSTOMERS = 100;

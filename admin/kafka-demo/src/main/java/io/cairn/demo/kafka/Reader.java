@@ -15,8 +15,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads the totals with an ordinary Kafka consumer that has {@code isolation.level=read_committed}.
- * It checks that each total arrives once and in order. Only one thread may use an instance.
+ * Reads the output of the demo's job, which is a new running total for each order that a customer
+ * places. The reader is an ordinary Kafka consumer with {@code isolation.level=read_committed}. It
+ * checks that each total arrives exactly once and in sequence. Only one thread may use an instance.
  */
 final class Reader implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMillis(50);

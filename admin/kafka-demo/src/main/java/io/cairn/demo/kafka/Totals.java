@@ -19,7 +19,10 @@ public final class Totals implements Job {
   /** One purchase of a customer. */
   public record Order(String customer, long cents) {}
 
-  /** The number of a customer's orders so far, and their sum. */
+  /**
+   * A customer's running total: how many orders the customer has placed so far, and what they cost
+   * together.
+   */
   public record Total(String customer, long orders, long cents) {}
 
   @Override
@@ -34,7 +37,7 @@ public final class Totals implements Job {
   }
 
   private static final class AddUp implements KeyedOperator<String, Order, Total> {
-    @SuppressWarnings("NullAway.Init") // The field is set in open.
+    @SuppressWarnings("NullAway.Init") // open() sets this field.
     private ValueState<Total> total;
 
     @Override

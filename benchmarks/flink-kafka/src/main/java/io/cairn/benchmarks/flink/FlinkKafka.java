@@ -22,15 +22,16 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * Flink job that takes a checkpoint every second. A line is either {@code read TOPIC MESSAGES} or
  * {@code write TOPIC MESSAGES PER-SECOND}.
  *
- * <p>The answer is the line {@code ran RATE}, in messages per second. The time runs from the first
- * record to the last, so it includes neither the job's start nor its last commit.
+ * <p>After each job, it prints the line {@code ran RATE}, with the rate in messages per second. The
+ * rate is measured from the first record to the last, so it includes neither the job's start nor
+ * the job's last commit.
  */
 public final class FlinkKafka {
   private static final byte[] VALUE = new byte[100];
 
   /**
-   * The job's only task writes these three fields, and the main thread reads them after the job has
-   * ended.
+   * The job's only task writes this field and the next two. The main thread reads them after the
+   * job has ended.
    */
   private static long seen;
 
@@ -82,8 +83,8 @@ public final class FlinkKafka {
   }
 
   /**
-   * Counts a record and notes the times of the first and the last one. If {@code rate} is positive,
-   * waits as long as needed to keep that rate.
+   * Counts a record, and notes the times of the first and the last record. If {@code rate} is
+   * positive, sleeps as long as needed to stay at that many records per second.
    */
   private static byte[] next(long all, long rate) {
     if (seen++ == 0) {

@@ -112,8 +112,8 @@ public final class FlinkNexmark {
   }
 
   /**
-   * Holds the event generator. An event depends only on its number, so all tasks can share one
-   * static generator, and Flink need not serialize it.
+   * Holds the event generator. The content of an event is computed from its sequence number alone.
+   * Therefore all tasks can share one static generator, and Flink need not serialize the generator.
    */
   private static final class Made {
     private static volatile Events events = new Events(1);

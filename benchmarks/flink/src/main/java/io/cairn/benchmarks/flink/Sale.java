@@ -2,7 +2,10 @@ package io.cairn.benchmarks.flink;
 
 import io.cairn.examples.nexmark.Auction;
 
-/** A Nexmark auction as a Flink POJO. {@link Offer} explains why it has this form. */
+/**
+ * A Nexmark auction as a Flink POJO. Flink serializes objects fastest if they have public fields
+ * and a constructor without parameters.
+ */
 public final class Sale {
   public long id;
   public String item = "";
