@@ -133,8 +133,7 @@ public final class FormatsCommand implements Callable<Integer> {
    * Loads a release in its own class loader, so that the JIT compiler optimizes each release
    * separately.
    */
-  // The cast is safe, because RowCost implements this BiFunction type in every class loader.
-  @SuppressWarnings("unchecked")
+  @SuppressWarnings("unchecked") // RowCost implements this BiFunction in every class loader.
   private static Release release(List<Path> classes, Path directory) throws Exception {
     URL[] urls = new URL[classes.size()];
     for (int i = 0; i < urls.length; i++) {

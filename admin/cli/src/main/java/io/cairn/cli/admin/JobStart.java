@@ -74,8 +74,8 @@ final class JobStart {
       Outcome outcome = null;
       try {
         outcome = start.look(client.get("jobs/" + id), now());
-        // The request may have failed because of an election, which does not affect the job.
       } catch (AdminException e) {
+        // The request may have failed because of an election, which does not affect the job.
         if (e.isRefusal() || now() > start.untilMillis) {
           throw AdminOptions.failed(e);
         }
