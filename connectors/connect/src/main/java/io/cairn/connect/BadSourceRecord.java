@@ -8,8 +8,9 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that a connector has read and the job cannot use, as it is sent to the side output of
- * {@link Connector#deadLetters}. It holds the record as it was before the transforms.
+ * A record that a Kafka Connect connector has read but the job cannot use. Objects of this class
+ * are sent to the side output that is given to {@link Connector#deadLetters}. They show the record
+ * as it was before the connector's transforms were applied.
  *
  * @param position the record's topic and offset
  * @param key the record's key as JSON, if it has one

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a connector's records to {@link Change}s. It understands Debezium's change events,
- * whether or not a transform has flattened them, and the values and tombstones of any other
- * connector.
+ * whether or not a transform has flattened them. For any other connector, a record with a value
+ * becomes an upsert, and a tombstone becomes a delete.
  *
- * <p>A delete is built from the record's key alone. Unless the table logs whole rows, Debezium
- * fills the other columns of a deleted row with values such as 0 that the row never had.
+ * <p>A delete is built from the record's key alone, because its other values are unreliable. Unless
+ * the database logs whole rows, Debezium fills the other columns of a deleted row with made-up
+ * values such as 0.
  */
 final class ChangeConversion<T extends Record> implements Conversion<Change<T>> {
   private final Connector connector;
@@ -48,7 +49,8 @@ final class ChangeConversion<T extends Record> implements Conversion<Change<T>> 
   }
 
   /**
-   * Returns the failure for a TRUNCATE, which names no keys and so cannot be passed on row by row.
+   * Returns the exception for a TRUNCATE event. Such an event names no keys, so it cannot be passed
+   * on as deletes of single rows.
    */
   static IOException truncated(SourceRecord read) {
     return new IOException(

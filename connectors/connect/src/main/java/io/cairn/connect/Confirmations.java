@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Confirms records to a connector's task once the checkpoint that contains them is complete. The
- * task may then acknowledge them in its external system, such as a queue that deletes what has been
- * read. Those calls may block, so they run on a separate thread.
+ * Tells the task of a Kafka Connect source connector which of its records are in a completed
+ * checkpoint. This is called confirming the records. The task may then acknowledge them in its
+ * external system, such as a queue that deletes what has been read. The calls to the task may
+ * block, so they run on a separate thread.
  */
 final class Confirmations {
   private static final Logger log = LoggerFactory.getLogger(Confirmations.class);
@@ -52,8 +53,8 @@ final class Confirmations {
   private volatile boolean needsValues;
 
   /**
-   * The unconfirmed records. Only the thread of Cairn's task uses this queue and the counters
-   * below.
+   * The unconfirmed records. This queue and the counters below are used only by the thread that
+   * runs the Cairn source, and never by the connector's threads.
    */
   private final Queue<SourceRecord> waiting = new ArrayDeque<>();
 
@@ -91,8 +92,8 @@ final class Confirmations {
 
   /**
    * Notes that a record has been emitted or skipped. As in Kafka Connect, the same object is later
-   * passed to the task's {@code commitRecord}. The exception is Debezium, which gets a copy without
-   * the value.
+   * passed to the task's {@code commitRecord}. Only Debezium's tasks get a copy instead, which
+   * lacks the value.
    */
   void passed(SourceRecord record) {
     passed++;
@@ -153,7 +154,10 @@ final class Confirmations {
     return true;
   }
 
-  /** Returns the action to run when the checkpoint that is being taken now has completed. */
+  /**
+   * Returns an action that confirms all records so far. Call this method when a checkpoint is
+   * taken, and run the action when that checkpoint has completed.
+   */
   Runnable atCheckpoint(Offsets offsets) {
     long upTo = passed;
     long upToBytes = passedBytes;

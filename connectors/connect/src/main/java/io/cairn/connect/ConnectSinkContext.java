@@ -19,7 +19,10 @@ final class ConnectSinkContext implements SinkTaskContext, SinkConnectorContext 
   private final Set<TopicPartition> assignment = ConcurrentHashMap.newKeySet();
   private final Set<TopicPartition> paused = ConcurrentHashMap.newKeySet();
 
-  /** The offsets from which the task has asked to receive records, until the writer takes them. */
+  /**
+   * The offsets from which the task has asked to receive records. An entry is removed when the
+   * {@link Writer} reads it.
+   */
   private final Map<TopicPartition, Long> requested = new ConcurrentHashMap<>();
 
   private volatile Map<String, String> configs = Map.of();
@@ -52,8 +55,8 @@ final class ConnectSinkContext implements SinkTaskContext, SinkConnectorContext 
   }
 
   /**
-   * Returns the pause that the task has requested before the next retry, or {@code usual} if it has
-   * requested none. A request applies only once.
+   * Returns how long to wait before the next retry. That is the time that the task has requested,
+   * or {@code usual} if it has requested none. A request applies only once.
    */
   long takePauseMillis(long usual) {
     long asked = pauseMillis;

@@ -64,7 +64,10 @@ final class DebeziumRecords {
         : null;
   }
 
-  /** Returns whether a record is the delete with which the change of a primary key begins. */
+  /**
+   * Returns whether a record is the first part of a change of a primary key. Debezium reports such
+   * a change as a delete followed by an insert.
+   */
   static boolean beginsKeyChange(SourceRecord record) {
     return record.headers().lastWithName("__debezium.newkey") != null;
   }

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Detects the settings and the versions with which Debezium's source connectors would silently lose
- * changes, and supplies safer defaults. A setting that the job has made itself is never replaced.
- * This class has no state.
+ * Guards against silent loss of changes in Debezium's source connectors. It detects unsafe settings
+ * and versions, and supplies safer defaults. A value that the job has set explicitly is never
+ * replaced. This class has no state.
  */
 final class DebeziumSettings {
   static final String POSTGRES = "io.debezium.connector.postgresql.PostgresConnector";
@@ -43,8 +43,8 @@ final class DebeziumSettings {
   }
 
   /**
-   * Overrides two of Debezium's defaults: dropping every TRUNCATE, and returning NULL for a value
-   * that it cannot convert.
+   * Overrides two of Debezium's defaults that lose data. By default, Debezium drops every TRUNCATE,
+   * and it returns NULL for a value that it cannot convert.
    */
   static void leaveNothingOut(Map<String, String> settings, boolean reportsTruncates) {
     if (reportsTruncates) {

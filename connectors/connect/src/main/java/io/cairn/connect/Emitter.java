@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts and emits a connector's records, and applies the bad-record policy to those that fail.
- * Only the thread of Cairn's task may use this class.
+ * Converts and emits the records of a Kafka Connect source connector. If a record cannot be
+ * converted or emitted, the bad-record policy is applied to it. Only the thread that runs the Cairn
+ * source may use this class.
  */
 final class Emitter<T> {
   private static final Logger log = LoggerFactory.getLogger(Emitter.class);

@@ -19,10 +19,10 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies the exceptions of a connector, and turns them into messages for people. A connector's
- * messages may quote its settings, and every viewer of the cluster can see a failure with all its
- * causes. So the original exceptions are never passed on, only their text with the passwords
- * removed. This class is immutable.
+ * Classifies the exceptions of a connector, and turns them into readable error messages. A
+ * connector's exceptions may quote its settings, and anyone who may view the cluster can see a
+ * failure with all its causes. So the original exceptions are never passed on. Only their text is,
+ * with the passwords removed. This class is immutable.
  */
 final class Failures {
   private static final int MAX_CAUSES = 12;
@@ -63,9 +63,9 @@ final class Failures {
   private static final List<String> RECORD_STATES = List.of("22", "23");
 
   /**
-   * The advice for a value that Debezium cannot convert. This happens, for example, when an update
-   * leaves a large (TOAST) value unchanged, and Debezium has no placeholder for its type, such as
-   * {@code float8[]}.
+   * The advice for a value that Debezium cannot convert. For example, PostgreSQL does not log a
+   * large (TOAST) value that an update leaves unchanged. Debezium normally substitutes a
+   * placeholder, but it has none for types such as {@code float8[]}.
    */
   private static final String UNCONVERTIBLE =
       "; if that is an unchanged large value, give the table REPLICA IDENTITY FULL; to continue,"
@@ -132,8 +132,8 @@ final class Failures {
   }
 
   /**
-   * Returns the kind of error if the content of a record has caused the error, and otherwise
-   * nothing. The result contains no values of the record.
+   * If a record's content has caused the error, returns a short name for the kind of error.
+   * Otherwise returns nothing. The name contains no values of the record.
    */
   static Optional<String> ofRecord(Throwable thrown) {
     if (isTransient(thrown) || isPermanent(thrown)) {
@@ -206,7 +206,10 @@ final class Failures {
     return failure;
   }
 
-  /** Converts a failure to the exception type that an outbox does not retry. */
+  /**
+   * Converts a failure to an {@link IllegalStateException}. Sinks treat that type as permanent and
+   * do not retry.
+   */
   static IllegalStateException asPermanent(IOException failure) {
     IllegalStateException ended = new IllegalStateException(failure.getMessage());
     Arrays.stream(failure.getSuppressed()).forEach(ended::addSuppressed);

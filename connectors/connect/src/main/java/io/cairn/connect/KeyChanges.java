@@ -6,10 +6,11 @@ import java.util.Map;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
- * Keeps the records of a changed primary key in one batch. Debezium reports such a change as a
- * delete, a tombstone and an insert, all with the same offset, and a poll may end between them. If
- * a checkpoint were taken there, a restored connector would resume after that offset and lose the
- * insert. This class is not thread-safe.
+ * Keeps the records that describe the change of a primary key together, so that no checkpoint is
+ * taken between them. Debezium reports such a change as a delete, a tombstone and an insert. All
+ * three have the same offset, and a poll may end between them. If a checkpoint were taken there, a
+ * restored connector would resume after that offset and lose the insert. This class is not
+ * thread-safe.
  */
 final class KeyChanges {
   private final boolean insertsFollow;

@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls one task of a source connector on a separate thread, because a poll may block for any
- * length of time. The records of one poll stay together as a batch. Kafka Connect's contract
- * guarantees an exact restart only from the end of a batch.
+ * Polls one task of a Kafka Connect source connector on a separate thread, because a poll may block
+ * for any length of time. In this class, "the task" means the connector's task. The records of one
+ * poll stay together as a batch, because Kafka Connect guarantees an exact restart only from the
+ * end of a batch.
  */
 final class Polling {
   private static final Logger log = LoggerFactory.getLogger(Polling.class);
@@ -39,8 +40,8 @@ final class Polling {
   private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long a task may take to process the confirmations of its last checkpoint before it is
-   * stopped.
+   * Before the task is stopped, it gets this much time to commit the records of the last completed
+   * checkpoint.
    */
   private static final Duration LAST_CONFIRMATIONS = Duration.ofSeconds(5);
 
@@ -83,8 +84,8 @@ final class Polling {
    * Everything that is needed to start a connector's task.
    *
    * @param displayName the name of the task in logs and error messages
-   * @param tasks creates the task, and is called again whenever the task's start has failed
-   *     transiently
+   * @param tasks creates the task. It is called again after each transient failure to start the
+   *     task.
    * @param ignored selects the records that must not reach the transforms
    */
   record Start(
@@ -125,7 +126,8 @@ final class Polling {
       }
     } catch (InterruptedException e) {
       failure = isStopping() ? null : e;
-    } catch (Throwable e) { // next() reports every kind of failure to the thread of Cairn's task.
+      // next() reports every kind of failure to the thread that runs the Cairn source.
+    } catch (Throwable e) {
       failure = e;
     } finally {
       stopTask();
@@ -229,10 +231,12 @@ final class Polling {
   }
 
   /**
-   * Returns the latest time at which the input is known to have been read to its end, as a {@code
-   * System.nanoTime()} value, or nothing if no such time is known. {@link #next} has returned all
-   * input from before that time. The best evidence that Kafka Connect offers is a poll that returns
-   * nothing or blocks. For PostgreSQL, the server itself is asked instead.
+   * Returns the latest time at which the task is known to have had no more input, or nothing if no
+   * such time is known. The time is a {@code System.nanoTime()} value. All input from before that
+   * time has already been returned by {@link #next}.
+   *
+   * <p>Kafka Connect cannot say whether more input exists, so a poll that blocks or returns nothing
+   * is taken as evidence. For PostgreSQL, the server itself is asked instead.
    */
   OptionalLong readToEndAt() {
     OptionalLong at = emptyAt;
@@ -243,7 +247,8 @@ final class Polling {
     } else if (since.isPresent() && waitedAt - since.getAsLong() > 0) {
       at = OptionalLong.of(waitedAt);
     }
-    // The queue is checked last, so that no batch that was read before that time is missed.
+    // The queue is checked after the time was determined, so that no batch from before that time is
+    // missed.
     return outage.isOn() || !batches.isEmpty() ? OptionalLong.empty() : at;
   }
 
@@ -268,7 +273,8 @@ final class Polling {
   }
 
   /**
-   * Waits for the task to stop after {@link #requestStop}, and interrupts it after the given time.
+   * Waits for the task to stop after {@link #requestStop}. If the task has not stopped within the
+   * given time, its threads are interrupted.
    */
   void awaitStop(Duration most) throws InterruptedException {
     long until = System.nanoTime() + most.toNanos();

@@ -21,14 +21,15 @@ import org.jspecify.annotations.Nullable;
  * Wraps Debezium's task for PostgreSQL so that no change is silently missed.
  *
  * <p>Before each start of Debezium's task, the {@link SlotCheck} makes sure that the replication
- * slot has not moved past the job's offset. After a transient failure, the task is replaced instead
- * of being left to restart itself, so that the check runs again.
+ * slot has not moved past the job's offset. After a transient failure, Debezium's task would
+ * normally restart itself. This class replaces it with a new task instead, so that the check runs
+ * again.
  *
- * <p>Debezium repeats an interrupted snapshot, and would then read the log from the time of the
- * second snapshot. If a row of the first snapshot was deleted between the two snapshots, that
- * delete would never be reported. So this class writes the log position of the first snapshot into
- * the offsets of the second. When the second snapshot ends, the task is replaced by one that reads
- * the log from that position.
+ * <p>If its initial snapshot of the tables is interrupted, Debezium takes a second snapshot. It
+ * would then read the log only from the time of the second snapshot. A row that was emitted in the
+ * first snapshot and deleted before the second would never be reported as deleted. So this class
+ * writes the log position of the first snapshot into the offsets of the second. When the second
+ * snapshot ends, the task is replaced by one that reads the log from that position.
  *
  * <p>One thread polls. Other threads call {@link #commit}, {@link #stop} and {@link #readToEndAt}.
  */
@@ -55,8 +56,8 @@ final class PostgresTask extends SourceTask {
   private @Nullable PostgresOffset position;
 
   /**
-   * The log position of the first snapshot while a snapshot is repeated, and otherwise {@link
-   * #NO_REPLAY}.
+   * While a snapshot is being repeated, this is the log position of the first snapshot. Otherwise
+   * it is {@link #NO_REPLAY}.
    */
   private long replayFrom = NO_REPLAY;
 
@@ -81,7 +82,8 @@ final class PostgresTask extends SourceTask {
    * @param taskClass the class name of Debezium's task
    * @param validation validates the settings; it needs the database, so it runs only once the
    *     database answers
-   * @param extendsOffsets whether the format level allows Cairn's own entries in an offset
+   * @param extendsOffsets whether Cairn may add its own entries to Debezium's offsets, which
+   *     depends on the cluster's format level
    */
   record Setup(
       String taskClass, SafeOffsets offsets, Validation validation, boolean extendsOffsets) {}
@@ -307,8 +309,9 @@ final class PostgresTask extends SourceTask {
   }
 
   /**
-   * Returns the latest time at which the log is known to have been read to its end, as a {@code
-   * System.nanoTime()} value. All changes from before that time have been returned.
+   * Returns the latest time at which the log is known to have had no unread changes. The time is a
+   * {@code System.nanoTime()} value. All changes from before that time have been returned by {@link
+   * #poll}.
    */
   OptionalLong readToEndAt() {
     return slotCheck.streams() ? progress.provenAt() : OptionalLong.of(System.nanoTime());

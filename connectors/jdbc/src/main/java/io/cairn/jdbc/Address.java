@@ -72,8 +72,8 @@ final class Address {
     if (at >= 0 || slashes >= 0) {
       String rest = head.substring(at >= 0 ? at + 1 : slashes).replaceFirst("^//", "");
       String servers = rest.replaceFirst("(?s)[?;].*", "");
-      // If a password contains text that looks like a setting, the head ends inside the password.
-      // The supposed server name could then be a piece of the password.
+      // If a password contains text that looks like a setting, the field head ends inside the
+      // password. What seems to be the server name could then be a piece of the password.
       boolean doubtful = url.indexOf('@', head.length()) >= 0 && !servers.contains("/");
       return (!doubtful || scheme().equals("sqlserver")) && SERVERS.matcher(servers).matches()
           ? servers

@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
  */
 record Columns(String table, String schema, String stored, List<Column> all) {
 
-  /** A group of column types between which databases convert values without parsing text. */
+  /**
+   * A group of related column types. Within a group, databases can convert values from one type to
+   * another without parsing text.
+   */
   enum Family {
     NUMBER,
     TIME,
@@ -94,7 +97,7 @@ record Columns(String table, String schema, String stored, List<Column> all) {
   }
 
   /**
-   * Returns the column for a record component.
+   * Returns the column whose name matches a component of the job's Java record.
    *
    * @throws IllegalArgumentException if no column matches, or more than one does
    */

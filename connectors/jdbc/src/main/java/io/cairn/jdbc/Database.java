@@ -60,9 +60,10 @@ public final class Database {
   }
 
   /**
-   * Returns a copy whose sinks apply the given policy to a row that the database refuses because of
-   * its values. By default, such a row goes to the job's dead-letter sink, and fails the task if
-   * the job has none. {@code cairn job bad-records} overrides the policy of a running job.
+   * Returns a copy whose sinks apply the given policy to bad rows. A row is bad if the database
+   * refuses it because of its values. By default, a bad row goes to the job's dead-letter sink. If
+   * the job has none, the task fails. The command {@code cairn job bad-records} overrides the
+   * policy of a running job.
    */
   public Database onBadRecord(BadRecordPolicy policy) {
     return new Database(login, Optional.of(policy), deadLetterTable);
@@ -70,8 +71,8 @@ public final class Database {
 
   /**
    * Returns a copy that writes dead letters to the given table instead of {@code
-   * cairn_dead_letters}. If the table is missing, it is created for the first dead letter. This
-   * call does not change the policy; use {@link #onBadRecord} for that.
+   * cairn_dead_letters}. If the table is missing, it is created when the first dead letter is
+   * written. This call does not change the bad-record policy; use {@link #onBadRecord} for that.
    */
   public Database deadLetterTable(String table) {
     if (table.isBlank()) {
@@ -105,8 +106,8 @@ public final class Database {
   /**
    * Returns a sink that applies changes to a table in order, so that the table becomes a copy of
    * the source table. An upsert that has all values is written in the same way as with {@link
-   * #upsert}. An upsert that lacks some values updates only the other columns. A delete removes the
-   * row with its key, if there is one.
+   * #upsert}. An upsert that lacks some values updates only the columns for which it has values. A
+   * delete removes the row that has the same key, if such a row exists.
    *
    * @param keys the components that form the key; the table must have a unique index on their
    *     columns

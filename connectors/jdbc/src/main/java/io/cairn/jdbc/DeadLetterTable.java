@@ -77,7 +77,8 @@ final class DeadLetterTable {
   }
 
   /**
-   * Returns the known values of a row as a JSON object. For a change, the object also has its kind.
+   * Returns a row as a JSON object. If the row represents a change, the object has only the values
+   * that the change contains, and a field that says whether it is an upsert or a delete.
    */
   static String json(Writing writing, Row row) {
     RowShape shape = writing.shapeOf(row);

@@ -17,8 +17,8 @@ enum Dialect {
     /**
      * Returns an upsert that fails if it conflicts with a row that has a different key. MariaDB
      * runs the update clause for a conflict on any unique index, so a plain upsert would overwrite
-     * that row. SQL has no expression that raises an error, so the statement causes one with a
-     * subquery that returns two rows.
+     * that row. SQL has no expression for raising an error. So the statement provokes an error by
+     * using a two-row subquery where a single value is required.
      */
     @Override
     String upsert(String table, List<String> columns, List<String> keys) {
@@ -53,7 +53,10 @@ enum Dialect {
   /** Standard SQL, without {@code bigint}, which Oracle lacks. */
   OTHER(".*", "numeric(19)", "timestamp", "clob");
 
-  /** A regular expression that matches within the product names of this dialect's databases. */
+  /**
+   * A regular expression that recognizes this dialect's databases. It has to match only a part of
+   * the product name.
+   */
   private final String products;
 
   private final String longType;

@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a database error is transient, and writes the message for its alarm. A transient
- * error becomes an {@link IOException}. Any other becomes an {@link IllegalStateException} with
- * advice on how to fix it. Neither has the driver's exception as its cause, because that may quote
- * the URL or a row.
+ * Decides whether a database error is transient, and builds the message that users see. A transient
+ * error becomes an {@link IOException}. Any other error becomes an {@link IllegalStateException}
+ * with advice on how to fix it. The driver's exception is never attached as the cause, because it
+ * may quote the URL or a row.
  */
 final class Failures {
   /**
@@ -33,8 +33,8 @@ final class Failures {
   private static final Set<String> TRANSIENT_STATES = Set.of("25006", "25P03", "25P04");
 
   /**
-   * H2's transient error codes, such as for a broken connection, a file in use, a conflict, and a
-   * database that is closed, read-only, shutting down or in exclusive mode.
+   * H2's transient error codes. They include a broken connection, a file in use and a conflict.
+   * They also cover a database that is closed, read-only, shutting down or in exclusive mode.
    */
   private static final Set<Integer> TRANSIENT_IN_H2 =
       Set.of(90067, 90020, 90098, 90007, 90097, 90121, 90131, 90135, 90028, 90031);
@@ -91,7 +91,8 @@ final class Failures {
   }
 
   /**
-   * Returns the exception to throw if a failure to connect may be transient.
+   * Classifies a failure to connect. If the failure may be transient, this method returns the
+   * exception that the caller should throw.
    *
    * @throws IllegalStateException if the failure is permanent
    */
@@ -150,8 +151,8 @@ final class Failures {
   }
 
   /**
-   * Returns whether a prepared statement is missing or already exists, as happens behind a
-   * connection pool.
+   * Returns whether the error says that a prepared statement is missing or already exists. Both
+   * errors are typical of connections that go through a pool.
    */
   static boolean isOfPool(SQLException error) {
     return Set.of("42P05", "26000").contains(state(error));
@@ -213,8 +214,8 @@ final class Failures {
   }
 
   /**
-   * Returns the error inside a {@link BatchUpdateException}, whose own message quotes the
-   * statement. Any other exception is returned unchanged.
+   * Returns the error inside a {@link BatchUpdateException}, because the message of the outer
+   * exception quotes the statement. Any other exception is returned unchanged.
    */
   static SQLException unwrapped(SQLException thrown) {
     if (!(thrown instanceof BatchUpdateException)) {

@@ -24,8 +24,9 @@ final class Login {
   static final int TIMEOUT_SECONDS = 60;
 
   /**
-   * The timeout for connecting. It is shorter than {@link #TIMEOUT_SECONDS}, so that the alarm
-   * about an unresponsive server can include the connection error early.
+   * The timeout for connecting. It is shorter than {@link #TIMEOUT_SECONDS}, so that an
+   * unresponsive server causes an error early. Cairn's alarm about the stuck output can then name
+   * that error.
    */
   private static final int CONNECT_SECONDS = 20;
 

@@ -7,14 +7,18 @@ import java.sql.SQLException;
 import java.util.OptionalLong;
 
 /**
- * Reads and writes the table {@code cairn_outbox}. It has one row for each outbox, with the
- * outbox's mark: the number of the last batch that was written, in the column {@code part}. A mark
- * is changed by compare-and-set, so only one of two competing writers succeeds. This class is not
+ * Reads and writes the table {@code cairn_outbox}, which records the progress of sinks. Each sink
+ * instance keeps its output in an outbox, and writes it to the database in numbered batches. The
+ * outbox's mark is the number of the last batch that was written.
+ *
+ * <p>The table has one row for each outbox, with the mark in the column {@code part}. A mark is
+ * changed by compare-and-set, so only one of two competing writers succeeds. This class is not
  * thread-safe.
  *
- * <p>The column {@code written_at} is optional, because tables that release 0.3.0 created lack it.
- * The column deliberately has no default value. With a default, a row that release 0.3.0 inserts
- * would get a time that is never updated, and would look stale while it is still in use.
+ * <p>The column {@code written_at} says when the mark was last changed. It is optional, because it
+ * is missing from tables that were created by release 0.3.0. The column deliberately has no default
+ * value. Release 0.3.0 never updates it, so with a default, the rows of that release would look
+ * stale while they are still in use.
  */
 final class MarkTable {
   static final String NAME = "cairn_outbox";

@@ -14,10 +14,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows of a transaction that the database refuses. Drivers do not reliably report which
+ * Finds out which rows of a transaction the database refuses. Drivers do not reliably report which
  * row of a batch has failed. So a failing batch is rolled back to an SQL savepoint, and its two
- * halves are tried separately. Each row is tried after the good rows before it, just as it would be
- * written. An instance makes one search, in one transaction and on one thread.
+ * halves are tried separately. Accepted rows stay in the transaction, so each row meets the same
+ * table contents as in a normal write. A row that fails when it is tried alone is called a suspect.
+ * An instance makes one search, in one transaction and on one thread.
  */
 final class RefusalSearch {
   /**
@@ -41,8 +42,8 @@ final class RefusalSearch {
   /**
    * Prepares a search.
    *
-   * @param deferred whether it was the commit that failed, so that deferred constraints must be
-   *     checked
+   * @param deferred whether the error occurred at the commit. In that case, the search must also
+   *     check deferred constraints.
    */
   RefusalSearch(Session session, RowWriter writer, Iterable<Row> rows, boolean deferred) {
     this.session = session;
@@ -124,10 +125,12 @@ final class RefusalSearch {
   }
 
   /**
-   * Retries the suspects at their original positions, singly and in pairs. A row may be valid only
-   * at its original position, such as the delete of a parent that is then inserted again. A row may
-   * also be valid only together with a second one, such as when two rows refer to each other. Each
-   * try writes the whole transaction, so this step has a time limit.
+   * Retries the suspects at their original positions in the transaction, singly and in pairs.
+   *
+   * <p>The position matters because some rows are valid only there. For example, a parent row may
+   * be deleted only if a later row inserts it again. Pairs are tried because some rows are valid
+   * only together, for example two rows that refer to each other. Each try writes the whole
+   * transaction, so this step has a time limit.
    */
   private void retryInOriginalPositions() throws SQLException {
     begunNanos = System.nanoTime();

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one record, as the outbox stores them until they are written to the database.
+ * The values of one record, as the sink stores them until they are written to the database.
  *
- * @param writing the {@link Writing#id} that says how this row is written
+ * @param writing the id of the {@link Writing} that describes how this row is written
  */
 record Row(int writing, List<@Nullable Object> values) {}

@@ -11,15 +11,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the error for a refused row is the fault of that row or of the table. If the
- * table's definition does not fit the job, every row fails with the same errors that a bad value
- * would cause. Treating those rows as bad records would lose all output.
+ * Decides whether the database has refused a row because of the row's values or because of the
+ * table's definition. If the definition does not fit the job, every row fails with the same errors
+ * that a bad value would cause. Treating those rows as bad records would lose all output.
  */
 record RowBlame(Session session, Target target, Row row, SQLException error) {
 
   /**
-   * Returns the refusal of the row. The current transaction must be usable, because this may query
-   * the database.
+   * Returns a description of why the row was refused. The current transaction must be usable,
+   * because this method may query the database.
    *
    * @throws IllegalStateException if the table or the job is at fault, and not the row
    */
@@ -58,9 +58,9 @@ record RowBlame(Session session, Target target, Row row, SQLException error) {
   }
 
   /**
-   * Guesses whether a NULL in this column may have come from the row. A guess is needed where the
-   * written columns are unknown: when the job uses its own SQL statement, and when a trigger writes
-   * to another table.
+   * Guesses whether a NULL in this column may have come from the row. A guess is needed if it is
+   * unknown which columns are written. That is the case when the job uses its own SQL statement,
+   * and when a trigger writes to another table.
    */
   private boolean mayComeFromRow(String column) {
     String sql = target.writing().sql();
@@ -73,10 +73,10 @@ record RowBlame(Session session, Target target, Row row, SQLException error) {
   }
 
   /**
-   * Fails if a component has the wrong type for its column. A job may legitimately write text to a
-   * number or date column and let the database convert it. If the column already holds values, such
-   * conversions have presumably worked before. So text counts as the wrong type only if the column
-   * holds no value yet.
+   * Fails if one of the row's values has the wrong type for its column. A job may legitimately
+   * write text to a number or date column and let the database convert it. If the column already
+   * holds values, such conversions have presumably worked before. So text counts as the wrong type
+   * only if the column holds no value yet.
    */
   private void checkTypes(Columns columns, Optional<Column> named) throws SQLException {
     for (int place : places().toArray()) {

@@ -27,9 +27,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes the rows that wait for their checkpoint. A row consists of the id of its {@link
- * Writing} (4 bytes), the number of values (2 bytes), and the values, each preceded by a letter for
- * its type. Values are read back as the types that JDBC drivers accept.
+ * Serializes the rows that a sink holds back until their checkpoint is complete. A row consists of
+ * the id of its {@link Writing} (4 bytes), the number of values (2 bytes), and the values. Each
+ * value is preceded by a letter for its type. Values are read back as the types that JDBC drivers
+ * accept.
  */
 final class RowBytes implements Serializer<Row> {
 
@@ -49,11 +50,14 @@ final class RowBytes implements Serializer<Row> {
   private static final char INSTANT = 'I';
   private static final char UUIDS = 'u';
 
-  /** The scalar types of the record mapping that have no column type common to all databases. */
+  /**
+   * The scalar Java types that cannot be written, because no column type for them is common to all
+   * databases.
+   */
   private static final List<Class<?>> WITHOUT_COLUMN =
       List.of(char.class, Character.class, ZonedDateTime.class, Duration.class);
 
-  /** Returns whether a row can hold a component of this type. */
+  /** Returns whether a row can hold a value of this type. */
   static boolean canWrite(ValueType type) {
     if (type instanceof OptionalType optional) {
       return canWrite(optional.value());

@@ -6,20 +6,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes the database errors that the values of one row can cause. Databases quote values in
- * such messages, so this class builds its reasons only from the error code and from the names in
- * the message.
+ * Recognizes row errors: the database errors that the values of a single row can cause. Databases
+ * quote those values in their error messages. So this class describes an error only by its code and
+ * by the names in its message, such as the name of a constraint.
  */
 final class RowErrors {
   /**
-   * The SQLSTATE classes of such errors: cardinality, data, constraint, triggered change, a view's
-   * check option, and errors that triggers raise in MariaDB and in PostgreSQL.
+   * The SQLSTATE classes of row errors. In order, they are: cardinality violation, data exception,
+   * constraint violation, triggered data change, violation of a view's check option, error raised
+   * by a MariaDB trigger, and error raised by a PostgreSQL trigger.
    */
   private static final Set<String> CLASSES = Set.of("21", "22", "23", "27", "44", "45", "P0");
 
   /**
-   * Further such error codes in MariaDB and MySQL: truncated data, wrong text, wrong value, no
-   * partition, a signal, a check constraint and invalid JSON.
+   * Further codes of row errors in MariaDB and MySQL: truncated data, wrong text, wrong value, no
+   * matching partition, a SIGNAL statement, a violated check constraint and invalid JSON.
    */
   private static final Set<Integer> IN_MARIADB = Set.of(1265, 1366, 1411, 1526, 1644, 3819, 3140);
 
@@ -137,7 +138,9 @@ final class RowErrors {
     String state =
         switch (dialect == Dialect.MARIADB ? error.getErrorCode() : 0) {
           case 1048 -> "23502";
-          case 1062, 1242 -> "23505"; // The upsert of Dialect.MARIADB causes error 1242 on purpose.
+          // Cairn's upsert for MariaDB causes error 1242 on purpose when it conflicts with a row
+          // that has a different key.
+          case 1062, 1242 -> "23505";
           case 1451, 1452 -> "23503";
           case 3819, 4025 -> "23514";
           case 1265, 1366 -> "22018";

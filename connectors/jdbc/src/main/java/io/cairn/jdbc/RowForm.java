@@ -9,7 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a job's records and changes to rows, and hashes their keys. This class is immutable.
+ * Converts a job's output to database rows, and hashes the keys of that output. The output consists
+ * either of Java records or of {@link Change}s to such records. Each component of the record
+ * becomes one value of the row. This class is immutable.
  *
  * @param <T> the record type
  */
@@ -48,8 +50,8 @@ final class RowForm<T extends Record> {
   }
 
   /**
-   * Returns the row for a change. It has null for each unknown value, and its {@link RowShape} as
-   * the last value.
+   * Returns the row for a change. The row has null for each value that the change does not contain.
+   * An extra value at the end holds the row's {@link RowShape}.
    */
   Row changeRow(Change<T> change) {
     List<@Nullable Object> values;
@@ -96,8 +98,8 @@ final class RowForm<T extends Record> {
   }
 
   /**
-   * Hashes the key of a change in the same way as the key of a record. An unknown component counts
-   * as null.
+   * Hashes the key of a change in the same way as the key of a record. A key component that the
+   * change does not contain counts as null.
    */
   int keyHashOfChange(Change<T> change) {
     if (change.isComplete()) {

@@ -1,11 +1,12 @@
 package io.cairn.jdbc;
 
 /**
- * Describes whether a staged change is an upsert or a delete, and which of its values are known.
+ * Describes a change to a table row: whether it is an upsert or a delete, and which of the row's
+ * values the change contains.
  *
- * @param code the stored form: {@code u} for an upsert or {@code d} for a delete. If some values
- *     are unknown, one character follows for each component: {@code +} if it is known, and {@code
- *     -} if not.
+ * @param code the form that is stored in checkpoints. It starts with {@code u} for an upsert or
+ *     {@code d} for a delete. If the change lacks some values, one more character follows for each
+ *     value: {@code +} if the value is present, and {@code -} if not.
  */
 record RowShape(String code) {
   static final RowShape UPSERT = new RowShape("u");

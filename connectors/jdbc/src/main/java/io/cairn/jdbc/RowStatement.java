@@ -43,8 +43,8 @@ final class RowStatement {
    * One parameter of the statement.
    *
    * @param place the index of the parameter's value in a row
-   * @param family the type family of its column, or null in a job's own statement, where the column
-   *     is unknown
+   * @param family the kind of type that the parameter's column has. It is null if the job supplies
+   *     its own SQL, because the column is then unknown.
    */
   record Parameter(int place, String component, @Nullable Family family) {}
 

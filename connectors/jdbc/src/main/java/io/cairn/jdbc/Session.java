@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A database connection that is set up so that the stored data depends neither on the agent's
- * machine nor on the server's defaults. Its time zone is UTC, values that do not fit are errors,
- * and no lock is held or awaited forever. This class is not thread-safe.
+ * A database connection with fixed settings, so that the stored data depends neither on the machine
+ * that runs the job nor on the server's defaults. The time zone is UTC. A value that does not fit
+ * its column causes an error. No lock is held or awaited forever. This class is not thread-safe.
  */
 final class Session {
   /**
@@ -84,9 +84,11 @@ final class Session {
   /**
    * Turns off named prepared statements if the connection goes through a pool such as PgBouncer. A
    * pool may use a different server connection for each transaction. On that connection, a
-   * statement's name may be unknown or refer to another statement. A pool can be recognized because
-   * it announces a process id that differs from the server's. The driver comes from the job's jar,
-   * so it is called by reflection.
+   * statement's name may be unknown or refer to another statement.
+   *
+   * <p>A pool is recognized by the process id that it announces at login, which differs from the id
+   * that the server reports in a query. The driver comes from the job's jar, so it is called by
+   * reflection.
    */
   private void avoidNamedStatementsBehindPool() throws SQLException {
     try {

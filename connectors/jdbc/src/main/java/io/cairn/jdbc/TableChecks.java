@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Queries a database for the properties of a table that a sink depends on, such as transactions and
- * a unique key. This class is not thread-safe.
+ * Checks that a table has the properties on which a sink depends, such as support for transactions
+ * and a unique key. This class is not thread-safe.
  */
 record TableChecks(Session session, Columns columns) {
   private static final String NO_INDEX_FOR_CONFLICT = "42P10";
@@ -41,8 +41,8 @@ record TableChecks(Session session, Columns columns) {
   }
 
   /**
-   * Refuses a table that could hold two rows with the same key. SQLite needs no check, because it
-   * refuses the upsert itself.
+   * Refuses a table that could hold two rows with the same key. SQLite needs no check, because
+   * SQLite itself rejects an upsert into such a table.
    */
   void requireUnique(List<Column> keys) throws SQLException {
     String list = keys.stream().map(Column::quoted).collect(Collectors.joining(", "));

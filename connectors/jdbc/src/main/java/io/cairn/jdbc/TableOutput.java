@@ -18,8 +18,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Supplies the instances of a sink that writes to a table. It also gives the job the key by which
- * records are routed, and lets a trial of the job read the table back.
+ * Supplies the instances of a sink that writes to a table, and the key by which records are routed
+ * to those instances. It also creates, reads and drops the temporary table for a trial. A trial
+ * tests a job by running it several times and comparing the outputs.
  */
 record TableOutput<T>(
     Database database, Writing writing, Function<T, Integer> keyHash, Supplier<Sink<T>> sink)
@@ -42,9 +43,9 @@ record TableOutput<T>(
   }
 
   /**
-   * Creates the trial's table as an empty copy of the model table, with only the columns that the
-   * job writes. Other columns are left out, because a generated one such as a serial number would
-   * differ from run to run.
+   * Creates the trial's table as an empty copy of the table named {@code model}. The copy has only
+   * the columns that the job writes. Other columns are left out, because a generated value such as
+   * a serial number would differ from run to run.
    */
   @Override
   public void makeLike(String model) throws SQLException, IOException {

@@ -19,15 +19,20 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the batches of an outbox to database tables. Each transaction first changes the outbox's
- * mark, and then writes the dead letters and the rows. The mark comes first because its row lock
- * keeps out other writers of the same outbox. Without that lock, another writer could insert the
- * same rows first, and the database would refuse this writer's rows as duplicates.
+ * Writes the batches of an outbox to database tables. An outbox holds a sink's output until its
+ * checkpoint is complete, and then delivers that output in numbered batches. The outbox's mark is
+ * the number of the last batch that was written, and is stored in a row of the database.
+ *
+ * <p>Each transaction first changes the mark, and then writes the dead letters and the rows. The
+ * mark comes first because its row lock keeps out other writers of the same outbox. Without that
+ * lock, another writer could insert the same rows first, and the database would refuse this
+ * writer's rows as duplicates.
  */
 final class TableStore implements OutboxStore<Row> {
   /**
-   * The maximum number of {@link Writing}s that are kept in state, including those of older
-   * versions of the job.
+   * The maximum number of {@link Writing}s that are kept in operator state. A {@code Writing}
+   * describes how rows are written. Those of older versions of the job are kept, because rows in
+   * the outbox may still refer to them.
    */
   private static final int MAX_WRITINGS = 100;
 
@@ -92,8 +97,8 @@ final class TableStore implements OutboxStore<Row> {
   }
 
   /**
-   * Returns true regardless of the job's policy, because an administrator may change the policy of
-   * a stuck job to dead letters at any time.
+   * Returns true regardless of the job's bad-record policy. If a job is stuck on a bad record, an
+   * administrator may switch its policy to dead letters at any time.
    */
   @Override
   public boolean takesDeadLetters() {

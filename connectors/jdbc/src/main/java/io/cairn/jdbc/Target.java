@@ -15,13 +15,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table and the prepared statements for one {@link Writing} on one connection. The table is
- * checked when an instance is created. This class is not thread-safe.
+ * Holds the prepared statements that write a sink's rows to one table over one connection. A {@link
+ * Writing} says how the rows are written: by insert, by upsert, as changes, or with SQL that the
+ * job supplies. The table is checked when an instance is created. This class is not thread-safe.
  */
 final class Target {
   /**
-   * The maximum number of prepared statements. Each combination of unchanged columns needs its own
-   * update statement. Above the limit, all statements are closed, and prepared again when needed.
+   * The maximum number of prepared statements. A partial update omits the columns that have not
+   * changed, and each combination of omitted columns needs its own statement. Above the limit, all
+   * statements are closed, and prepared again when needed.
    */
   private static final int MAX_STATEMENTS = 64;
 
@@ -33,7 +35,7 @@ final class Target {
   private final Session session;
   private final Writing writing;
 
-  /** The columns of the table, or null for a job's own statement. */
+  /** The columns of the table, or null if the job supplies its own SQL. */
   private final @Nullable Columns columns;
 
   private final List<Column> written = new ArrayList<>();
@@ -120,7 +122,8 @@ final class Target {
   }
 
   /**
-   * Returns whether a row updates only some columns, which requires an existing row with its key.
+   * Returns whether a row updates only some columns. Such an update requires that the table already
+   * has a row with the same key.
    */
   boolean isPartialUpdate(Row row) {
     RowShape shape = writing.shapeOf(row);
@@ -213,8 +216,8 @@ final class Target {
   }
 
   /**
-   * Returns the column for the value at the given index. Do not call this for a job's own
-   * statement.
+   * Returns the column for the value at the given index. Do not call this method if the job
+   * supplies its own SQL.
    */
   Column column(int place) {
     return written.get(place);

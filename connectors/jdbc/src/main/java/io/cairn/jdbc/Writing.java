@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Describes how rows are written: inserted, upserted, applied as changes, or passed to a statement.
- * It is stored in checkpoints together with the staged rows, because a later version of the job may
- * write differently.
+ * Describes how a sink writes its rows: they are inserted, upserted, applied as changes, or passed
+ * to the job's own SQL statement. This description is stored in checkpoints together with the rows
+ * that have not been written yet, because a later version of the job may write differently.
  *
  * @param table the name of the table, or empty if rows are written by {@code sql}
  * @param names the names of a row's values, in order
@@ -15,9 +15,9 @@ import java.util.List;
  */
 record Writing(String table, List<String> names, List<String> keys, String sql) {
   /**
-   * The name of the extra value at the end of a change's row, which holds its {@link RowShape}. No
-   * component can have this name. So a release that does not support changes fails on such rows,
-   * instead of mistaking a delete for an upsert.
+   * The name of an extra value at the end of each row that represents a change. That value holds
+   * the row's {@link RowShape}. No component of a Java record can have this name. So a release that
+   * does not support changes fails on such rows, instead of mistaking a delete for an upsert.
    */
   private static final String SHAPE = "(change)";
 
@@ -43,7 +43,10 @@ record Writing(String table, List<String> names, List<String> keys, String sql) 
     return !names.isEmpty() && names.get(names.size() - 1).equals(SHAPE);
   }
 
-  /** Returns the names of the record's components. */
+  /**
+   * Returns the names of the values that come from the job's Java record, which excludes {@link
+   * #SHAPE}.
+   */
   List<String> components() {
     return ofChanges() ? names.subList(0, names.size() - 1) : names;
   }

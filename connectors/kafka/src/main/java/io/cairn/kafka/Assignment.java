@@ -14,10 +14,13 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The partitions of one source instance, as its fetcher sees them. It tracks how far each partition
- * has been handed over to the task, and whether the partition can be fetched now. Each position
- * records the id of its topic. A partition is fetched only while Kafka lists the topic with that
- * same id. Otherwise the partition waits and keeps its position.
+ * The partitions of one source instance, as the instance's background fetcher thread sees them.
+ * This class tracks how far each partition has been handed over to the task, and whether the
+ * partition can be fetched now.
+ *
+ * <p>The fetcher regularly asks Kafka for a listing: the ids and partitions of the source's topics.
+ * Each read position also records the id of its topic. A partition is fetched only while the
+ * listing shows the topic with that same id. Otherwise the partition waits and keeps its position.
  *
  * <p>Only the thread that owns the consumer may use this class, except for {@link #trouble}.
  */
@@ -29,13 +32,14 @@ final class Assignment {
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /**
-   * A partition that has been fetched for this long without a refusal counts as permitted again.
+   * After a denial of access, a partition counts as permitted again once it has been fetched for
+   * this long without another denial.
    */
   private static final long ALLOWED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * For a source that reads a pattern, the positions in a deleted topic are dropped after this
-   * time, so that they do not pile up.
+   * If the source selects its topics by a pattern, the positions in a deleted topic are dropped
+   * after this time, so that they do not pile up.
    */
   private static final long FORGET_NANOS = TimeUnit.DAYS.toNanos(1);
 
@@ -68,8 +72,8 @@ final class Assignment {
     boolean wasRead;
 
     /**
-     * The time of the first of the consecutive refused fetches. It is valid only if {@link
-     * #refused} is set.
+     * The time since which Kafka has refused every fetch. It is valid only if {@link #refused} is
+     * set.
      */
     long refusedNanos;
 
@@ -150,8 +154,9 @@ final class Assignment {
   }
 
   /**
-   * Checks that a position refers to this topic and not to an earlier one with the same name.
-   * Returns false if the partition has been removed as a result.
+   * Checks that a position refers to this topic and not to an earlier topic with the same name.
+   * Returns false if the topic was recreated without this partition, in which case the position has
+   * been removed.
    */
   private boolean identify(Split split, TopicWatch.Topic topic) throws IOException {
     ReadPosition at = split.at;
@@ -208,8 +213,9 @@ final class Assignment {
 
   /**
    * Keeps a partition waiting while access to its topic is denied. If the job has named the topic,
-   * the task fails after the grace period, because the job needs that topic. The topics of a
-   * pattern may come and go, so a source that reads a pattern continues with its other topics.
+   * the task fails after the grace period, because the job needs that topic. If the source selects
+   * its topics by a pattern, it continues with its other topics, because matching topics are
+   * expected to come and go.
    */
   private Optional<String> waitFor(Split split, String why) throws IOException {
     if (named && System.nanoTime() - split.sinceNanos > GRACE_NANOS) {
@@ -264,7 +270,10 @@ final class Assignment {
     }
   }
 
-  /** Records that a batch which ends at these offsets has been handed over to the task. */
+  /**
+   * Records that a batch has been handed over to the task. The given offsets are where the batch
+   * ends.
+   */
   void handedOver(Map<TopicPartition, OffsetAndMetadata> next) {
     next.forEach(
         (partition, offset) -> {

@@ -35,9 +35,10 @@ final class BatchGuard {
   /**
    * Creates a guard that knows no sizes yet.
    *
-   * @param learns whether to trust the sizes that topics have accepted. If false, tiny messages are
-   *     separated from all others. That is needed for a message within 16 bytes of the topic's size
-   *     limit, which Kafka accepts alone but not together with a tiny message.
+   * @param learns whether to remember the sizes that topics have accepted. If false, tiny messages
+   *     are separated from all others. That is needed if a message is within 16 bytes of the
+   *     topic's size limit. Kafka accepts such a message alone, but not together with a tiny
+   *     message.
    */
   BatchGuard(boolean learns) {
     this.learns = learns;

@@ -39,7 +39,8 @@ final class DataLosses {
   }
 
   /**
-   * Handles a position whose topic has been replaced by one with another id.
+   * Handles a position whose topic has been deleted and created again, so that the topic has a new
+   * id.
    *
    * @return the position at which to continue, or nothing if the new topic lacks the partition
    */
@@ -82,8 +83,9 @@ final class DataLosses {
   }
 
   /**
-   * Handles the deletion of a topic that matches the source's pattern. That is the normal end of
-   * such a topic, so only a bounded input that has not reached its end fails.
+   * Handles the deletion of a topic that the source has selected by a name pattern. It is normal
+   * for such topics to be deleted. So the task can fail only if the input is bounded and the
+   * partition has not been read to its end offset.
    *
    * @param readable the offset up to which the partition is known to have had messages
    */

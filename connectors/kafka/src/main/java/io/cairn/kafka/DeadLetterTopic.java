@@ -13,10 +13,10 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a sink's own topic for dead letters, and builds the messages for it. A dead letter is
- * built so that Kafka cannot refuse it for the same reason as the original message. It always has a
- * key, the current time as its timestamp, and no fixed partition. It is also truncated to a size
- * that the topic accepts. This class is not thread-safe.
+ * Creates a sink's own topic for dead letters, and builds the messages for that topic. A dead
+ * letter is built so that Kafka cannot refuse it for the same reason as the original message. It
+ * always has a key, it has the current time as its timestamp, and it names no partition. It is also
+ * truncated to a size that the topic accepts. This class is not thread-safe.
  */
 final class DeadLetterTopic {
   private static final String SUFFIX = "-dead-letters";
@@ -29,8 +29,8 @@ final class DeadLetterTopic {
   private static final int MOST_BYTES = 900 << 10;
 
   /**
-   * The smallest useful size limit. The position and the header names alone need about this many
-   * bytes.
+   * The smallest useful size limit. Every dead letter needs about this many bytes for its header
+   * names and for the text that says where the bad record occurred.
    */
   private static final int LEAST_BYTES = 256;
 
@@ -59,7 +59,8 @@ final class DeadLetterTopic {
   }
 
   /**
-   * Creates the topic if it is missing. It asks Kafka only once, until {@link #forget} is called.
+   * Creates the topic if it is missing. After the first success, this method does nothing until
+   * {@link #forget} is called.
    */
   void prepare() throws IOException, InterruptedException {
     if (!exists) {
@@ -156,9 +157,9 @@ final class DeadLetterTopic {
   }
 
   /**
-   * Sends dead letters in a round of their own, and repeats that with shorter ones until Kafka
-   * accepts them. Returns whether they had to be shortened. With a transactional sender these
-   * rounds are only tests, because their transactions are aborted.
+   * Sends dead letters without any other messages. If Kafka refuses them, they are shortened and
+   * sent again until Kafka accepts them. Returns whether they had to be shortened. With a
+   * transactional sender this only finds the size that fits, because each transaction is aborted.
    */
   boolean fit(MessageSender sender, List<RefusedRecord<Message>> letters) {
     for (boolean shrunk = false; ; shrunk = true) {

@@ -31,7 +31,10 @@ final class Destinations {
   /** The number of partitions of each topic, or 0 for a topic that was missing. */
   private final Map<String, Integer> partitions = new HashMap<>();
 
-  /** The topics whose entries the brokers have confirmed since the last call of {@link #expire}. */
+  /**
+   * The topics whose partition counts the brokers have confirmed since the last call of {@link
+   * #expire}.
+   */
   private final Set<String> confirmed = new HashSet<>();
 
   /**

@@ -48,11 +48,14 @@ final class DirectSink<T> implements Sink<T> {
 
   /**
    * Kafka's answers to the pending messages. The last message has no answer if it was not sent
-   * because the sender's round had already failed.
+   * because an earlier message had already failed.
    */
   private final Deque<Future<?>> answers = new ArrayDeque<>();
 
-  /** Names this attempt's output in the job's dead-letter sink. */
+  /**
+   * A unique name for the dead letters that this sink object writes to the job's dead-letter sink.
+   * Each restart of the task uses a new name.
+   */
   private final String series = "direct." + UUID.randomUUID();
 
   /** The writer for the job's dead-letter sink, if bad records go there. */

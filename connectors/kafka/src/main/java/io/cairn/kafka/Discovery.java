@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which partitions a source instance reads. It also chooses the start offset of each
- * partition that has no position yet. Only the thread that owns the consumer may use this class.
+ * partition that has no read position yet. A listing is one answer from Kafka about the source's
+ * topics and their partitions. Only the thread that owns the consumer may use this class.
  */
 final class Discovery {
   private static final Logger log = LoggerFactory.getLogger(Discovery.class);
@@ -51,7 +52,10 @@ final class Discovery {
     return (first + partition.partition()) % parallelism == instance;
   }
 
-  /** Returns this instance's share of the restored positions, even if Kafka does not list them. */
+  /**
+   * Returns this instance's share of the restored positions, including those in partitions that
+   * Kafka does not currently list.
+   */
   List<ReadPosition> restoredPositions() {
     return restored.positions().stream()
         .filter(at -> isOwn(at.partition()) && input.reads(at.partition().topic()))
@@ -67,7 +71,10 @@ final class Discovery {
     return !restored.hasBegun() || !restored.topics().containsAll(input.named());
   }
 
-  /** Returns the first positions in the topics to which the job's {@link Start} applies. */
+  /**
+   * Returns the start positions of this instance's partitions in the topics that the job has not
+   * begun to read. The job's {@link Start} determines these positions.
+   */
   List<ReadPosition> start(Listing listing, SourceFailures failures) throws IOException {
     Set<String> absent = new TreeSet<>(input.named());
     absent.removeAll(restored.topics());
@@ -95,8 +102,8 @@ final class Discovery {
   }
 
   /**
-   * Returns the first positions in partitions that appeared after the job started. Those are read
-   * from their beginning.
+   * Returns the start positions of the partitions that appeared after the job started. Such
+   * partitions are read from their beginning.
    */
   List<ReadPosition> added(Listing listing, Set<TopicPartition> known) {
     List<TopicPartition> found =

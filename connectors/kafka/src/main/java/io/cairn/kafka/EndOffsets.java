@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * lag, because an unreachable broker gives the same results as an idle partition.
  *
  * <p>The proof uses Kafka's high watermark, not the last stable offset. The messages of an open
- * transaction lie between those two offsets. They may have older timestamps than any later message,
- * so the partition must not count as idle while they are pending.
+ * transaction lie between those two offsets. Their timestamps may be old, so the partition must not
+ * count as idle until the transaction has ended.
  *
  * <p>The fetcher thread sends the requests, the admin client's thread records the answers, and the
  * task's thread reads them. So the proofs stay fresh even if the task rarely polls.
@@ -72,7 +72,7 @@ final class EndOffsets {
       return readable() > fetched;
     }
 
-    /** Returns whether the partition is deleted and no message from this offset on was fetched. */
+    /** Returns whether the partition has been deleted and fetching ended exactly at this offset. */
     boolean isDeletedAt(long offset) {
       return deleted && offset == fetched;
     }
@@ -109,8 +109,8 @@ final class EndOffsets {
     }
 
     private void answered(long highWatermark, long askedNanos, long fetchedThen) {
-      // If the log ends before the offset that was already fetched, it has been truncated or
-      // replaced, and the answer proves nothing.
+      // If the log ends before the offset that was already fetched, the log has been truncated or
+      // replaced. The answer then proves nothing.
       proof = highWatermark < fetchedThen ? null : new Proof(highWatermark, askedNanos);
       answeredNanos = System.nanoTime();
     }

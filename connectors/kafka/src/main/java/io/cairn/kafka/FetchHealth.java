@@ -17,7 +17,10 @@ final class FetchHealth {
    */
   private static final long NO_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-  /** A listing counts as fresh for this long. The listings for a pattern are five seconds apart. */
+  /**
+   * Kafka's last answer about the source's topics (the listing) counts as fresh for this long.
+   * Listings are requested at intervals of up to five seconds.
+   */
   private static final long UNLISTED_NANOS = TimeUnit.SECONDS.toNanos(12);
 
   /**
@@ -42,7 +45,7 @@ final class FetchHealth {
     assigned = partitions;
   }
 
-  /** Records that the consumer has returned messages, or is waiting for the task to take them. */
+  /** Records that the consumer has fetched messages, even if the task has not taken them yet. */
   void delivering() {
     healthyNanos = System.nanoTime();
   }

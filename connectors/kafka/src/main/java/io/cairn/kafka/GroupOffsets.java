@@ -47,8 +47,8 @@ final class GroupOffsets {
    * Sends the newest offsets once, without waiting. If that fails, the next checkpoint's offsets
    * make up for it.
    */
-  // Offsets are compared by identity, so that each checkpoint commits even if they are unchanged.
-  // This keeps the group from expiring.
+  // The maps are compared by identity, so that each checkpoint causes a commit even if its offsets
+  // are unchanged. This keeps the group from expiring.
   @SuppressWarnings("ReferenceEquality")
   void commit() {
     Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
@@ -71,8 +71,9 @@ final class GroupOffsets {
   }
 
   /**
-   * Commits and waits for the answer. An asynchronous commit would not complete while the consumer
-   * is not being polled. After a temporary error, the next call tries again.
+   * Commits and waits for the answer. Use this method while the consumer is not being polled,
+   * because an asynchronous commit would then never complete. After a temporary error, the next
+   * call tries again.
    */
   void commitAndWait() {
     Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
@@ -89,11 +90,14 @@ final class GroupOffsets {
     uncommitted.compareAndSet(offsets, null);
   }
 
-  /** Waits for the last commit, because a later job may start from it with {@link Start#group}. */
+  /**
+   * Commits the final offsets and waits for the answer, because a later job may start from these
+   * offsets with {@link Start#group}.
+   */
   void flush() {
     long deadline = System.nanoTime() + LAST_COMMIT.toNanos();
-    // There are two tries, because a wakeup that was meant for the fetcher's poll may abort the
-    // first.
+    // There are two tries, because the wakeup that was meant to end the fetcher's poll may abort
+    // the first try instead.
     for (int tries = 0; tries < 2 && System.nanoTime() - deadline < 0; tries++) {
       commitAndWait();
     }

@@ -80,9 +80,10 @@ public final class Kafka {
 
   /**
    * Sets a prefix for the transactional ids of all sinks. Use it if your ACLs allow only ids with a
-   * certain prefix. Each attempt of each instance needs its own id, so the property {@code
-   * transactional.id} is also treated as this prefix. Change the prefix only while the job is
-   * stopped, because a sink cannot fence an earlier attempt that used another prefix.
+   * certain prefix. If you set the property {@code transactional.id}, its value is also used only
+   * as this prefix, because each sink instance needs a new id whenever it restarts. Change the
+   * prefix only while the job is stopped, because a sink cannot fence an earlier producer that used
+   * another prefix.
    */
   public Kafka transactionalIdPrefix(String prefix) {
     return property(ProducerConfig.TRANSACTIONAL_ID_CONFIG, prefix);
@@ -147,7 +148,10 @@ public final class Kafka {
     return settings;
   }
 
-  /** Returns the transactional id under which an outbox is written. */
+  /**
+   * Returns the transactional id for an outbox, which is the named queue of one sink instance's
+   * output.
+   */
   String transactionalId(String outbox) {
     return properties.getOrDefault(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "") + outbox;
   }
@@ -158,7 +162,7 @@ public final class Kafka {
     return secrets.containsKey(name) || !properties.getOrDefault(name, "none").equals("none");
   }
 
-  /** Removes all secrets from a message of a Kafka client. */
+  /** Removes all secrets from the text of a Kafka client's error. */
   String redact(String text) {
     List<String> hidden = ClientSecrets.among(properties);
     for (Secret secret : secrets.values()) {

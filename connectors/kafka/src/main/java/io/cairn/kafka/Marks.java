@@ -21,10 +21,14 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads and builds the marks of outboxes. A mark is the number of the last batch that an outbox has
- * written to Kafka. Each transaction adds a mark to a compacted topic, so the newest mark of each
- * outbox is kept. The offsets of a consumer group would not work for this, because brokers delete
- * them after a week. This class is not thread-safe.
+ * Reads and builds the marks that record how much output a sink has written to Kafka. An
+ * exactly-once sink keeps its output in an outbox, and writes it in numbered batches, with one
+ * transaction for each batch. The mark of an outbox is the number of the last batch that was
+ * written.
+ *
+ * <p>Each transaction adds a mark to a compacted topic, so the newest mark of each outbox is kept.
+ * Marks cannot be stored as the offsets of a consumer group, because brokers delete those offsets
+ * after a week. This class is not thread-safe.
  */
 final class Marks {
   /** The topic of the marks. Only its first partition is used. */
@@ -33,15 +37,16 @@ final class Marks {
   private static final TopicPartition PLACE = new TopicPartition(TOPIC, 0);
 
   /**
-   * How long reading may make no progress. This is long enough for the open transaction of a
-   * crashed writer to be aborted: the transaction times out after 15 s, and the broker checks for
-   * timeouts every 10 s.
+   * Reading fails if it makes no progress for this long. The time is enough for the broker to abort
+   * the open transaction of a crashed writer. Such a transaction times out after 15 s, and the
+   * broker checks for timeouts every 10 s.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /**
-   * The maximum time for which the broker may delay a fetch. The topic ends with a commit marker,
-   * and with the default value the broker would wait for a message after that marker.
+   * The maximum time for which the broker may delay a fetch. Kafka's default would slow down every
+   * read: the topic ends with a transaction's commit marker, and the broker would wait for a
+   * message to follow it.
    */
   private static final int ANSWER_WITHIN_MILLIS = 10;
 
@@ -61,7 +66,8 @@ final class Marks {
   /**
    * Creates a reader of the marks.
    *
-   * @param patience how long reading may make no progress. Its total time has no limit.
+   * @param patience the time without progress after which a read fails. The total time of a read
+   *     has no limit.
    */
   Marks(Kafka kafka, Duration patience) {
     this.kafka = kafka;
@@ -158,8 +164,8 @@ final class Marks {
             FETCH_BYTES,
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
             "earliest");
-    // These settings override the job's, because reading the mark of an aborted transaction would
-    // lose output.
+    // These settings override the job's properties. If the consumer read the mark of an aborted
+    // transaction, the sink would skip a batch that was never written.
     Map<String, Object> settings = kafka.settings(Map.of());
     settings.putAll(own);
     return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());

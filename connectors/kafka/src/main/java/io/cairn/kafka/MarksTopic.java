@@ -9,10 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ensures that the topic for the {@link Marks} exists and does not delete them. This is checked
- * whenever an outbox is taken over, because the topic may have been deleted. A broker that creates
- * topics on demand would then create it again with a retention that deletes marks. This class is
- * not thread-safe.
+ * Ensures that the topic for the {@link Marks} exists and never deletes them. A mark is a message
+ * that records how much output an exactly-once sink has written.
+ *
+ * <p>The check runs whenever a sink connects, because the topic may have been deleted. A broker
+ * that creates topics on demand would then create it again, with a retention time after which marks
+ * are deleted. This class is not thread-safe.
  */
 final class MarksTopic {
   private static final Logger log = LoggerFactory.getLogger(MarksTopic.class);
@@ -22,9 +24,9 @@ final class MarksTopic {
 
   /**
    * These settings keep the topic short. Segments are small, because Kafka compacts only closed
-   * segments. Kafka also keeps each transaction's commit marker for {@code delete.retention.ms}
-   * after its mark has been compacted away. That time is lowered from a day to an hour. It must
-   * stay longer than it ever takes to read the topic.
+   * segments. After compaction has removed a mark, Kafka still keeps the commit marker of that
+   * mark's transaction for {@code delete.retention.ms}. This setting is lowered from a day to an
+   * hour. It must exceed the longest time that reading the topic can take.
    */
   private static final Map<String, String> SHORT =
       Map.of(

@@ -11,11 +11,11 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes why one message cannot be written.
+ * Describes why one message cannot be written to Kafka.
  *
- * @param reason the explanation for alarms and failures, which contains nothing of the message's
- *     content
- * @param detail the explanation for the dead letter, which may quote the message
+ * @param reason the explanation that is shown in alarms and failures. It contains nothing of the
+ *     message's content.
+ * @param detail the explanation that is stored in the dead letter. It may quote the message.
  */
 record MessageFault(String reason, String detail) {
   private static final Pattern ACCEPTED_RANGE =
@@ -48,8 +48,8 @@ record MessageFault(String reason, String detail) {
   }
 
   /**
-   * Describes the fault of a message that was not tried itself, because it is {@link #alike}
-   * another message that Kafka refused with this error.
+   * Describes the fault of a message that was never sent, because {@link #alike} predicted that
+   * Kafka would refuse it. The given error is the one that Kafka returned for a similar message.
    */
   static MessageFault like(Message message, Exception error) {
     // Kafka's error message would give the other message's size or timestamp.
@@ -79,8 +79,8 @@ record MessageFault(String reason, String detail) {
   }
 
   /**
-   * Returns a test for messages that Kafka is certain to refuse for the same reason as this one, so
-   * that they need not be tried one by one.
+   * Returns a predicate that matches the messages which Kafka is certain to refuse for the same
+   * reason as this one. Those messages need not be tried one by one.
    *
    * @param compressed whether the producer compresses, in which case a larger message may still fit
    */

@@ -24,11 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns each message into a record and emits it, or applies the policy for bad records. Only the
- * task's thread may use this class.
+ * Turns each Kafka message into a record and emits it. If that fails, the policy for bad records is
+ * applied. Only the task's thread may use this class.
  *
- * <p>The error messages of parsers quote their input, so they appear only in dead letters. Failures
- * and logs show the message of a {@link BadRecordException}, or else the exception's class name.
+ * <p>A parser's error text may quote the input, so that text appears only in dead letters. Task
+ * failures and logs show only the exception's class name. The text of a {@link BadRecordException}
+ * is safe, and is shown everywhere.
  */
 @SuppressWarnings("deprecation") // supports the former ways to handle bad records
 final class MessageReader<T> {
@@ -44,7 +45,8 @@ final class MessageReader<T> {
   private static final int MAX_CAUSES = 10;
 
   /**
-   * A wait for a schema is reported as trouble after this time. A healthy registry answers sooner.
+   * After waiting this long for a schema, the source reports that it cannot read. A healthy schema
+   * registry answers sooner.
    */
   private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -83,7 +85,7 @@ final class MessageReader<T> {
     T record;
     try {
       record = form.read(known(message));
-    } catch (Exception e) { // Each form throws its own type of exception.
+    } catch (Exception e) { // Each message format throws its own type of exception.
       return unread(message, e, out);
     }
     awaited = null;
@@ -200,7 +202,7 @@ final class MessageReader<T> {
         headers);
   }
 
-  /** Returns why a message has been waiting for a schema registry, if one has waited for long. */
+  /** Returns the schema registry's error if a message has been waiting too long for its schema. */
   Optional<String> trouble() {
     return Optional.ofNullable(awaited)
         .filter(unused -> System.nanoTime() - awaitedSinceNanos > SLOW_NANOS)

@@ -11,10 +11,11 @@ import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a producer and sends messages in rounds. With a transactional producer, a round is a
- * transaction. The sender distinguishes a round in which Kafka has refused a message from one that
- * has failed for another reason. Those other errors are thrown as Kafka's own exceptions, and the
- * sender cannot be used after them.
+ * Wraps a producer and sends messages in rounds. A round lasts from {@link #begin} to {@link
+ * #commit} or {@link #abort}. With a transactional producer, each round is a transaction.
+ *
+ * <p>If Kafka refuses a message because of its content, only the current round fails. Any other
+ * error is thrown as Kafka's own exception, and the sender cannot be used afterwards.
  *
  * <p>One thread sends, and any thread may close the sender. The producer's thread reports errors.
  */
@@ -98,7 +99,9 @@ final class MessageSender {
     return refusal;
   }
 
-  /** Sends a message. Returns null if the round had already failed, so that it was not sent. */
+  /**
+   * Sends a message. If the round has already failed, this method sends nothing and returns null.
+   */
   @Nullable Future<RecordMetadata> send(Message message) {
     return guarded(message, noteError);
   }
@@ -151,7 +154,8 @@ final class MessageSender {
   /**
    * Ends the round and commits its messages.
    *
-   * @return false if Kafka has refused a message, in which case a transaction is aborted
+   * @return false if Kafka has refused a message. The transaction, if there is one, is then
+   *     aborted.
    */
   boolean commit() {
     if (!transactional || failed()) {
@@ -172,7 +176,8 @@ final class MessageSender {
   }
 
   /**
-   * Waits for the answers to all messages and ends the round. A transaction is aborted.
+   * Waits for the answers to all messages and ends the round. If the producer is transactional, the
+   * transaction is aborted.
    *
    * @return false if Kafka has refused a message
    */

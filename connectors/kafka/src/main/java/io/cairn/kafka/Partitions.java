@@ -14,14 +14,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of one source instance, as its task sees them. It tracks how far each partition
- * has been emitted, and whether it holds the watermark back. Only the task's thread may use this
- * class.
+ * The partitions of one source instance, as its task sees them. This class tracks how far each
+ * partition has been emitted, and whether the partition holds the watermark back. The runtime sees
+ * each partition as a split with its own watermark. A partition counts as idle only if there is a
+ * proof of idleness: a recent answer from the broker which shows that no unread message exists.
+ * Only the task's thread may use this class.
  */
 final class Partitions {
   /**
    * The name of the placeholder split that an instance has while it has no partitions. That split
-   * is idle only while a recent listing confirms that the instance has no partitions.
+   * is idle only while a recent list of partitions from Kafka confirms that the instance has none.
    */
   private static final String PLACEHOLDER = "no-partition";
 
@@ -124,9 +126,9 @@ final class Partitions {
   }
 
   /**
-   * Records that a batch which ends at these offsets has been emitted. This moves the positions
-   * past transaction markers and aborted messages, which have offsets too and would otherwise count
-   * as lag forever.
+   * Records that a batch has been emitted, and moves the positions to the offsets at which the
+   * batch ends. The positions thereby skip transaction markers and aborted messages. Both have
+   * offsets, and would otherwise count as lag forever.
    */
   void emitted(Map<TopicPartition, OffsetAndMetadata> next) {
     next.forEach(

@@ -42,9 +42,10 @@ final class Producers {
   }
 
   /**
-   * Returns a producer for the transactions of an outbox.
+   * Returns a transactional producer for an outbox, which is the named queue of one sink instance's
+   * output.
    *
-   * @param patience the factor by which all its timeouts are multiplied
+   * @param patience the factor by which all timeouts of the producer are multiplied
    */
   static Producer<byte[], byte[]> transactional(Kafka kafka, String outbox, int patience)
       throws IOException {

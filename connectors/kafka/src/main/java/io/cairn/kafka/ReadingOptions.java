@@ -5,17 +5,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Holds the options of a {@link TopicInput} that are not among its record components. Adding
- * components would change that record's public constructor, which compiled jobs may call. So these
- * options wrap the input's {@code form}, and are stored in that component instead. This class is
- * immutable.
+ * Holds additional options of a {@link TopicInput}. {@code TopicInput} is a Java record, so adding
+ * components to it would change its public constructor, which compiled jobs may call. Instead, the
+ * options are stored in the existing component {@code form}: an object of this class takes the
+ * place of the original supplier, and wraps it. This class is immutable.
  *
- * @param badRecords the policy for bad messages, which replaces {@link TopicInput#broken} if
- *     present
+ * @param badRecords the policy for bad messages. If it is present, {@link TopicInput#broken} is
+ *     ignored.
  * @param brokenIsChosen whether the job has set {@link TopicInput#broken} itself. This
  *     distinguishes an explicit {@code FAIL} from the default.
- * @param ignoresTombstones whether messages without a value are skipped whatever the policy is
- * @param failsOnDataLoss whether the task fails if Kafka has lost what the job's offsets refer to
+ * @param ignoresTombstones whether messages without a value are skipped, regardless of the policy
+ * @param failsOnDataLoss whether the task fails if Kafka has lost the messages that the job's
+ *     offsets refer to
  */
 record ReadingOptions<T>(
     Supplier<? extends TopicInput.Reading<T>> form,

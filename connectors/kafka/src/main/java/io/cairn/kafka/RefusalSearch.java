@@ -18,7 +18,8 @@ import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds exactly those messages in a list that Kafka refuses.
+ * Finds out which messages in a list Kafka refuses. The search works in rounds, each of which sends
+ * a group of messages and waits for the answers.
  *
  * <p>An error for a message does not prove that the message is bad. A producer batch fails as a
  * whole, and the rest of the transaction receives the same error. So a message counts as refused
@@ -26,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  * alone. After a failed round, the first message with an error is tried alone. The others are tried
  * in smaller groups, in their original order.
  *
- * <p>A transactional sender aborts every round. With a non-transactional sender, the search also
- * delivers the accepted messages, and the last message of each key is still written last. An
- * instance is used for a single search, on one thread.
+ * <p>With a transactional sender, each round is a transaction that is aborted, so nothing is
+ * delivered. With a non-transactional sender, the search also delivers the accepted messages. In
+ * that case, the last message of each key is still written last. An instance is used for a single
+ * search, on one thread.
  */
 final class RefusalSearch {
   /**
@@ -147,9 +149,9 @@ final class RefusalSearch {
   }
 
   /**
-   * Returns the messages of a group that must be sent again. These are the ones that Kafka has not
-   * accepted, and any later ones with the same key. Without the later ones, an older value of that
-   * key would be written last.
+   * Returns the indexes of those messages in a group that must be sent again. These are the
+   * messages that Kafka has not accepted, and any later messages with the same key as one of them.
+   * If the later messages were not repeated, an older value of that key would be written last.
    */
   static List<Integer> toSendAgain(
       List<Message> messages, List<Integer> group, IntPredicate taken) {

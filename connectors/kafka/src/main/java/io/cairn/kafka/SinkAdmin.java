@@ -35,18 +35,19 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
  * Wraps Kafka's admin client for a sink, to describe topics and to create the sink's auxiliary
- * topics. A sink opens one for a few requests and then closes it. Kafka's exceptions are thrown
- * unchanged. This class is not thread-safe.
+ * topics. A sink creates an instance for a few requests and then closes it. Kafka's exceptions are
+ * thrown unchanged. This class is not thread-safe.
  */
 final class SinkAdmin implements AutoCloseable {
   /**
-   * The request timeout. It is short enough that an alarm about waiting output can name the error.
+   * The request timeout. Cairn raises an alarm when a sink's output has been stuck for a while.
+   * This timeout expires before that, so the alarm can name the error.
    */
   private static final long ANSWER_SECONDS = 12;
 
   /**
-   * The maximum number of checks for a new topic, which takes a moment to reach the brokers. The
-   * checks last 5 seconds in total.
+   * How many times to check whether a newly created topic is visible. The brokers need a moment to
+   * learn of it. The checks last 5 seconds in total.
    */
   private static final int MOST_CHECKS = 100;
 
@@ -119,7 +120,8 @@ final class SinkAdmin implements AutoCloseable {
   }
 
   /**
-   * Creates a topic with one partition that is replicated at least as well as the output topic.
+   * Creates a topic with one partition. The new topic has at least as many replicas as the sink's
+   * output topic.
    *
    * @param needed the settings without which the topic is useless
    * @param wanted further settings, which are all dropped if the cluster's policy forbids one of

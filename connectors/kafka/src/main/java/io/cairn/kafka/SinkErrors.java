@@ -20,13 +20,15 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies those errors of a sink's Kafka clients that are not caused by a single message. A
- * temporary error becomes an {@link IOException}, after which an outbox tries again. A permanent
- * error becomes an {@link IllegalStateException} whose message gives the remedy.
+ * Classifies the errors of a sink's Kafka clients, except for errors that a single message causes.
+ * A temporary error becomes an {@link IOException}. The sink's outbox, which holds the output until
+ * it is written, tries again after such an exception. A permanent error becomes an {@link
+ * IllegalStateException} whose message gives the remedy.
  *
  * <p>A fenced producer counts as a temporary error, because fencing does not always mean that
  * another writer has taken over. Brokers before Kafka 4 also fence a producer whose transaction has
- * timed out. Retrying is safe, because the mark tells the next producer where to continue.
+ * timed out. Retrying is safe, because each transaction records the sink's progress in Kafka, and
+ * the next producer continues from there.
  */
 final class SinkErrors {
   /** Bounds the walk along the causes, which may form a cycle. */
@@ -119,8 +121,8 @@ final class SinkErrors {
   }
 
   /**
-   * Returns whether a client could not be created because of its settings. A failure of DNS or of a
-   * login server does not count, because it may be temporary.
+   * Returns whether wrong settings have prevented the creation of a client. A failure of DNS or of
+   * a login server does not count, because it may be temporary.
    */
   private static boolean isBadSetting(Throwable one, List<Throwable> all) {
     String text = String.valueOf(one.getMessage());

@@ -106,8 +106,9 @@ final class SourceClients {
   }
 
   /**
-   * Returns when the consumer's metadata was last updated. Fetch requests name topics by id, so
-   * only an update can make the consumer fetch from a new topic with the same name.
+   * Returns when the consumer's metadata was last updated. Fetch requests name topics by id. So if
+   * a topic is recreated under the same name, the consumer can fetch from the new topic only after
+   * a metadata update.
    */
   long metadataUpdatedNanos() {
     return listener.updatedNanos;

@@ -11,10 +11,10 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the messages for a source that cannot read. Each names the cluster, the cause and, if
- * there is one, the remedy.
+ * Builds the error messages for a source that cannot read from Kafka. Each message names the
+ * cluster, the cause and, if there is one, the remedy.
  *
- * @param operatorId the source's id, for the commands that the messages suggest
+ * @param operatorId the source's id, which appears in the commands that the messages suggest
  */
 record SourceFailures(Kafka kafka, String operatorId) {
   private static final String GO_ON = "submit the job with failOnDataLoss(false) on source '%s'";
@@ -115,7 +115,8 @@ record SourceFailures(Kafka kafka, String operatorId) {
   }
 
   /**
-   * Returns the failure for lost data. The offset is where the source would continue if allowed.
+   * Returns the exception for lost data. The given offset is where the source would continue if the
+   * job accepted the loss.
    */
   IOException refuseLoss(String loss, long offset) {
     return new IOException(

@@ -17,23 +17,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns records into messages. A record that cannot be serialized is a bad record. If the policy
- * lets the task continue, a stand-in message takes the record's place in the output. The stand-in
- * is refused at delivery, so it is counted and written as a dead letter like any other bad record.
+ * Turns a sink's records into Kafka messages. A record that cannot be serialized is a bad record.
+ * If the bad-record policy lets the task continue, a placeholder message, called a stand-in, takes
+ * the record's place in the output. The sink never sends a stand-in. It treats it as a message that
+ * Kafka has refused, so the record is counted and written as a dead letter like any other bad
+ * record.
  *
- * <p>Checkpoints can contain stand-ins. Their topic is {@link #STAND_IN}, their value is the record
- * as text, and two headers hold the reason and the detail. Only one thread may use this class.
+ * <p>Checkpoints can contain stand-ins. The topic of a stand-in is {@link #STAND_IN}, and its value
+ * is the record as text. Two headers hold a short reason and the full text of the exception. Only
+ * one thread may use this class.
  */
 final class Staging<T> {
   /** The topic name of stand-in messages. It is not a legal name, so no real topic can have it. */
   static final String STAND_IN = "(not serializable)";
 
-  /** The format level from which stand-ins are staged. Older releases would try to send them. */
+  /**
+   * The cluster must have at least this format level before checkpoints may contain stand-ins.
+   * Releases that only support lower levels would try to send them to Kafka.
+   */
   private static final int STAND_INS_SINCE_LEVEL = 7;
 
   /**
-   * The limits that result from {@link MessageBytes}, which stores the number of headers and the
-   * length of each name in two bytes.
+   * The limits on the number of headers and on the length of a topic or header name. {@link
+   * MessageBytes} stores each of these numbers in two bytes.
    */
   private static final int MOST_HEADERS = 0xffff;
 
@@ -122,8 +128,9 @@ final class Staging<T> {
   }
 
   /**
-   * Returns a message as the text of a dead letter. That is the value, preceded by the key and a
-   * tab if there is a key, as Kafka's console consumer prints them.
+   * Returns the text that represents a message in a dead letter. The text is the message's value.
+   * If the message has a key, the key and a tab come first, as in the output of Kafka's console
+   * consumer.
    */
   static String deadLetterText(Message message) {
     byte[] key = message.key();

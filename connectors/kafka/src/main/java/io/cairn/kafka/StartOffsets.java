@@ -13,7 +13,9 @@ final class StartOffsets {
 
   private StartOffsets() {}
 
-  /** Rejects {@link Start#offsets} for partitions that the source does not read. */
+  /**
+   * Throws an exception if {@link Start#offsets} names a partition that the source does not read.
+   */
   static void check(Start start, Collection<TopicPartition> all) {
     Set<String> unknown = new TreeSet<>(start.offsets().keySet());
     all.forEach(partition -> unknown.remove(partition.toString()));
@@ -26,8 +28,9 @@ final class StartOffsets {
   }
 
   /**
-   * Returns the first offset to read in each partition. An offset from the job or from a consumer
-   * group is returned even if retention has deleted it, so that the first fetch reports the loss.
+   * Returns the first offset to read in each partition. The offset may have been given by the job
+   * or taken from a consumer group. In those cases it is returned even if retention has deleted its
+   * message, so that the first fetch reports the loss.
    */
   static Map<TopicPartition, Long> of(
       Start start, Collection<TopicPartition> partitions, Consumer<?, ?> consumer) {

@@ -16,10 +16,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores and restores the positions of a Kafka source. Offsets and topic identities are kept in two
- * separate operator states. So during a rolling upgrade, a release that knows only the offsets can
- * still restore a checkpoint. An administrator can also drop just the identities. Only the task's
- * thread may use this class.
+ * Stores and restores the positions of a Kafka source. A position consists of an offset and an
+ * identity. The identity is the topic id and the leader epoch, which together say which log the
+ * offset refers to.
+ *
+ * <p>Offsets and identities are kept in two separate operator states. So during a rolling upgrade,
+ * a release that knows only the offsets can still restore a checkpoint. An administrator can also
+ * drop just the identities. Only the task's thread may use this class.
  */
 final class StoredPositions {
   static final String OFFSETS = "kafka-offsets";

@@ -29,15 +29,17 @@ import org.slf4j.LoggerFactory;
  * messages to the task through a {@link Handover}.
  *
  * <p>If a topic is replaced by a new one with the same name, Kafka's consumer silently reads the
- * new topic at the old offsets. The consumer can switch to the new topic only after it has updated
- * its metadata. So after each update, the fetched messages are held back until a newer topic
- * listing has confirmed the topic ids.
+ * new topic at the old offsets. To detect this, the thread regularly requests a listing: the ids
+ * and partitions of the source's topics. The consumer can switch to a new topic only after it has
+ * updated its metadata. So after each metadata update, the fetched messages are held back until a
+ * later listing has confirmed that the topic ids are unchanged.
  */
 final class TopicFetcher {
   private static final Logger log = LoggerFactory.getLogger(TopicFetcher.class);
 
   /**
-   * The longest wait in one round of the loop, after which commits and other requests get a turn.
+   * The longest wait in one round of the thread's loop. After this time, offset commits and other
+   * requests get a turn.
    */
   private static final Duration ROUND = Duration.ofMillis(50);
 
@@ -62,12 +64,12 @@ final class TopicFetcher {
   private volatile boolean listed;
   private List<TopicPartition> assigned = List.of();
 
-  /** When the most recently checked listing was requested. */
+  /** The request time of the last listing against which the topic ids were checked. */
   private long confirmedNanos = System.nanoTime();
 
   /**
-   * The messages of the consumer's last poll, or in {@code refusal} its error. Either is held until
-   * a listing has confirmed the topic ids and it can be handed over.
+   * The messages that the consumer's last poll returned. If that poll was rejected, {@code refusal}
+   * holds the error instead. Both are held back until a listing has confirmed the topic ids.
    */
   private Handover.@Nullable Batch batch;
 
@@ -97,8 +99,8 @@ final class TopicFetcher {
   }
 
   /**
-   * Hands the first positions over to the task. It waits for Kafka only if the job still has to
-   * find out where to start. So a job can restart and take checkpoints during an outage.
+   * Hands the start positions over to the task. This method waits for Kafka only if a topic has no
+   * restored positions. So a job can restart and take checkpoints while Kafka is down.
    */
   void prepare() throws IOException, InterruptedException {
     discovery.restoredPositions().forEach(at -> assignment.add(at, true));
@@ -268,8 +270,8 @@ final class TopicFetcher {
     }
     consumer.wakeup();
     LockSupport.unpark(thread);
-    // A cancelled task is interrupted, but it must still wait for the thread. The clients have to
-    // be closed before the job's class loader is.
+    // The thread of a cancelled task is interrupted, but it must still wait for the fetcher thread
+    // to end. The clients have to be closed before the job's class loader is closed.
     boolean interrupted = Thread.interrupted();
     try {
       TimeUnit.NANOSECONDS.timedJoin(thread, CLOSING.toNanos());

@@ -27,15 +27,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A bad message is one that cannot be parsed, names an unknown schema or has no timestamp. It
  * goes to the job's {@linkplain io.cairn.api.JobBuilder#deadLetters dead-letter sink}. If the job
- * has none, the task fails. {@link #onBadRecord} chooses something else.
+ * has none, the task fails. Use {@link #onBadRecord} to handle bad messages differently.
  *
  * @param topics the pattern that the names of the topics match
- * @param named the topics that must exist, or an empty list if the source reads a pattern
- * @param form supplies the function that turns a message into a record, one for each instance
+ * @param named the topics that must exist, or an empty list if the source selects its topics by a
+ *     pattern
+ * @param form supplies each instance with a function that turns a message into a record
  * @param start where a job without a checkpoint begins to read
  * @param group the consumer group to which the offsets of complete checkpoints are committed, or an
  *     empty string for none
- * @param ends whether the input ends with the messages that exist when the job starts
+ * @param ends whether the input is bounded, so that only the messages that exist when the job
+ *     starts are read
  * @param broken what {@link #onBrokenMessage} has chosen for bad messages
  * @param side the side output that {@link #brokenMessagesTo} has chosen for bad messages, if any
  * @param <T> the record type
@@ -144,8 +146,8 @@ public record TopicInput<T>(
 
   /**
    * Sends bad messages to a side output instead of the job's dead-letter sink. There is no limit on
-   * their number unless {@link #onBadRecord} sets one. In each {@link BrokenLine}, the file is the
-   * topic and partition, and the position is the offset.
+   * their number unless {@link #onBadRecord} sets one. Each {@link BrokenLine} has the message's
+   * topic and partition in place of a file name, and the message's offset as its position.
    *
    * @deprecated use {@link io.cairn.api.JobBuilder#deadLetters}
    */
@@ -173,7 +175,7 @@ public record TopicInput<T>(
   }
 
   /**
-   * Chooses whether the task fails when Kafka has lost data, which is the default. Data is lost if
+   * Chooses whether the task fails when Kafka has lost data. By default, it fails. Data is lost if
    * retention has deleted unread messages, if a log was truncated, or if a topic was deleted and
    * created again. With {@code false}, the source logs a warning, counts the loss, and continues
    * with the first unread message that Kafka still has.
@@ -220,13 +222,16 @@ public record TopicInput<T>(
     return new TopicSource<>(this);
   }
 
-  /** Returns the serializer of the records, if the message form knows their type. */
+  /** Returns the serializer of the records, if {@link #form} declares their type. */
   @Override
   public Optional<Serializer<T>> recordSerializer() {
     return serializerOf(options().form());
   }
 
-  /** Asks a supplier of forms or readings for the serializer of their records. */
+  /**
+   * Returns the record serializer that a supplier of {@link MessageForm}s or {@link Reading}s
+   * declares, if it declares one.
+   */
   @SuppressWarnings("unchecked") // Such a supplier describes the type of its own records.
   static <T> Optional<Serializer<T>> serializerOf(Supplier<?> supplier) {
     return supplier instanceof TypedInput<?> typed

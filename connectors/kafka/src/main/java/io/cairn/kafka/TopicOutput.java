@@ -27,16 +27,18 @@ import java.util.function.Supplier;
  * its checkpoint is complete. Consumers need {@code isolation.level=read_committed} to see each
  * message only once.
  *
- * <p>A bad record is one that cannot be serialized, or that Kafka refuses because of its size, its
- * timestamp, a missing key or a partition that does not exist. It goes to the job's {@linkplain
- * io.cairn.api.JobBuilder#deadLetters dead-letter sink}. If the job has none, the task fails.
- * {@link #onBadRecord} and {@link #deadLettersTo} choose something else.
+ * <p>A record is bad if it cannot be serialized or if Kafka refuses it. Kafka may refuse a record
+ * because of its size, its timestamp, a missing key or a partition that does not exist. A bad
+ * record goes to the job's {@linkplain io.cairn.api.JobBuilder#deadLetters dead-letter sink}. If
+ * the job has none, the task fails. Use {@link #onBadRecord} or {@link #deadLettersTo} to handle
+ * bad records differently.
  *
- * @param place the topic, unless a message names another
- * @param writing supplies the function that turns a record into a message, one for each instance
+ * @param place the topic to which messages are written, unless a message names another topic
+ * @param writing supplies each instance with a function that turns a record into a message
  * @param exactlyOnce whether messages wait until their checkpoint is complete
  * @param badRecordPolicy the policy that the job has chosen for bad records, if any
- * @param deadLetterTopic the topic for bad records if that policy is to write dead letters
+ * @param deadLetterTopic the topic that receives bad records if the chosen policy is to write dead
+ *     letters
  * @param <T> the record type
  */
 public record TopicOutput<T>(
@@ -99,9 +101,9 @@ public record TopicOutput<T>(
   }
 
   /**
-   * Changes the topic, partition, timestamp or headers of each message before it is written. Set
-   * the key with {@link #key} instead, which also keeps the records of a key in order on their way
-   * to the sink.
+   * Changes the topic, partition, timestamp or headers of each message before it is written. Do not
+   * set the key here. Use {@link #key}, because that method also keeps records with the same key in
+   * order on their way to the sink.
    *
    * @param change a function that several threads may call at once
    */

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  * task's thread may use this class.
  */
 final class TopicSource<T> implements Source<T> {
-  /** Limits one poll to less than about a millisecond of work, because a barrier waits for it. */
+  /**
+   * Limits one poll to about a millisecond of work, because a checkpoint barrier has to wait until
+   * the poll ends.
+   */
   private static final int RECORDS_PER_POLL = 256;
 
   /** The pause between polls right after a message, when more are probably about to arrive. */
@@ -36,7 +39,10 @@ final class TopicSource<T> implements Source<T> {
   /** The longest pause between polls, and so the longest delay that polling adds to a message. */
   private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** Within those limits, the pause is the time since the last message divided by this number. */
+  /**
+   * To get the pause, the time since the last message is divided by this number. The result is kept
+   * within the two limits above.
+   */
   private static final int PAUSE_DIVISOR = 8;
 
   private final TopicInput<T> input;
@@ -100,8 +106,8 @@ final class TopicSource<T> implements Source<T> {
   @Override
   public Poll poll(Output<T> out) throws Exception {
     Opened<T> open = opened();
-    // This flag is read before the handover queue. If it is true, all partitions of the listing are
-    // then already in the queue.
+    // This flag is read before the fetcher's queue is emptied. So if the flag is true, all
+    // partitions that Kafka has listed are already in that queue, and none is missed.
     boolean allAreKnown = open.fetcher().knowsAllPartitions(System.nanoTime());
     boolean emitted = findMessages(open) && emitSome(open.reader(), out);
     long now = System.nanoTime();
@@ -117,7 +123,10 @@ final class TopicSource<T> implements Source<T> {
     return Poll.idleNanos(Math.min(Math.max(rest, SHORTEST_PAUSE_NANOS), LONGEST_PAUSE_NANOS));
   }
 
-  /** Emits some messages of the current partition. Returns false if the first one has to wait. */
+  /**
+   * Emits some messages of the current partition. Returns false if the first message has to wait
+   * for a schema registry.
+   */
   private boolean emitSome(MessageReader<T> reader, Output<T> out) throws Exception {
     Partitions.Reading reading = current;
     int first = index;
@@ -165,7 +174,10 @@ final class TopicSource<T> implements Source<T> {
     return true;
   }
 
-  /** Applies the fetcher's items up to the next batch, and returns whether there was a batch. */
+  /**
+   * Takes items from the fetcher's queue and applies them, until it reaches a batch of messages.
+   * Returns whether it found a batch.
+   */
   private boolean takeBatch(Opened<T> open) throws IOException {
     Handover handover = open.fetcher().handover();
     for (Handover.Item item = handover.take(); item != null; item = handover.take()) {

@@ -21,9 +21,13 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an outbox to Kafka topics. The messages, the dead letters and the mark of a batch are
- * written in one transaction. The transactional id contains the outbox's name, so a producer that
- * takes the outbox over aborts any transaction that an older producer has left open.
+ * Writes an outbox to Kafka topics. An outbox holds a sink's output until its checkpoint is
+ * complete, and then delivers that output in numbered batches. The outbox's mark is the number of
+ * the last batch that was written, and is stored in Kafka. One transaction writes the messages of a
+ * batch, its dead letters and the new mark.
+ *
+ * <p>The transactional id contains the outbox's name. So a producer that takes the outbox over
+ * aborts any transaction that an older producer has left open.
  */
 final class TopicStore implements OutboxStore<Message> {
   /**
@@ -33,8 +37,9 @@ final class TopicStore implements OutboxStore<Message> {
   private static final Duration SEARCH = Duration.ofSeconds(10);
 
   /**
-   * The maximum factor by which timeouts are extended under a quota. The usual transaction timeout
-   * of 15 s then becomes 120 s, which is enough to write a block of 256 KiB at 3 KB/s.
+   * The maximum factor by which timeouts are extended when a quota throttles the producer. The
+   * usual transaction timeout of 15 s then becomes 120 s. That is enough to write 256 KiB at 3
+   * KB/s, and the outbox stores its output in blocks of that size.
    */
   private static final int MOST_PATIENCE = 8;
 
@@ -61,7 +66,10 @@ final class TopicStore implements OutboxStore<Message> {
   /** The factor for the next producer's timeouts. */
   private int patience = 1;
 
-  /** Whether the last producer failed while it was splitting its batches. */
+  /**
+   * Whether the last producer failed while it was splitting producer batches that the broker had
+   * rejected as too large.
+   */
   private boolean failedWhileSplitting;
 
   /**
@@ -103,7 +111,10 @@ final class TopicStore implements OutboxStore<Message> {
     return Staging.deadLetterText(message);
   }
 
-  /** Returns true, because {@code cairn job bad-records} can ask for dead letters at any time. */
+  /**
+   * Returns true, because an administrator can switch the policy to dead letters at any time with
+   * {@code cairn job bad-records}.
+   */
   @Override
   public boolean takesDeadLetters() {
     return true;
@@ -214,8 +225,9 @@ final class TopicStore implements OutboxStore<Message> {
     if (faults.isEmpty() && all.isEmpty()) {
       throw new KafkaException(refusal); // Kafka has refused the mark itself.
     }
-    // The search has found no refused message. Since the refusal, a timestamp must have come into
-    // the accepted range, or the topic's settings must have changed.
+    // Kafka refused the transaction, but the search has found no message that Kafka refuses now.
+    // Either a timestamp has meanwhile come into the accepted range, or the topic's settings have
+    // changed.
     if (faults.isEmpty()) {
       throw new IOException(
           "%s has refused a transaction (%s), but accepts each of its messages on a retry"
@@ -226,8 +238,8 @@ final class TopicStore implements OutboxStore<Message> {
 
   /**
    * Aborts a transaction for which no commit was requested, and ignores errors. The transaction may
-   * have timed out during the search for missing topics. Throwing would discard the results of that
-   * search, and the next attempt would end in the same way.
+   * have timed out while {@link #send} was checking which topics are missing. Throwing would
+   * discard the results of those checks, and the next try would time out in the same way.
    */
   private void abandon(MessageSender open) {
     try {
@@ -258,9 +270,10 @@ final class TopicStore implements OutboxStore<Message> {
   }
 
   /**
-   * Prepares the next attempt after a failure, and returns the exception to throw. If the same
-   * batch fails again while the producer is throttled, the outbox was unable to make the batch
-   * smaller. In that case the timeouts are doubled.
+   * Prepares the next try after a failure, and returns the exception to throw. After a failure, the
+   * outbox normally retries with a smaller batch. If the same batch has failed again, the outbox
+   * was unable to make it smaller. If the producer is also being throttled, this method doubles the
+   * timeouts.
    */
   private Exception failed(MessageSender open, String outbox, long batch, KafkaException error) {
     boolean throttled = Producers.metric(open.producer(), "produce-throttle-time-max") > 0;

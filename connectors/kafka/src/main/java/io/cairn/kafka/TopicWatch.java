@@ -26,21 +26,24 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks Kafka regularly which of a source's topics exist, with their ids and partitions. Topics that
- * are being read are requested by name. Kafka's list of all topics omits forbidden topics, so in
- * that list a forbidden topic could not be told from a deleted one.
+ * Asks Kafka regularly which of a source's topics exist, and what their ids and partitions are.
+ * Each answer is called a listing. A topic that is being read is always requested by name, because
+ * Kafka's list of all topics omits those that the user may not access. In that list, a forbidden
+ * topic would look the same as a deleted one.
  *
- * <p>The task's thread uses this class in {@code open}. After that, only the fetcher thread does.
+ * <p>The task's thread uses this class while it opens the source. After that, only the source's
+ * background thread (the fetcher) does.
  */
 final class TopicWatch {
   /**
-   * The interval for named topics. It is short, because a new partition cannot hold the watermark
-   * back until it has been found.
+   * The time between listings if the source names its topics. It is short, because a new partition
+   * cannot hold the watermark back until it has been found.
    */
   private static final long NAMED_EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /**
-   * The interval for a pattern. It is longer, because listing all topics of a cluster costs more.
+   * The time between listings if the source selects its topics by a pattern. It is longer, because
+   * listing all topics of a cluster costs more.
    */
   private static final long PATTERN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -95,8 +98,8 @@ final class TopicWatch {
   /**
    * Requests a listing if one is due, and returns the answer if it has arrived.
    *
-   * @param urgent whether to request it at once, and to wait up to {@code waitMillis} for the
-   *     answer
+   * @param urgent whether to request a listing even if none is due, and to wait up to {@code
+   *     waitMillis} for the answer
    * @throws IOException if Kafka refuses for a permanent reason
    */
   Optional<Listing> next(Supplier<Set<String>> known, boolean urgent, long waitMillis)

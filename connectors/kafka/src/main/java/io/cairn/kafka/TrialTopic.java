@@ -19,8 +19,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates, reads and deletes the topic to which one run of a job trial writes. It implements {@link
- * io.cairn.api.ReadableOutput} for a {@link TopicOutput}.
+ * Creates, reads and deletes the temporary output topic for one run of a trial. A trial tests a job
+ * by running it several times and comparing the outputs. {@link TopicOutput} delegates the methods
+ * of {@link io.cairn.api.ReadableOutput} to this class.
  */
 record TrialTopic(Kafka kafka, String name) {
   /**

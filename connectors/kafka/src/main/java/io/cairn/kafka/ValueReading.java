@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Turns the value of a message into a record. It returns null only for a tombstone. */
 record ValueReading<T>(MessageForm<T> form) implements TopicInput.Reading<T> {
 
-  /** Creates the reading for each instance, and passes on the type that the forms declare. */
+  /**
+   * Creates a {@link ValueReading} for each source instance. It also reports the record serializer
+   * that the supplier of the {@link MessageForm}s declares.
+   */
   record Factory<T>(Supplier<MessageForm<T>> forms)
       implements Supplier<TopicInput.Reading<T>>, TypedInput<T> {
     @Override
