@@ -31,7 +31,8 @@ record ConnectSink<T extends Record>(Connector connector, String topic, StructFo
   }
 
   /**
-   * Returns the key as JSON. Keys that are equal for the connector then go to the same instance.
+   * Returns a record's key as JSON. Routing by this text ensures that keys which the connector
+   * considers equal go to the same instance.
    */
   private String keyText(T record) {
     try {

@@ -21,11 +21,13 @@ import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a source connector and all of its tasks in the first instance of a Cairn source. The other
- * instances end at once. The tasks are not spread over instances, because a connector may
- * redistribute its input among them at any time. Two instances that each asked the connector for
- * task configurations could therefore get inconsistent answers. Only the thread of Cairn's task may
- * use this class.
+ * Runs a Kafka Connect source connector and all of its tasks in the first instance of a Cairn
+ * source. The other instances end at once.
+ *
+ * <p>The tasks are not spread over the instances, because a connector may redistribute its input
+ * among its tasks at any time. If two instances each asked the connector for task configurations,
+ * they could get inconsistent answers. Only the thread that runs the Cairn source may use this
+ * class.
  */
 final class ConnectSource<T> implements Source<T> {
   private static final Duration IDLE_PAUSE = Duration.ofMillis(5);
@@ -39,8 +41,9 @@ final class ConnectSource<T> implements Source<T> {
   private static final long OLDEST_PROOF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * The first format level at which offsets may hold Cairn's own entries, and at which a source may
-   * report how old its evidence of idleness is.
+   * The format level that introduced two features. From this level on, Cairn may add its own
+   * entries to a connector's offsets. A source that reports itself idle may also say how long ago
+   * it saw the end of its input.
    */
   private static final int LEVEL_OF_PROOF = 7;
 

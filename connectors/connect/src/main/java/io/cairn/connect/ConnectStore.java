@@ -21,21 +21,24 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the records of an outbox to the task of a sink connector. Each record has an offset that
- * stays the same across failures. A connector cannot store the outbox's marks, so after a failure
- * it may receive records that it already has. They then come with the same offsets and in the same
- * order.
+ * Delivers the records of an outbox to the task of a Kafka Connect sink connector. An outbox holds
+ * a sink's output until its checkpoint is complete.
+ *
+ * <p>A connector cannot store how far the outbox has been delivered. So after a failure, the
+ * connector may receive records that it already has. Those records come with the same offsets and
+ * in the same order as before.
  *
  * <p>A connector does not report which record it refuses, and may not fail until it is flushed.
- * After such a failure, this store searches for the record. It flushes after every batch, and
- * writes the records of a failing batch one by one.
+ * After such a failure, this store searches for the record. During the search, it flushes after
+ * every batch, and writes the records of a failing batch one by one.
  *
- * <p>The thread of Cairn's task assigns the offsets. The outbox's delivery thread does everything
- * else.
+ * <p>The thread that runs the Cairn sink assigns the offsets. The outbox's delivery thread does
+ * everything else.
  */
 final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Place, T>> {
   /**
-   * The maximum number of records in one call of the task, which is also Kafka Connect's default.
+   * The maximum number of records that are passed to the connector's task in one call. Kafka
+   * Connect has the same default.
    */
   private static final int MAX_RECORDS = 500;
 
@@ -79,7 +82,10 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
     return Serializers.pairOf(Serializers.records(Place.class), Serializers.records(form.type()));
   }
 
-  /** Assigns the next offset to a record. Only the thread of Cairn's task may call this method. */
+  /**
+   * Assigns the next offset to a record. Only the thread that runs the Cairn sink may call this
+   * method.
+   */
   Map.Entry<Place, T> numbered(T record) {
     return Map.entry(numbering.next(System.currentTimeMillis()), record);
   }
@@ -209,8 +215,8 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
   }
 
   /**
-   * Starts the search, and returns the exception that makes the outbox deliver all records since
-   * the last flush again.
+   * Starts the search for a refused record. The returned exception makes the outbox repeat its
+   * delivery, beginning after the last successful flush.
    */
   private IOException beginSearch(SinkSession.RefusedException why) {
     searching = true;

@@ -102,8 +102,8 @@ public final class Connector {
   /**
    * Returns a copy with the given policy for bad records. In a source, a record is bad if it cannot
    * be transformed, converted or emitted. In a sink, a record is bad if the connector refuses its
-   * content. By default, bad records go to the job's dead-letter sink, and fail the task if the job
-   * has none.
+   * content. By default, a bad record goes to the job's dead-letter sink. If the job has none, the
+   * task fails.
    */
   public Connector onBadRecord(BadRecordPolicy policy) {
     return with(new Handling(policy, handling.deadLetters(), handling.ignoresDeletes()));
@@ -204,9 +204,9 @@ public final class Connector {
   }
 
   /**
-   * Returns a sink that passes the job's records to the connector, with a schema that is derived
-   * from their class. Only {@code Optional} components have optional fields in that schema, so a
-   * record with a null in any other component is a bad record.
+   * Returns a sink that passes the job's records to the connector. Their schema is derived from the
+   * Java record class. Only the {@code Optional} components of that class become optional fields,
+   * so a record with a null in any other component is a bad record.
    *
    * <p>A record is delivered after its checkpoint has completed, and has an offset that never
    * changes. The result is exactly-once if the connector upserts by key, or stores the offsets

@@ -8,8 +8,8 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the records that a connector reads to the records of a job. Only the thread of Cairn's
- * task may use an instance, except for {@link #ignores}.
+ * Converts the records that a connector reads to the records of a job. Any thread may call {@link
+ * #ignores}. Only the thread that runs the Cairn source may call the other methods.
  *
  * @param <T> the record type
  */
@@ -22,8 +22,8 @@ interface Conversion<T> {
   default void open(TaskContext context, Map<String, String> settings) {}
 
   /**
-   * Returns whether a record only advances the offsets, and so must not reach the transforms. Any
-   * thread may call this method.
+   * Returns whether a record serves only to advance the offsets, as a heartbeat does. Such a record
+   * must not reach the connector's transforms. Any thread may call this method.
    */
   default boolean ignores(SourceRecord read) {
     return false;

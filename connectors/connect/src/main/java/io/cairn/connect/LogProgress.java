@@ -4,10 +4,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Works out when PostgreSQL's log was last read to its end, from probes of the replication slot.
- * The proof takes three probes with only empty polls between them. The first probe finds where the
- * log ends. The second confirms that the server has sent the log up to that position. The wait for
- * the third gives the connector time to pass on what it received.
+ * Determines the latest time at which a connector had read all of PostgreSQL's log. The evidence
+ * comes from probes, which are queries for the state of the replication slot.
+ *
+ * <p>The proof takes three probes, and all of the connector's polls between them must be empty. The
+ * first probe finds where the log ends. The second confirms that the server has sent the log up to
+ * that position. The wait for the third gives the connector time to pass on what it received.
  *
  * <p>Only one thread may report probes. Any thread may call {@link #provenAt}.
  */

@@ -6,26 +6,29 @@ import io.cairn.api.Serializers;
 import java.util.List;
 
 /**
- * Assigns a partition and an offset to each record of one sink instance. If the parallelism is
- * unchanged after a restore, each instance continues its partition. Otherwise all instances get new
- * partitions. The old partitions cannot be continued, because rescaling may give their pending
- * records to any instance. Those records could then arrive after newer ones, and a connector may
- * drop a record whose offset is lower than one that it has already seen.
+ * Assigns a partition and an offset to each record of one sink instance. Kafka Connect sink
+ * connectors expect both, although the records do not come from Kafka.
+ *
+ * <p>Each instance has its own partition, and keeps it after a restore if the parallelism is
+ * unchanged. Otherwise all instances get new partitions. The old partitions cannot be reused,
+ * because rescaling may give their undelivered records to any instance. Those records could then
+ * arrive after newer ones, and a connector may drop a record whose offset is lower than one that it
+ * has already seen.
  *
  * <p>Kafka never reuses an offset, so connectors treat a record with a known offset as a duplicate
  * and drop it. A job that starts without state, or from an older savepoint, cannot know which
- * offsets were used before. So the offsets of each attempt start at the current time in
- * microseconds since 1970. The offsets never catch up with the clock, because no connector accepts
- * a million records per second from one instance.
+ * offsets were used before. So whenever the task starts, the offset jumps to the current time in
+ * microseconds since 1970. The offsets never overtake the clock, because no connector accepts a
+ * million records per second from one instance.
  *
- * <p>Only the thread of Cairn's task may use this class.
+ * <p>Only the thread that runs the Cairn sink may use this class.
  */
 final class Numbering {
   private Next next = new Next(0, 0, 1);
 
   /**
-   * The partition and offset of the next record. A checkpoint stores the values that they have when
-   * its barrier arrives.
+   * The partition and offset of the next record. This object is mutable, and a checkpoint stores
+   * its values at the time when the checkpoint barrier arrives.
    */
   static final class Next {
     private final int partition;
@@ -53,7 +56,7 @@ final class Numbering {
   /**
    * Continues the numbering from the restored state.
    *
-   * @return the partition, offset and timestamp for this attempt's first record
+   * @return the partition, offset and timestamp for the first record after this start
    */
   Place open(OperatorState<Next> kept, int instance, int parallelism, long millis) {
     List<Next> before = kept.get();

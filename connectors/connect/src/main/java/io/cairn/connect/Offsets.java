@@ -12,8 +12,9 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offset of the last emitted record in each source partition. Only the thread of Cairn's task
- * changes the offsets. Connectors may read them from any thread.
+ * Holds the offset of the last emitted record for each source partition of a Kafka Connect
+ * connector. Only the thread that runs the Cairn source changes the offsets. Connectors may read
+ * them from any thread.
  */
 final class Offsets implements OffsetStorageReader {
   private final ConcurrentMap<Map<String, Object>, Map<String, Object>> byPartition =

@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Paces the retries of a source connector after transient failures, and remembers the last failure
- * for the alarm. Only one thread may report attempts. Any thread may call {@link #trouble}.
+ * Tracks an outage of a source connector, which is a series of transient failures. It pauses
+ * between retries, and remembers the last failure so that an alarm can show it. Only one thread may
+ * report failures and successes. Any thread may call {@link #trouble}.
  */
 final class Outage {
   private static final Logger log = LoggerFactory.getLogger(Outage.class);
@@ -20,9 +21,9 @@ final class Outage {
   private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
   /**
-   * An outage counts as over when this time has passed after an empty poll without another failure.
-   * The empty poll alone is not enough, because a restarted connector may return a few before it
-   * fails again.
+   * An outage counts as over if a poll returns empty and no failure follows within this time. The
+   * empty poll alone is not enough, because a restarted connector may return a few empty polls
+   * before it fails again.
    */
   private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(3);
 

@@ -11,10 +11,12 @@ record PostgresOffset(Map<String, ?> values) {
   private static final String LSN = "lsn";
 
   /**
-   * An entry that Cairn adds and Debezium ignores: the position of the slot when the connector
-   * started. A transaction that began before that position has changes with lower offsets. Without
-   * this entry, the slot would seem to have moved past such an offset, and the slot check would
-   * wrongly report missed changes.
+   * The name of an entry that Cairn adds to the offset and that Debezium ignores. The entry holds
+   * the position that the replication slot had when the connector started.
+   *
+   * <p>A transaction may have begun before that position, and its changes then have offsets below
+   * the position. Without this entry, the slot would seem to have moved past those offsets, and
+   * {@link SlotCheck} would wrongly report missed changes.
    */
   private static final String SLOT_START = "cairn_slot_lsn";
 
@@ -27,7 +29,8 @@ record PostgresOffset(Map<String, ?> values) {
   }
 
   /**
-   * Returns the highest position that the slot may have reached without any change being missed.
+   * Returns the highest log position in this offset. If the replication slot has moved past this
+   * position, changes may have been missed.
    */
   long highestLsn() {
     return Math.max(

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Converts a connector's values to plain Java records. Such a record cannot express that a row was
- * deleted or that a value is unknown. In both cases the task fails, unless the job has chosen
- * another behavior.
+ * deleted or that a value is unknown. If the connector reports either of these, the Cairn task
+ * fails, unless the job has chosen another behavior.
  */
 final class RowConversion<T extends Record> implements Conversion<T> {
   private static final Logger log = LoggerFactory.getLogger(RowConversion.class);
@@ -26,8 +26,8 @@ final class RowConversion<T extends Record> implements Conversion<T> {
   private final RowReader<T> rows;
 
   /**
-   * Whether the record has a component by which the job can distinguish a delete from an insert or
-   * update.
+   * Whether the job's Java record has a component that matches the field {@code __op} or {@code
+   * __deleted}. With it, the job can distinguish a delete from an insert or update.
    */
   private final boolean showsOperation;
 
@@ -117,9 +117,9 @@ final class RowConversion<T extends Record> implements Conversion<T> {
   }
 
   /**
-   * Counts a skipped tombstone and warns once. Debezium's tombstones only repeat a delete and are
-   * not counted. With other connectors, a record without a value is not always a delete, so a
-   * tombstone does not fail the task.
+   * Counts a skipped tombstone, and logs a warning for the first one. Debezium's tombstones are not
+   * counted, because each only repeats the preceding delete. A tombstone from another connector
+   * does not fail the task, because a record without a value is not always a delete.
    */
   private void noteTombstone(SourceRecord record) {
     if (connector.isDebezium() || record.key() == null) {

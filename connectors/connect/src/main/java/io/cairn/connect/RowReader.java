@@ -19,9 +19,9 @@ import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a connector's values as Java records, or as selected components of them. A value that does
- * not fit causes a {@link BadRecordException}, which names the component but not the value. This
- * class is not thread-safe.
+ * Converts the values that a Kafka Connect connector returns to the job's Java records. It can also
+ * read only selected components of such a record. A value that does not fit causes a {@link
+ * BadRecordException}, which names the component but not the value. This class is not thread-safe.
  */
 final class RowReader<T extends Record> {
   private final Class<T> type;
@@ -46,7 +46,10 @@ final class RowReader<T extends Record> {
     return record.names();
   }
 
-  /** Returns the component that a field is read into, if there is one. */
+  /**
+   * Returns the name of the record component that matches one of the connector's fields, if there
+   * is such a component.
+   */
   Optional<String> componentOf(String field) {
     return componentsOf(record).componentOf(field);
   }
@@ -58,14 +61,14 @@ final class RowReader<T extends Record> {
   T whole(@Nullable Schema schema, Object value) {
     try {
       return form.read(JsonText.of(schema, value));
-    } catch (Exception e) { // A message form may throw any exception.
+    } catch (Exception e) { // MessageForm.read may throw any exception.
       throw unfit(e);
     }
   }
 
   /**
-   * Returns the values of the wanted components by name, and refuses the record if one of them is
-   * null.
+   * Returns the values of the wanted components, by component name. Throws a {@link
+   * BadRecordException} if one of those values is null.
    */
   Map<String, Object> some(@Nullable Schema schema, Object value, List<String> wanted) {
     Map<String, Object> values;
@@ -98,7 +101,10 @@ final class RowReader<T extends Record> {
     return new BadRecordException(reason, why);
   }
 
-  /** Returns the components that contain a placeholder instead of a value, at any depth. */
+  /**
+   * Returns the components whose values are unavailable, including those with an unavailable value
+   * in a nested record. Debezium sends a placeholder for a value that the database has not logged.
+   */
   List<String> unavailable(Struct struct, UnavailableValues placeholders) {
     return unavailable(struct, record, placeholders);
   }

@@ -55,8 +55,8 @@ final class RunningConnector implements SourceConnectorContext {
   }
 
   /**
-   * Returns whether each task is wrapped in a {@link PostgresTask}, which then also validates the
-   * settings.
+   * Returns whether each of the connector's tasks is wrapped in a {@link PostgresTask}. If so, that
+   * wrapper validates the settings, and this class does not.
    */
   boolean readsPostgres() {
     return described.type().equals(DebeziumSettings.POSTGRES)
@@ -86,7 +86,7 @@ final class RunningConnector implements SourceConnectorContext {
         }
         configureTasks();
       }
-      // takeTaskConfigs() reports every kind of failure to the thread of Cairn's task.
+      // takeTaskConfigs() reports every kind of failure to the thread that runs the Cairn source.
     } catch (Throwable e) {
       failure.compareAndSet(null, e);
     } finally {

@@ -7,15 +7,15 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets that a connector's task is allowed to see, which are those of the latest completed
- * checkpoint. A task may act on its offsets in the external system. For example, Debezium lets the
- * database discard its log up to them. If the task saw an offset that a failure can still roll
- * back, records would be lost.
+ * The offsets that a source connector's task is allowed to see. These are the offsets in the latest
+ * completed checkpoint. Newer offsets must stay hidden, because a task may act on its offsets in
+ * the external system. For example, Debezium lets the database discard the log up to those offsets.
+ * If a failure then rolled the job back to an earlier offset, records would be lost.
  *
- * <p>After a transient failure, a task may also restart from these offsets. They must then cover
- * every record that the task has returned, or those records would be read twice. So if some
- * returned records are not in a completed checkpoint yet, a request for the offsets blocks until
- * they are. This class is thread-safe.
+ * <p>After a transient failure, a task may also restart from these offsets. The offsets must then
+ * cover every record that the task has returned, or those records would be read twice. So after
+ * such a failure, a request for the offsets blocks until all returned records are in a completed
+ * checkpoint. This class is thread-safe.
  */
 final class SafeOffsets implements OffsetStorageReader {
   private Offsets safe;
@@ -46,8 +46,8 @@ final class SafeOffsets implements OffsetStorageReader {
   }
 
   /**
-   * Notes that a checkpoint has completed which covers this many of the task's records and contains
-   * these offsets.
+   * Notes that a checkpoint has completed. The arguments are the number of the task's records that
+   * the checkpoint covers, and the offsets that it contains.
    */
   synchronized void confirm(long records, Offsets offsets) {
     confirmed = records;

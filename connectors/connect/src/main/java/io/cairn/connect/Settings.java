@@ -32,8 +32,8 @@ final class Settings {
           "offsets.storage.topic", "offsets are always part of the checkpoint");
 
   /**
-   * Matches validation errors that mean an outage and not a wrong setting. Validation returns only
-   * text, so there is no other way to tell them apart.
+   * Matches the validation errors that are caused by an unreachable server rather than by a wrong
+   * setting. Validation returns only text, so there is no other way to tell the two causes apart.
    */
   private static final Pattern UNREACHABLE =
       Pattern.compile(

@@ -13,10 +13,14 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a {@link Writer} running for one attempt of a sink, and classifies the connector's
- * failures. An {@link IOException} means that the outbox should retry. A {@link RefusedException}
- * means that a record is at fault. An {@link IllegalStateException} fails the task. Only the
- * delivery thread may use this class, except for {@link #close}.
+ * Keeps a Kafka Connect sink connector running, by means of a {@link Writer}, and classifies the
+ * connector's failures. A session lasts until the Cairn task ends or restarts. Its caller is the
+ * sink's outbox, which holds the output until its checkpoint is complete and then delivers it on a
+ * separate thread.
+ *
+ * <p>An {@link IOException} means that the outbox should retry. A {@link RefusedException} means
+ * that a record is at fault. An {@link IllegalStateException} fails the Cairn task. Only the
+ * outbox's delivery thread may use this class, except for {@link #close}.
  */
 final class SinkSession {
   private static final long RETRY_MILLIS = 1_000;
@@ -29,7 +33,7 @@ final class SinkSession {
   private final Failures failures;
   private final AtomicReference<@Nullable Writer> writer = new AtomicReference<>();
 
-  /** The partition and offset of this attempt's first record. */
+  /** The partition and offset of the first record that the sink receives during this session. */
   private final Place first;
 
   private boolean firstIsUnused;
@@ -37,8 +41,8 @@ final class SinkSession {
   private volatile boolean closed;
 
   /**
-   * Signals that the connector refuses one of the records that it received. The message contains no
-   * values.
+   * Signals that the connector refuses one of the records that it received. The exception's message
+   * contains none of the record's values.
    */
   static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -131,7 +135,7 @@ final class SinkSession {
   }
 
   /**
-   * Fails if the connector claims to have stored offsets that this attempt has not sent yet. The
+   * Fails if the connector claims to have stored offsets that this session has not sent yet. The
    * connector would drop the records with those offsets as duplicates.
    */
   private void checkFirstOffset(List<SinkRecord> records) throws IOException {

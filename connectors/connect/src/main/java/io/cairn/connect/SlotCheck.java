@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks whether a replication slot still has all changes after an offset. If a client asks for a
- * position that the slot has already passed, PostgreSQL starts at the slot's position and reports
- * no error. That happens when a job starts from an older savepoint, or when the slot has been
- * recreated. This class is immutable.
+ * Checks whether a PostgreSQL replication slot still has all changes that follow a given offset. If
+ * a client asks for a position that the slot has already passed, PostgreSQL starts at the slot's
+ * position and reports no error. That happens when a job starts from an older savepoint, or when
+ * the slot has been recreated. This class is immutable.
  */
 final class SlotCheck {
   private static final Logger log = LoggerFactory.getLogger(SlotCheck.class);
@@ -40,7 +40,10 @@ final class SlotCheck {
     return settings.getOrDefault(name, "").strip().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns whether the connector reads the log at all, and does not only take a snapshot. */
+  /**
+   * Returns whether the connector reads the log. This is false if the connector only takes a
+   * snapshot.
+   */
   boolean streams() {
     return !snapshotMode.equals("initial_only");
   }

@@ -18,8 +18,8 @@ record SourceOffset(Map<String, Object> partition, Map<String, Object> offset) {
   private static final String SCHEMA = "connect-offset/1";
 
   /**
-   * Writes each of the two maps as its number of entries (4 bytes), followed by the name, a type
-   * letter and the value of each entry.
+   * Writes the two maps one after the other. Each map starts with its number of entries (4 bytes).
+   * Each entry consists of its name, a type letter and its value.
    */
   static final Serializer<SourceOffset> SERIALIZER =
       Serializers.of(

@@ -33,22 +33,22 @@ import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the records of a job to Kafka Connect structs, with a schema that is derived from their
- * class. This class is immutable.
+ * Converts a job's Java records to Kafka Connect structs. The schema of the structs is derived from
+ * the record class. This class is immutable.
  *
- * @param key the schema of the key components, or null if the sink has no key
+ * @param key the schema of the record components that form the key, or null if the sink has no key
  * @param <T> the record type
  */
 record StructForm<T extends Record>(
     Class<T> type, RecordType recordType, Schema schema, @Nullable Schema key) {
   /**
-   * The number of digits after the decimal point, which is also the default for Avro and Parquet
-   * files.
+   * The number of digits after the decimal point for a {@code BigDecimal}. Cairn's Avro and Parquet
+   * files have the same default.
    */
   private static final int SCALE = 18;
 
   /**
-   * Returns the form for a record class with the given key components.
+   * Returns the converter for a record class. The given components of that class form the key.
    *
    * @throws IllegalArgumentException if a key is not a component of the class
    */

@@ -41,8 +41,9 @@ final class Transforms<R extends ConnectRecord<R>> implements AutoCloseable {
   /**
    * Creates the transforms that the settings name.
    *
-   * @param keepsNulls whether a NULL stays NULL unless a transform's own settings say otherwise. By
-   *     default, most transforms replace it with the column's default value.
+   * @param keepsNulls whether to configure the transforms so that they leave NULLs unchanged.
+   *     Without this, most transforms replace a NULL with the column's default value. A transform's
+   *     explicit settings take precedence.
    */
   // As in Kafka Connect, a transform is assumed to accept any kind of record.
   @SuppressWarnings("unchecked")

@@ -23,7 +23,7 @@ final class UnavailableValues {
   /** The placeholder for an {@code hstore} column that is returned as JSON. */
   private final String json;
 
-  /** The only element of the placeholder for an array of UUIDs. */
+  /** For a column that is an array of UUIDs, the placeholder is an array with only this element. */
   private final String uuid;
 
   UnavailableValues(Map<String, String> settings) {
@@ -60,8 +60,8 @@ final class UnavailableValues {
   }
 
   /**
-   * Returns whether a list is the placeholder for an integer array, which has one element for each
-   * byte of the placeholder.
+   * Returns whether a list is the placeholder for an integer array. In that form, each byte of the
+   * placeholder text is one element of the list.
    */
   private boolean spellsPlaceholder(List<?> list) {
     if (list.size() != bytes.limit()) {

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running sink connector, with the single task that one instance of the sink uses. The
- * connector's exceptions pass through unchanged, and {@link SinkSession} classifies them. Only the
- * delivery thread may use this class.
+ * A running Kafka Connect sink connector, together with its single task. Each instance of a Cairn
+ * sink has its own writer. The connector's exceptions pass through unchanged, and {@link
+ * SinkSession} classifies them. Only the thread that delivers the sink's output may use this class.
  */
 final class Writer {
   private static final Logger log = LoggerFactory.getLogger(Writer.class);
@@ -100,7 +100,8 @@ final class Writer {
   }
 
   /**
-   * Opens a partition if it is new, and returns the offset before which the task has all records.
+   * Opens a partition if it is new. Returns the offset from which the task wants to receive
+   * records, because it already has all earlier ones.
    */
   long open(TopicPartition partition) {
     if (context.assign(partition)) {
@@ -113,7 +114,8 @@ final class Writer {
   /**
    * Passes records to the task, except those that the task says it already has.
    *
-   * @throws IOException if the task has dropped records that it received, and asks for them again
+   * @throws IOException if the task asks to be sent records that it has already received, which
+   *     means that it has dropped them
    */
   void put(List<SinkRecord> records) throws IOException {
     List<SinkRecord> fresh = new ArrayList<>();
@@ -190,9 +192,9 @@ final class Writer {
   boolean flush() throws IOException {
     Map<TopicPartition, OffsetAndMetadata> written = task.preCommit(new HashMap<>(current));
     reportsOffsets |= written != null && !written.isEmpty();
-    // Some tasks write their buffer only when put is called again. Others, such as Debezium's JDBC
-    // sink, report a failed write only in the next put, so the result of preCommit cannot be
-    // trusted until that call has succeeded.
+    // This empty put is needed for two reasons. Some tasks write their buffer only when put is
+    // called again. Others, such as Debezium's JDBC sink, report a failed write only in the next
+    // put. So the result of preCommit cannot be trusted until this call has succeeded.
     task.put(List.of());
     check();
     for (Map.Entry<TopicPartition, OffsetAndMetadata> one : given.entrySet()) {

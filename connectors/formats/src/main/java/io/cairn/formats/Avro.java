@@ -24,14 +24,14 @@ import org.apache.avro.io.DatumWriter;
 import org.apache.avro.io.Encoder;
 
 /**
- * Reads and writes Avro container files.
+ * Reads and writes Avro container files. Each Avro record corresponds to one Java record.
  *
- * <p>A file is read with the schema that it contains. Fields are matched to the record's components
- * by name, ignoring case, spaces, dashes and underscores. Other fields are skipped. A field may be
- * missing from the file if its component is an {@code Optional}.
+ * <p>A file is read with the schema that it contains. Avro fields are matched to the Java record's
+ * components by name, ignoring case, spaces, dashes and underscores. Other fields are skipped. A
+ * field may be missing from the file if its component is an {@code Optional}.
  *
- * <p>Written files have one field for each component, with a standard Avro type, and are compressed
- * with Snappy. This class is immutable.
+ * <p>Written files have one field for each component, with a standard Avro type. They are
+ * compressed with Snappy. This class is immutable.
  *
  * @param <T> the record type
  */
@@ -56,7 +56,10 @@ public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T
     return new Avro<>(mapping.columnName(component, columnName));
   }
 
-  /** Returns a copy that uses the given spelling for values that the file holds as text. */
+  /**
+   * Returns a copy that uses the given {@link Spelling} to parse numbers, dates and other values
+   * that the file holds as text.
+   */
   public Avro<T> spelling(Spelling spelling) {
     return new Avro<>(mapping.spelling(spelling.rules()));
   }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes single Avro records in binary encoding, without a header. Records are read with
- * the given schema, and written with the schema that is derived from their class.
+ * the schema that is passed to the constructor. They are written with the schema that is derived
+ * from their Java class.
  */
 final class AvroMessage<T extends Record> implements MessageForm<T> {
   private final RecordMapping<T> mapping;

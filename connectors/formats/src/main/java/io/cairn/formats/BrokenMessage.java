@@ -5,8 +5,10 @@ import io.cairn.api.files.BrokenRecordException;
 import io.cairn.formats.mapping.RecordMapping;
 
 /**
- * Creates the exceptions for messages that cannot be read. Each exception carries a summary that
- * quotes no values and so may be shown to every user, as {@link MessageForm#read} describes.
+ * Creates the exceptions for messages, such as Kafka messages, that cannot be parsed. The text of
+ * such an exception may quote the message's data. So each exception also carries a summary that
+ * quotes no data and may be shown to every user. {@link MessageForm#read} describes this
+ * convention.
  */
 final class BrokenMessage {
 
@@ -25,9 +27,9 @@ final class BrokenMessage {
   }
 
   /**
-   * Attaches a summary to an exception from {@link RecordMapping#make}. If one field is at fault,
-   * the text of that exception begins with the field's name, and the summary then names that field
-   * too.
+   * Attaches a summary to an exception that {@link RecordMapping#make} has thrown. If one field is
+   * at fault, the exception's text begins with the name of that field. In that case the summary
+   * names the field too.
    */
   static BrokenRecordException unfit(BrokenRecordException broken, RecordMapping<?> mapping) {
     String record = mapping.type().getSimpleName();

@@ -56,8 +56,9 @@ import java.util.Optional;
 public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T> {
 
   /**
-   * The version of the written files. Version 2 was introduced in release 0.3.0. In that version,
-   * the format's settings also apply to writing, and null is distinguished from an empty string.
+   * The version of the layout in which files are written. Version 2 was introduced in release
+   * 0.3.0. In version 2, the settings of this class apply to writing as well as to reading, and
+   * null is distinguished from an empty string.
    */
   private static final int VERSION = 2;
 
@@ -105,7 +106,7 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
     return with(style.withoutHeader());
   }
 
-  /** Returns a copy that uses the given spelling for null, numbers, booleans, dates and times. */
+  /** Returns a copy that uses the given notation for null, numbers, booleans, dates and times. */
   public Csv<T> spelling(Spelling spelling) {
     return new Csv<>(mapping.spelling(spelling.rules()), style, nested);
   }
@@ -166,10 +167,12 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
 
   /**
    * Returns a copy for the CSV files of Excel in the given locale. It reads the files that Excel
-   * saves, and writes files that Excel opens correctly with a double click. Strings that Excel
-   * would mistake for a formula, a number or a date are written so that they stay text. An {@code
-   * Instant} is written as a local time if a {@link Spelling#zone} was set before this call, and
-   * otherwise as text with an offset.
+   * saves, and writes files that Excel opens correctly with a double click. If Excel would mistake
+   * a string for a formula, a number or a date, the string is written in a form that Excel keeps as
+   * text.
+   *
+   * <p>An {@code Instant} is written as a local time if a {@link Spelling#zone} was set before this
+   * call. Otherwise it is written as text with a UTC offset.
    */
   public Csv<T> excel(Locale locale) {
     Excel excel = new Excel(locale);

@@ -18,13 +18,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A preview of a file, together with the Java source of a record class that can read it. {@code
- * cairn file show} prints this preview for a person who is about to write a job.
+ * A preview of a file, together with the Java source of a record class that can read the file. The
+ * command {@code cairn file show} prints this preview for a person who is about to write a job.
  *
  * @param format the simple name of the class that reads the file, such as {@code Parquet}
- * @param rows the first rows, with one text for each column, or null where a value is missing
- * @param source the record class and the expression that creates its format. The rows were read
- *     with exactly these settings.
+ * @param rows the first rows. Each has one text for each column, or null where a value is missing.
+ * @param source the Java source of the record class, and of an expression that creates the format
+ *     for reading the file. The rows were read with exactly the settings in that expression.
  * @param notes sentences about anything that was skipped, cannot be read or is ambiguous
  */
 public record FileContent(
@@ -68,8 +68,8 @@ public record FileContent(
     if (magic.equals("PAR1")) {
       try {
         return of(name, GuessedFile.parquet(bytes, String.class), bytes.length(), rows);
-        // A binary column may not be valid text, so the file is read again with such columns as
-        // bytes. A damaged file fails again.
+        // Binary columns were read as text, and one of them may not be valid text. So the file is
+        // read again, with those columns as bytes. If the file is damaged, this fails too.
       } catch (IOException e) {
         return of(name, GuessedFile.parquet(bytes, byte[].class), bytes.length(), rows);
       }
@@ -98,9 +98,10 @@ public record FileContent(
   /**
    * Reads the first rows.
    *
-   * @param most the number of rows to return; a broken row among them is an error
-   * @param tried the number of rows to read; the first broken row beyond {@code most} is added to
-   *     the notes
+   * @param most the number of rows to return. If one of them cannot be parsed, this method throws
+   *     an exception.
+   * @param tried the number of rows to read, which may exceed {@code most}. If one of the extra
+   *     rows cannot be parsed, reading stops and a note is added.
    */
   private static List<List<@Nullable String>> rows(
       RecordFile<Row> file, long length, int most, int tried, List<String> notes)

@@ -20,16 +20,17 @@ import java.io.OutputStream;
 import java.util.Optional;
 
 /**
- * Reads and writes files with one JSON object per line. A file that is read may be compressed with
- * gzip or zstd.
+ * Reads and writes files with one JSON object per line. Each object corresponds to one Java record.
+ * Input files may be compressed with gzip or zstd.
  *
  * <p>Fields are matched to the record's components by name, ignoring case, spaces, dashes and
- * underscores. Other fields are skipped. A missing field is read as null. If its component is a
- * primitive or is {@link Required}, the record is broken instead.
+ * underscores. Other fields are skipped. A missing field is read as null. The exception is a field
+ * whose component is a primitive or is {@link Required}: if it is missing, the record is reported
+ * as broken.
  *
- * <p>To catch misspelled components, the reader checks the first objects of each file. It refuses
- * the file if those objects have none of the expected fields, or if they lack a field but have one
- * with nearly the same name. This class is immutable.
+ * <p>To catch misspelled component names, the reader checks the first objects of each file. It
+ * refuses the file if those objects have none of the expected fields. It also refuses the file if
+ * an expected field is missing and another field has nearly the same name. This class is immutable.
  *
  * @param <T> the record type
  */
@@ -53,7 +54,8 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
   }
 
   /**
-   * Returns a copy that uses the given spelling for values that are JSON strings, such as dates.
+   * Returns a copy that uses the given notation for dates and other values that the file holds as
+   * JSON strings.
    */
   public JsonLines<T> spelling(Spelling spelling) {
     return new JsonLines<>(mapping.spelling(spelling.rules()), mapper);

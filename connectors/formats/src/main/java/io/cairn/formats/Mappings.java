@@ -4,7 +4,10 @@ import io.cairn.formats.mapping.RecordMapping;
 import io.cairn.formats.mapping.ValueTypes;
 import java.lang.reflect.RecordComponent;
 
-/** Creates the record mappings of the public formats, which respect {@link Required}. */
+/**
+ * Creates the {@link RecordMapping}s that the public format classes use. These mappings respect the
+ * {@link Required} annotation.
+ */
 final class Mappings {
   private Mappings() {}
 

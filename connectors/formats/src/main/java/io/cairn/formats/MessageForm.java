@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 /**
- * Converts between one record and the bytes of one message, such as a Kafka message. An instance is
- * not thread-safe. Connectors therefore take a {@link Supplier} of forms, such as those from {@link
- * Messages}, and create one form for each thread.
+ * A message form converts between one record and the bytes of one message, such as a Kafka message.
+ * A form is not thread-safe. Connectors therefore take a {@link Supplier} of forms, such as those
+ * from {@link Messages}, and create one form for each thread.
  *
  * @param <T> the record type
  */
@@ -24,9 +24,9 @@ public interface MessageForm<T> {
   T read(byte[] bytes) throws Exception;
 
   /**
-   * Returns a variant of this form for sources, which must not block. Instead of waiting for a
-   * schema registry, its {@link #read} throws a {@link RegistryException#isTransient transient}
-   * exception at once. The caller then tries the same message again later.
+   * Returns a variant of this form that never blocks. Sources need such a variant. Instead of
+   * waiting for a schema registry, its {@link #read} throws a {@link RegistryException#isTransient
+   * transient} exception at once. The caller then tries the same message again later.
    */
   default MessageForm<T> nonBlocking() {
     return this;

@@ -14,9 +14,12 @@ import java.util.function.Supplier;
 import org.apache.avro.Schema;
 
 /**
- * Provides the {@linkplain MessageForm forms} of messages that hold one record each, such as Kafka
- * messages: JSON, Avro, text and raw bytes. All suppliers except those from {@link #of} know the
- * class of their records, so a job need not name a serializer for a source that uses them.
+ * Provides {@linkplain MessageForm message forms} for JSON, Avro, text and raw bytes. A form
+ * converts between one record and the bytes of one message, such as a Kafka message.
+ *
+ * <p>The methods return suppliers of forms. These suppliers know the class of their records, so a
+ * job need not name a serializer for a source that uses them. The exception is {@link #of}, whose
+ * supplier does not know the class.
  */
 public final class Messages {
 
@@ -29,17 +32,18 @@ public final class Messages {
   }
 
   /**
-   * Returns the form for JSON objects. Fields are matched to the record's components by name,
+   * Returns the form for JSON objects. Fields are matched to the Java record's components by name,
    * ignoring case, spaces, dashes and underscores. Other fields are skipped. A missing field is
-   * read as null. If its component is a primitive or is {@link Required}, the message is broken
-   * instead.
+   * read as null. The exception is a field whose component is a primitive or is {@link Required}:
+   * if it is missing, the message is reported as broken.
    */
   public static <T extends Record> Supplier<MessageForm<T>> json(Class<T> type) {
     return json(type, Spelling.standard());
   }
 
   /**
-   * Returns the form for JSON objects, with the given spelling for values that are JSON strings.
+   * Returns the form for JSON objects. It uses the given notation for dates and other values that
+   * the messages hold as JSON strings.
    */
   public static <T extends Record> Supplier<MessageForm<T>> json(Class<T> type, Spelling spelling) {
     RecordMapping<T> mapping = Mappings.of(type).spelling(spelling.rules());

@@ -17,7 +17,7 @@ import java.io.OutputStream;
 import java.util.Optional;
 
 /**
- * Reads and writes Parquet files.
+ * Reads and writes Parquet files. Each row corresponds to one Java record.
  *
  * <p>Columns are matched to the record's components by name, ignoring case, spaces, dashes and
  * underscores. Other columns are not read. A column may be missing from the file if its component
@@ -25,7 +25,7 @@ import java.util.Optional;
  * many tasks can read a file in parallel.
  *
  * <p>Written files have one column for each component, with a standard Parquet type. A row group
- * holds about 16 MiB, and stays in the agent's memory until it is full. This class is immutable.
+ * holds about 16 MiB, and stays in memory until it is full. This class is immutable.
  *
  * @param <T> the record type of a row
  */
@@ -50,7 +50,10 @@ public final class Parquet<T extends Record> implements FileFormat<T>, TypedInpu
     return new Parquet<>(mapping.columnName(component, columnName));
   }
 
-  /** Returns a copy that uses the given spelling for values that the file holds as text. */
+  /**
+   * Returns a copy that uses the given {@link Spelling} to parse numbers, dates and other values
+   * that the file holds as text.
+   */
   public Parquet<T> spelling(Spelling spelling) {
     return new Parquet<>(mapping.spelling(spelling.rules()));
   }

@@ -89,9 +89,10 @@ final class RegistryClient {
   }
 
   /**
-   * Parses a schema after fetching its references. Avro refuses a second definition of a name, so
-   * each reference must be parsed only once. For that purpose, {@code seen} holds the paths and the
-   * texts of the references so far.
+   * Fetches and parses the schemas that a schema refers to, and then parses the schema itself. Avro
+   * refuses a second definition of a name, so each referenced schema must be parsed only once. For
+   * that purpose, {@code seen} holds the request paths and the texts of the schemas that have been
+   * fetched so far.
    */
   private Schema parse(
       JsonNode answer, Schema.Parser parser, Set<String> seen, Consumer<RegistryException> waiting)
@@ -227,7 +228,8 @@ final class RegistryClient {
   }
 
   /**
-   * Returns the body of a successful response that has the expected field, and otherwise throws.
+   * Returns the body of a response. Throws an exception if the request has failed or the body lacks
+   * the expected field.
    */
   private JsonNode content(String path, HttpResponse<String> answer, String expected)
       throws IOException {
@@ -236,8 +238,9 @@ final class RegistryClient {
     if (status == OK && json.has(expected)) {
       return json;
     }
-    // Only the registry's own error code proves that a schema is missing. A wrong address also
-    // returns status 404, and trusting that status would skip every message as broken.
+    // Only the registry's own error code proves that a schema is missing. Status 404 does not,
+    // because a wrong address returns it too. If that status were trusted, a wrong address would
+    // make every message look like a bad record.
     if (json.path("error_code").asInt() == SCHEMA_NOT_FOUND && path.startsWith(BY_ID)) {
       throw new UnusableSchemaException(name + " has no schema with this id");
     }

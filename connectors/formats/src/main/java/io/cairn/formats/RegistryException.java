@@ -22,7 +22,7 @@ public final class RegistryException extends IOException {
     return new RegistryException(message, cause, true);
   }
 
-  /** Returns an exception for an error that a person has to fix. The message says how. */
+  /** Returns an exception for an error that a person has to fix. The exception's text says how. */
   static RegistryException permanentError(String message, @Nullable Throwable cause) {
     return new RegistryException(message, cause, false);
   }

@@ -26,8 +26,8 @@ final class RegistryMessage<T extends Record> implements MessageForm<T> {
   private final Map<Integer, AvroMessage<T>> readers = new HashMap<>();
 
   /**
-   * The schemas that do not fit the record, by id, each with the reason. The result can be cached,
-   * because a registered schema never changes.
+   * The ids of the schemas that do not fit the job's Java record, each with the reason. This result
+   * can be cached, because a registered schema never changes.
    */
   private final Map<Integer, String> unfit = new HashMap<>();
 

@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes readers treat a missing or null value as a broken record. Without this annotation, such a
- * value is read as null, unless its component is a primitive.
+ * Declares that a component of a Java record must have a value. If the value is missing or null in
+ * the input, the record is reported as broken. Without this annotation, the component is set to
+ * null, unless it is a primitive.
  *
  * <pre>
  * &#64;Required record Order(String id, BigDecimal amount, Optional&lt;String&gt; note) {}
@@ -17,10 +18,11 @@ import java.lang.annotation.Target;
  *
  * <p>On a record class, the annotation applies to every component that is not an {@code Optional}.
  * On a component, it applies to that component only. It does not apply to the elements of a list or
- * a map, and a nested record class needs an annotation of its own. An empty string is a value.
+ * a map, and a nested record class needs an annotation of its own. An empty string counts as a
+ * value.
  *
- * <p>All file formats, all message forms of records and the sources of Kafka Connect respect the
- * annotation. It has no effect on writing.
+ * <p>The annotation is respected wherever Cairn reads Java records from files, from messages or
+ * from Kafka Connect sources. It has no effect on writing.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

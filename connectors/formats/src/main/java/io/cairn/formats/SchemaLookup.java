@@ -7,8 +7,9 @@ import java.util.concurrent.FutureTask;
 import org.apache.avro.Schema;
 
 /**
- * Fetches one schema on a background thread, for a reader that must not block. The thread ends at
- * the latest when the client stops retrying. Only one thread may call the methods of an instance.
+ * Fetches one schema from a schema registry on a background thread, so that the caller does not
+ * block. The thread ends when the {@link RegistryClient} has an answer or gives up retrying. Only
+ * one thread may call the methods of an instance.
  */
 final class SchemaLookup {
   private final int id;

@@ -9,12 +9,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Provides the forms of Avro messages whose schemas are stored in a schema registry. It works with
- * any registry that has Confluent's REST API, such as Karapace, Apicurio or Redpanda. Each message
- * begins with a zero byte and the 4-byte id of its schema. This class is immutable.
+ * Provides {@link MessageForm}s, which convert between records and bytes, for Avro messages whose
+ * schemas are stored in a schema registry. It works with any registry that has Confluent's REST
+ * API, such as Karapace, Apicurio or Redpanda. Each message begins with a zero byte and the 4-byte
+ * id of its schema. This class is immutable.
  */
 public final class SchemaRegistry {
-  /** How long a blocking call retries its request. A source starts a new lookup after this time. */
+  /**
+   * How long a request is retried after transient errors. After this time, a blocking call fails. A
+   * source does not block, and starts a new request in the background instead.
+   */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(20);
 
   private final URI address;
@@ -62,8 +66,8 @@ public final class SchemaRegistry {
   }
 
   /**
-   * Returns a form that reads Avro messages, each with the schema that it names. The form cannot
-   * write.
+   * Returns a form that reads Avro messages. Each message is read with the schema whose id it
+   * contains. The form cannot write.
    */
   public <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type) {
     return avro(type, "");

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Supplies message forms and knows the class of their records, so that a job need not name the
- * class.
+ * Supplies {@link MessageForm}s, and knows the class of the records that they read. A job that uses
+ * this supplier therefore need not name that class.
  */
 record TypedForms<T>(Class<T> type, Supplier<MessageForm<T>> forms)
     implements Supplier<MessageForm<T>>, TypedInput<T> {

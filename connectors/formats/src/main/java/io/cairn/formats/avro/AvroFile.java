@@ -20,11 +20,11 @@ import org.apache.avro.io.DecoderFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Avro file that is open for reading. Its records are stored in blocks, and a sync marker
- * precedes each block. All records of a block have the position of that marker, and differ in their
- * index within the block.
+ * An Avro file that is open for reading. Its records are stored in Avro blocks, and a sync marker
+ * precedes each block. A record is addressed by a position and an index: the byte position of its
+ * block's sync marker, and the record's index within the block.
  *
- * @param decoder reads the component values of one record
+ * @param decoder reads the field values of one record
  * @param begin the position of the first sync marker, which ends the header
  */
 public record AvroFile<T extends Record>(

@@ -18,9 +18,13 @@ import org.apache.avro.io.Decoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds readers that decode Avro data into the raw values that {@link ValueType} expects. Fields
- * that the record does not need are skipped. This class is not thread-safe, but the readers that it
- * returns are.
+ * Builds readers that decode Avro data for a job's Java record class. Each field of an Avro record
+ * is matched by name to a component of the Java record. Fields without a matching component are
+ * skipped.
+ *
+ * <p>The readers return plain Java objects, such as a {@code Long} or a {@code List}, which a
+ * {@link ValueType} later converts to the component's declared type. This class is not thread-safe,
+ * but the readers that it returns are.
  */
 public final class AvroInput {
 
@@ -29,7 +33,10 @@ public final class AvroInput {
     @Nullable Object read(Decoder in) throws IOException;
   }
 
-  /** The placeholder for a value of the wrong shape, such as a record where a list is expected. */
+  /**
+   * The placeholder for a value of the wrong shape, such as an Avro record where a list is
+   * expected.
+   */
   private static final Object[] OTHER = {};
 
   private record Pair(Schema schema, RecordType type) {}
@@ -44,16 +51,18 @@ public final class AvroInput {
   /**
    * Creates a builder of readers.
    *
-   * @param columnNames the field names of those top-level components that the job has renamed
+   * @param columnNames the Avro field names that the job has set explicitly, by component name.
+   *     They apply only to the outermost Java record.
    */
   public AvroInput(Map<String, String> columnNames) {
     this.columnNames = columnNames;
   }
 
   /**
-   * Returns a reader for records that were written with the given schema.
+   * Returns a reader for Avro records that were written with the given schema.
    *
-   * @throws UnfitValueException if the schema has no field for a component that needs one
+   * @throws UnfitValueException if the schema has no field for a component of the Java record, and
+   *     that component is not optional
    */
   public Value record(Schema schema, RecordType type) {
     return record(schema, type, columnNames);
@@ -113,8 +122,8 @@ public final class AvroInput {
     private final int size;
 
     /**
-     * For each field of the file, the index of its component, or a negative number if it is
-     * skipped.
+     * For each Avro field, the index of the matching component of the Java record. The index is
+     * negative if the field is skipped.
      */
     private final int[] components;
 
@@ -162,8 +171,8 @@ public final class AvroInput {
   }
 
   /**
-   * Returns a reader for one map entry. Avro stores a map whose keys are not strings as a list of
-   * records, each with a key and a value.
+   * Returns a reader for one map entry. Avro's own maps allow only strings as keys. A map with
+   * other keys is stored as a list of Avro records, each with a key and a value.
    */
   private Value entry(Schema schema, MapType map) {
     ColumnNames names =

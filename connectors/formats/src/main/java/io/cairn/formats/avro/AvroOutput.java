@@ -32,9 +32,9 @@ import org.apache.avro.io.Encoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives an Avro schema from a record class and builds the writer for it. The schema has one field
- * for each component, in the same order, with a standard Avro type. This class is not thread-safe,
- * but the writers that it returns are.
+ * Derives an Avro schema from a Java record class, and builds a writer for records of that class.
+ * The schema has one field for each component of the Java record, in the same order. Each field has
+ * a standard Avro type. This class is not thread-safe, but the writers that it returns are.
  */
 public final class AvroOutput {
 
@@ -88,8 +88,8 @@ public final class AvroOutput {
   }
 
   /**
-   * Returns a column that also accepts null, which Avro expresses as a union with null as its first
-   * branch. A primitive gets a plain column.
+   * Returns a column that also accepts null. In Avro, that is a union whose first branch is null. A
+   * Java primitive cannot be null, so its column gets no union.
    */
   private Column nullable(String name, ValueType type) {
     if (type instanceof OptionalType optional) {
@@ -158,8 +158,8 @@ public final class AvroOutput {
   }
 
   /**
-   * Returns the namespace of a record. It includes the enclosing class, so that two nested records
-   * with the same simple name do not collide.
+   * Returns the Avro namespace for a Java record class. The namespace includes the enclosing class,
+   * so that two nested classes with the same simple name do not collide.
    */
   private static String namespace(Class<?> type) {
     Class<?> around = type.getEnclosingClass();

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** Decodes scalar Avro values according to their logical type, such as a date or a decimal. */
 public final class AvroScalars {
 
-  /** The schema property in which release 0.2.0 recorded the Java class of a plain number. */
+  /**
+   * The name of a schema property in files that were written by Cairn 0.2.0. That release stored
+   * values such as times as plain numbers, and put their Java class in this property.
+   */
   public static final String JAVA_CLASS = "java-class";
 
   private AvroScalars() {}
@@ -70,8 +73,9 @@ public final class AvroScalars {
   }
 
   /**
-   * Converts a number to its logical type. A number that is out of range is returned unchanged, so
-   * that the record mapping can report it with the name of its component.
+   * Converts a number to its logical type. A number that is out of range is returned unchanged. It
+   * is then rejected when the job's Java record is built, where the error can name the affected
+   * component.
    */
   private static Object converted(LongFunction<Object> meaning, long number) {
     try {
@@ -90,7 +94,8 @@ public final class AvroScalars {
   /**
    * Returns the conversion from a stored number to the value that it represents.
    *
-   * @param type the name of an Avro logical type, or a class name that release 0.2.0 recorded
+   * @param type the name of an Avro logical type, or the class name from the property {@link
+   *     #JAVA_CLASS}
    */
   public static LongFunction<Object> conversion(String type) {
     return switch (type) {

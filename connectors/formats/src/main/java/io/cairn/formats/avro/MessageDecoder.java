@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An Avro binary decoder for one message at a time. It refuses any value whose declared length
- * exceeds the size of the message. Avro's own decoder allocates the declared length before it
- * reads. Five corrupt bytes could make that decoder allocate 2 GiB, and fail the task with an
- * {@code OutOfMemoryError} that no bad-record policy can skip.
+ * exceeds the size of the message. Avro's own decoder lacks this check, and allocates the declared
+ * length before it reads. Five corrupt bytes could make that decoder allocate 2 GiB. The task would
+ * then fail with an {@code OutOfMemoryError}, even if the job is set to skip bad records.
  */
 public final class MessageDecoder extends Decoder {
   private BinaryDecoder in = DecoderFactory.get().binaryDecoder(new byte[0], null);

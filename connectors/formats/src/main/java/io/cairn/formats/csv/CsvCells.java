@@ -78,7 +78,8 @@ public record CsvCells(List<String> texts, BitSet quoted) {
     private int lastEscaped;
 
     /**
-     * Whether the cell has an escaped character, which marks it as text even if it looks like null.
+     * Whether the cell has an escaped character. Such a cell is read as text, even if it matches a
+     * text that stands for null.
      */
     private boolean literal;
 

@@ -20,11 +20,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CSV file that is open for reading, and whose columns have been matched to a record's
- * components.
+ * A CSV file that is open for reading. Its columns have been matched to the components of the job's
+ * Java record.
  *
  * @param excel whether strings may be wrapped in formulas, as {@link Excel#guarded} writes them
- * @param nested parses cells that hold a list, a map or a record as JSON
+ * @param nested parses the JSON in cells that hold a list, a map or a nested record
  */
 public record CsvFile<T extends Record>(
     BlobInput bytes,
@@ -101,7 +101,10 @@ public record CsvFile<T extends Record>(
     return mapping.make(values, layout.columnNames());
   }
 
-  /** Returns whether a row may end before this column. Spreadsheets omit trailing empty cells. */
+  /**
+   * Returns whether a row may end before a column of this type. Short rows are allowed because
+   * spreadsheets omit trailing empty cells.
+   */
   private static boolean mayBeEmpty(ValueType type) {
     return !(type instanceof ScalarType scalar && scalar.type().isPrimitive());
   }
@@ -128,8 +131,8 @@ public record CsvFile<T extends Record>(
     }
     if (cell.isEmpty()) {
       SpellingRules spelling = mapping.spelling();
-      // If the job has set its own null markers, an empty cell is null only if the empty string is
-      // one of those markers.
+      // Null markers are the texts that stand for null, such as "NA". If the job has set its own
+      // markers, an empty cell is null only if the empty string is one of them.
       boolean marked = !spelling.nullMarker().isEmpty() && !spelling.isEmptyCellNull();
       boolean none = quoted ? !marksNull && optional : marksNull || optional;
       return none && !marked ? null : cell;

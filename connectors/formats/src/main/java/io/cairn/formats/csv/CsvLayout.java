@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes which column of a CSV file holds which component of a record.
+ * Describes which column of a CSV file holds which component of the job's Java record.
  *
  * @param begin the byte offset of the first row after the header
  * @param width the number of columns
@@ -101,8 +101,9 @@ public record CsvLayout(
   }
 
   /**
-   * Returns the row that contains the most column names of the record. For a file without a header,
-   * returns the first non-empty row. Returns null if there is no such row.
+   * Returns the best candidate for the header, which is the row that contains the largest number of
+   * expected column names. For a file without a header, returns the first non-empty row. Returns
+   * null if there is no such row.
    */
   private static @Nullable Row best(Head head, Syntax syntax) throws IOException {
     List<String> wanted = head.mapping.fileNames();

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Writes a CSV file in UTF-8. A list, a map or a nested record is written to its cell as JSON.
  *
  * <p>An empty string is written as a pair of quotes, and null as an empty cell. Files from other
- * programs do not make this distinction, so Cairn's reader must be able to recognize the files that
- * do. The writer marks them by quoting the first column name of the header. Other programs ignore
- * those quotes.
+ * programs do not make this distinction, so Cairn's reader needs to know whether a file makes it.
+ * This writer signals the distinction by quoting the first column name of the header. Other
+ * programs ignore those quotes.
  */
 public final class CsvOutput<T extends Record> implements RecordWriter<T> {
   private static final String ROW_END = "\r\n";
@@ -183,8 +183,8 @@ public final class CsvOutput<T extends Record> implements RecordWriter<T> {
   /**
    * Appends a text, with a backslash before each character that would be misread.
    *
-   * @param literal whether the whole text could be mistaken for a null marker. If so, one ordinary
-   *     character is escaped too, which marks the cell as text.
+   * @param literal whether the text could be mistaken for a missing value, such as "NA". If so, one
+   *     ordinary character is escaped too, which tells the reader that the cell is text.
    */
   private void escape(String text, boolean literal) {
     boolean needed = literal;

@@ -76,9 +76,9 @@ public final class Excel {
   }
 
   /**
-   * Returns Excel's spelling of dates, booleans and numbers in this locale.
+   * Returns the rules by which Excel writes dates, booleans and numbers in this locale.
    *
-   * @param given the spelling that supplies the time zone and the null markers
+   * @param given the rules from which the time zone and the texts for null are taken
    */
   public SpellingRules spelling(SpellingRules given) {
     String day =

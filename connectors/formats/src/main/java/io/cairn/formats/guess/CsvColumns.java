@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The guessed columns of a CSV file for which no record class exists yet.
+ * The guessed columns of a CSV file for which no Java record class has been written yet. The guess
+ * includes a spelling, which is the notation that the file uses for numbers and dates.
  *
  * @param type a record type with one component for each column
- * @param spelling the spelling that lets the largest number of columns be read as a type other than
- *     text
+ * @param spelling the spelling under which the most columns have a type other than text
  * @param notes sentences for the user about columns that were skipped or are ambiguous
  */
 record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
@@ -79,7 +79,10 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
     return new CsvColumns(Row.type(types), setting, notes);
   }
 
-  /** Returns the columns that a record can refer to. Columns with duplicate names are skipped. */
+  /**
+   * Returns the columns that a Java record can refer to by name. Columns with duplicate names are
+   * skipped.
+   */
   private static List<Column> columns(CsvSample sample, List<String> notes) {
     List<String> columnNames = sample.first().cells();
     List<CsvSample.Line> data = sample.data();
@@ -110,8 +113,8 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
   }
 
   /**
-   * Returns whether some number has a point that cannot be a thousands separator. In that case,
-   * points are decimal points in the whole file.
+   * Returns whether some number contains a dot that cannot be a thousands separator. In that case,
+   * all dots in the file's numbers are taken to be decimal points.
    */
   private static boolean areDecimalsClear(List<Column> columns) {
     return columns.stream()
@@ -159,7 +162,10 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
     return Optional.empty();
   }
 
-  /** Returns the best spelling of numbers, or the standard one if the commas are ambiguous. */
+  /**
+   * Returns the best spelling for numbers. If the commas could equally be decimal commas or
+   * thousands separators, returns the standard spelling.
+   */
   private static Setting numbers(List<Column> columns) {
     boolean clear =
         typed(columns, Setting.DECIMAL_COMMA) != typed(columns, Setting.THOUSANDS_COMMA);

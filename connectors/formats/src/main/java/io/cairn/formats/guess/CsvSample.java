@@ -22,10 +22,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The first rows of a CSV file for which no record class exists yet, with a guess at its separator
- * and its header. The rows are split by the same code that jobs use. A job recognizes the header by
- * the component names of its record. Without a record, the header is taken to be the first row that
- * is as wide as the table and does not look like data.
+ * The first rows of a CSV file, with a guess at the file's separator and header. It is used to
+ * preview a file for which no Java record class has been written yet. The rows are split by the
+ * same code that jobs use.
+ *
+ * <p>A job finds the header by looking for the component names of its record class. No such names
+ * are available here. So the header is taken to be the first row that is as wide as the table and
+ * does not look like data.
  *
  * @param rows the non-empty rows
  * @param header the index of the header in {@code rows}, or {@link #NONE} if there is no header
@@ -37,8 +40,8 @@ public record CsvSample(char separator, List<Line> rows, int header) {
   private static final int NONE = -1;
 
   /**
-   * Sampling with a separator stops after this many broken rows, because that separator is probably
-   * the wrong one.
+   * The file is sampled once for each possible separator. Sampling stops after this many unparsable
+   * rows, because the separator is then probably the wrong one.
    */
   private static final int MAX_BROKEN = 20;
 
@@ -78,7 +81,7 @@ public record CsvSample(char separator, List<Line> rows, int header) {
         throw new IOException(one.getMessage(), one);
       }
     }
-    // On a tie, the first separator wins, as it does in the reader.
+    // On a tie, the first separator wins, as it does when a job reads the file.
     return samples.stream()
         .max(
             Comparator.comparingInt(CsvSample::rank)
@@ -151,9 +154,9 @@ public record CsvSample(char separator, List<Line> rows, int header) {
             rows.add(row);
           }
         } catch (BrokenRecordException e) {
-          // An encoding error in the first rows fails the whole file, but a later one only breaks
-          // its own row. The caller recognizes encoding errors by their cause, so the cause of a
-          // later error is dropped.
+          // An encoding error in the first rows makes the whole file unreadable, but a later one
+          // affects only its own row. The caller recognizes an encoding error by the exception's
+          // cause. So for a later row, the exception is copied without its cause.
           boolean early = rows.size() < CsvLayout.ROWS_BEFORE_HEADER;
           broken.add(early ? e : new BrokenRecordException(String.valueOf(e.getMessage())));
         }
@@ -183,16 +186,16 @@ public record CsvSample(char separator, List<Line> rows, int header) {
   }
 
   /**
-   * Returns whether a row has two columns and the first has no name, as when pandas writes an
-   * index.
+   * Returns whether the table has two columns and this row's first cell is empty. Pandas writes
+   * such a header, because its index column has no name.
    */
   private static boolean isIndexed(Line row, int width) {
     return width == 2 && row.cell(0).isEmpty();
   }
 
   /**
-   * Returns the width of the table. It takes the rows with the most common number of cells, and
-   * returns the highest {@link Line#filled} count among them.
+   * Returns the width of the table. Only the rows with the most common number of cells are
+   * considered. The result is the highest {@link Line#filled} count among those rows.
    */
   private static int widthOf(List<Line> rows) {
     Map<Integer, List<Line>> byLength =
@@ -222,8 +225,9 @@ public record CsvSample(char separator, List<Line> rows, int header) {
   }
 
   /**
-   * Returns whether a row looks like a header. That is the case if it has text above a column of
-   * numbers or times, and holds no number or time itself, except years.
+   * Returns whether a row looks like a header, which requires two things. At least one of its cells
+   * must be text above a column of numbers or times. And none of its cells may be a number or a
+   * time, except for years.
    */
   private static boolean namesValues(List<Line> rows, int index) {
     Line row = rows.get(index);
@@ -246,7 +250,7 @@ public record CsvSample(char separator, List<Line> rows, int header) {
     return found;
   }
 
-  /** Returns whether a cell is a number, a time or a UUID, in any spelling. */
+  /** Returns whether a cell is a number, a time or a UUID, in any notation. */
   private static boolean isValue(String cell) {
     if (cell.matches("[-+]?\\d[\\d.,:/ -]*")) {
       return true;

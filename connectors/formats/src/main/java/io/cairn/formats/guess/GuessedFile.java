@@ -27,10 +27,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that has been opened with a record type and settings that were guessed from its content.
+ * A file that has been opened for a preview. Its columns and its format settings were guessed from
+ * its content.
  *
  * @param format the simple name of the public class that reads such files, such as {@code Csv}
- * @param settings the Java calls that give that class the guessed settings
+ * @param settings Java source code: the method calls that configure that class with the guessed
+ *     settings
  * @param notes sentences for the user about anything that was skipped or is ambiguous
  */
 public record GuessedFile(
@@ -166,7 +168,10 @@ public record GuessedFile(
         notes);
   }
 
-  /** Returns whether the reader detects the same separator as the sample without being given it. */
+  /**
+   * Returns whether a job's CSV reader would detect the sample's separator by itself, so that no
+   * explicit setting is needed.
+   */
   private static boolean findsSeparator(
       RecordMapping<Row> mapping, CsvStyle style, BlobInput bytes, CsvSample sample) {
     try {
@@ -176,7 +181,8 @@ public record GuessedFile(
               .separator()
           == sample.separator();
     } catch (IOException e) {
-      // If the file also fails to open with the separator, the caller reports that failure.
+      // The caller now sets the separator explicitly. If the file still fails to open, the caller
+      // reports that failure.
       return false;
     }
   }

@@ -36,17 +36,17 @@ public final class JavaSource {
   private final Map<RecordType, String> names = new LinkedHashMap<>();
 
   /**
-   * The {@code columnName} calls for columns whose names cannot be turned into matching component
-   * names.
+   * The generated calls of the format's {@code columnName} method. Such a call is needed for each
+   * column whose name cannot be turned into a matching Java identifier.
    */
   private final StringBuilder columnNameCalls = new StringBuilder();
 
   /**
    * Returns the source of all record classes, followed by the expression that creates the format.
    *
-   * @param file the name of the file, after which the outermost record is named
+   * @param file the name of the file. The outermost record class is named after it.
    * @param format the simple name of the format class, such as {@code Csv}
-   * @param settings the method calls to append to that expression
+   * @param settings the method calls to append to the expression that creates the format
    */
   public static String of(String file, RecordType type, String format, String settings) {
     JavaSource source = new JavaSource();

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Derives a record type from a Parquet schema, choosing Java types that can hold every value of
  * each column.
  *
- * @param legacy the classes that release 0.2.0 recorded in the file, if it wrote the file
+ * @param legacy the Java classes of the columns, as listed in the file's metadata. Only files that
+ *     Cairn 0.2.0 wrote have this list.
  * @param unmarked the class for binary columns without a logical type. Older programs store text in
  *     such columns.
  */

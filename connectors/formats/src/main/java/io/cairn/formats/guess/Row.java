@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A generic record for previewing a file that has no record class. This class is immutable. */
+/**
+ * A row of untyped values. It takes the place of a job's Java record class when a file is
+ * previewed. This class is immutable.
+ */
 public record Row(List<@Nullable Object> values) {
   private static final MethodHandle OF;
   private static final MethodHandle NO_GETTER =
@@ -43,8 +46,8 @@ public record Row(List<@Nullable Object> values) {
   }
 
   /**
-   * Sets the columns of a type that already exists, so that the columns can refer to the type
-   * itself.
+   * Sets the columns of a type that already exists. Creating the type first allows it to be
+   * recursive, because its columns can then refer to it.
    */
   static void complete(RecordType type, Map<String, ValueType> columns) {
     List<RecordType.Component> components = new ArrayList<>();

@@ -62,8 +62,8 @@ final class TextColumn {
       return;
     }
     seen = true;
-    // Digits with a leading zero are a code, such as a postal code or an article number, and not a
-    // number.
+    // A value with a leading zero is not treated as a number. It is probably an identifier, such as
+    // a postal code.
     boolean coded = text.length() > 1 && text.startsWith("0") && Character.isDigit(text.charAt(1));
     fitting.removeIf(
         type -> (coded && Number.class.isAssignableFrom(type.type())) || !fits(text, type));

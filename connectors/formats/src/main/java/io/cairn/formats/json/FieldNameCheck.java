@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks the first objects of a JSON Lines file for signs that a component name is misspelled. A
- * missing field alone is not an error, because many writers omit null values. The check fails if
- * none of the components matches a field. It also fails if a component's field is missing and an
- * unused field has nearly the same name.
+ * Detects misspelled component names in a job's Java record, by comparing them with the fields of
+ * the first objects in a JSON Lines file. A missing field alone is not an error, because many
+ * writers omit null values. The check fails if none of the components matches a field. It also
+ * fails if a component has no field, while an unused field has nearly the component's name.
  */
 record FieldNameCheck(RecordMapping<?> mapping, ObjectMapper mapper) {
 
@@ -26,7 +26,10 @@ record FieldNameCheck(RecordMapping<?> mapping, ObjectMapper mapper) {
 
   private static final int SHOWN_NAMES = 12;
 
-  /** Two names count as nearly equal if they differ by at most one edit per this many letters. */
+  /**
+   * Two names count as nearly equal if their edit distance is at most the length of the shorter
+   * name divided by this number.
+   */
   private static final int LETTERS_PER_EDIT = 4;
 
   /**

@@ -12,9 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads selected components of a record from a JSON object that does not hold the whole record,
- * such as the key of a deleted row. Names and values are interpreted as in {@code Messages.json}.
- * {@code cairn-connect} uses this class. It is not thread-safe.
+ * Reads selected components of a Java record from a JSON object. The object need not have all of
+ * the record's fields. For example, it may hold only the key of a deleted row. Names and values are
+ * interpreted as in {@code Messages.json}. The module {@code cairn-connect} uses this class. This
+ * class is not thread-safe.
  */
 public final class JsonComponents {
   private final RecordType record;

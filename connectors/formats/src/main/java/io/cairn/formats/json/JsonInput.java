@@ -25,11 +25,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses JSON into the raw values that {@link ValueType} expects. This class is not thread-safe.
+ * Parses JSON into raw values. A raw value is a plain Java object, such as a {@code Long}, a {@code
+ * String} or a {@code List}, which a {@link ValueType} later converts to the type that the job has
+ * declared. This class is not thread-safe.
  */
 public final class JsonInput {
 
-  /** The placeholder for an object where a value of another shape is expected. */
+  /**
+   * The placeholder that is returned when the JSON has an object, but the declared type needs
+   * something else.
+   */
   private static final Object[] OTHER = {};
 
   private final ObjectMapper mapper;
@@ -40,8 +45,9 @@ public final class JsonInput {
    * Creates a parser.
    *
    * @param mapper reads the values whose type only Jackson supports
-   * @param marks the spelling that will convert the raw values. A JSON string that equals one of
-   *     its null markers is still read as text.
+   * @param marks the rules by which the raw values will be converted. They may define null markers,
+   *     which are texts such as "NA" that stand for null. This parser ensures that a JSON string is
+   *     never taken for such a marker.
    */
   public JsonInput(ObjectMapper mapper, SpellingRules marks) {
     this.mapper = mapper;
@@ -49,8 +55,8 @@ public final class JsonInput {
   }
 
   /**
-   * Returns the field names of a record type. The given names are used on the first call for that
-   * type, and are ignored on later calls.
+   * Returns the mapping from JSON field names to the components of a Java record type. The given
+   * names are used on the first call for that type, and are ignored on later calls.
    */
   JsonNames names(RecordType record, List<String> columnNames) {
     return names.computeIfAbsent(record, unused -> new JsonNames(columnNames));
@@ -61,7 +67,10 @@ public final class JsonInput {
     JsonParser open(JsonFactory factory) throws IOException;
   }
 
-  /** Parses one JSON value. Anything that follows the value makes the record broken. */
+  /**
+   * Parses one JSON value. If more text follows the value, this method throws a {@link
+   * BrokenRecordException}.
+   */
   public @Nullable Object parse(Opening text, ValueType type) throws BrokenRecordException {
     try (JsonParser in = text.open(mapper.getFactory())) {
       in.nextToken();

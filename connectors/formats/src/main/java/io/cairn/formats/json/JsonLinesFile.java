@@ -15,12 +15,15 @@ import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A file with one JSON object per line that is open for reading. */
+/** A JSON Lines file that is open for reading. Each line holds one JSON object. */
 public record JsonLinesFile<T extends Record>(
     BlobInput bytes, TextEncoding form, RecordMapping<T> mapping, JsonInput input)
     implements RecordFile<T> {
 
-  /** Opens an uncompressed file, and checks its first objects for misspelled components. */
+  /**
+   * Opens an uncompressed file. The field names of its first objects are compared with the
+   * components of the Java record, to detect a misspelled component name.
+   */
   public static <T extends Record> JsonLinesFile<T> open(
       BlobInput bytes, RecordMapping<T> mapping, JsonMapper mapper) throws IOException {
     TextEncoding form = TextEncoding.of(bytes, null);

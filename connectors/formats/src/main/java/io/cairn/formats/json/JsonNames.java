@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the field names of JSON objects to the components of a record, and caches the results. This
- * class is not thread-safe.
+ * Maps the field names of JSON objects to the components of a Java record, and caches the results.
+ * Names need not match exactly: case and punctuation are ignored. This class is not thread-safe.
  */
 final class JsonNames {
 
@@ -23,7 +23,7 @@ final class JsonNames {
   private final ColumnNames components;
   private final Map<String, Integer> known = new HashMap<>();
 
-  /** Creates the mapping from the expected field name of each component. */
+  /** Creates the mapping. The list holds the expected field name of each component. */
   JsonNames(List<String> columnNames) {
     this.columnNames = columnNames;
     this.components = new ColumnNames(columnNames);
@@ -43,8 +43,9 @@ final class JsonNames {
   }
 
   /**
-   * Returns whether a field should be read into its component. An exact match wins: if an object
-   * has both {@code id} and {@code _id}, then {@code id} is read.
+   * Returns whether a field should be read into the component that it matches. Several fields may
+   * match one component, and an exact match then wins. For example, if an object has both {@code
+   * id} and {@code _id}, then {@code id} is read.
    *
    * @param taken the field that was chosen for each component so far; this method updates it
    * @throws UnfitValueException if two fields match equally well

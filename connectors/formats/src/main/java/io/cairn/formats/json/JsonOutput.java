@@ -26,8 +26,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records and their values as JSON. Values whose type only Jackson supports are written by
- * the mapper of the generator. This class is not thread-safe.
+ * Writes Java records and their values as JSON. If Cairn does not know the type of a value, the
+ * Jackson mapper that created the {@code JsonGenerator} writes that value. This class is not
+ * thread-safe.
  */
 public final class JsonOutput {
   private final SpellingRules spelling;
@@ -35,7 +36,7 @@ public final class JsonOutput {
   /** The field names of each record type, encoded once and reused for every record. */
   private final Map<RecordType, SerializableString[]> names = new HashMap<>();
 
-  /** Creates a writer that formats dates and times with the given spelling. */
+  /** Creates a writer that formats dates and times by the given rules. */
   public JsonOutput(SpellingRules spelling) {
     this.spelling = spelling;
   }

@@ -16,9 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes nested maps and collections as JSON. {@code cairn-connect} uses this class because it
- * cannot call Jackson itself: the agent shares the formats with a job, but not their libraries.
- * This class is thread-safe.
+ * Writes nested maps and collections as JSON. The module {@code cairn-connect} uses this class
+ * because it cannot call Jackson itself. That module runs inside a job's jar, where Cairn's format
+ * classes are visible but the libraries behind them are not. This class is thread-safe.
  */
 public final class JsonTree {
   private static final JsonFactory FACTORY =
@@ -31,8 +31,8 @@ public final class JsonTree {
 
   /**
    * Escapes every control character by its hexadecimal code, instead of using short forms such as
-   * {@code \n}. A key's JSON text decides which instance of a sink gets a record, so the escaping
-   * must not change between releases.
+   * {@code \n}. The escaping must not change between releases, because sinks route each record to
+   * an instance by the JSON text of the record's key.
    */
   private static final class HexEscapes extends CharacterEscapes {
     private static final long serialVersionUID = 1L;

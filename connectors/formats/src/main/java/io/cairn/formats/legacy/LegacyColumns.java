@@ -35,9 +35,9 @@ public record LegacyColumns<T extends Record>(LegacySchema type, String extensio
   public static final int VERSION = 1;
 
   /**
-   * Returns the format that writes the given version. That is the legacy format if the version is
-   * at most {@link #VERSION} and release 0.2.0 supports all types of the record. Otherwise the
-   * result is the current format, {@code present}.
+   * Chooses the format that writes files of the given version. The legacy format is returned if the
+   * version is at most {@link #VERSION} and release 0.2.0 supports all types in the record class.
+   * Otherwise {@code present}, the current format, is returned.
    */
   public static <T extends Record> WriteFormat<T> orCurrent(
       int version, Class<T> type, WriteFormat<T> present) {

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Finds the column of a file that belongs to a record component, in the same way for all formats.
- * An exact match wins. Otherwise case, spaces and punctuation are ignored, so {@code delayMinutes}
- * matches {@code delay_minutes} and {@code Delay Minutes}. This class is immutable.
+ * Matches the columns of a file to the components of a Java record by name, in the same way for all
+ * formats. An exact match wins. Otherwise case, spaces and punctuation are ignored, so {@code
+ * delayMinutes} matches {@code delay_minutes} and {@code Delay Minutes}. This class is immutable.
  */
 public final class ColumnNames {
 
@@ -57,7 +57,7 @@ public final class ColumnNames {
    * Returns the index of the column for each component of a record. The index is {@link #NONE} for
    * an optional component that has no column.
    *
-   * @param columnNames the column names of those components that the job has renamed
+   * @param columnNames the column names that the job has set explicitly, by component name
    * @throws UnfitValueException if a column is missing or ambiguous
    */
   public int[] placesOf(RecordType record, Map<String, String> columnNames) {

@@ -55,8 +55,9 @@ public record DecimalForm(int precision, int scale) {
   }
 
   /**
-   * Returns the number that a column stores as the given unscaled value. Trailing zeros are kept,
-   * except in a column with the default precision and scale, where they are only padding.
+   * Returns the number that an unscaled value from a column represents. Trailing zeros are normally
+   * kept. They are removed if the column has the default precision and scale, because they are then
+   * only padding.
    */
   public static BigDecimal number(BigInteger unscaled, int precision, int scale) {
     if (precision != ANY.precision || scale != ANY.scale) {

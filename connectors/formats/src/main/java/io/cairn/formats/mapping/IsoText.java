@@ -8,8 +8,9 @@ import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses and formats the common forms of ISO 8601 dates and times. It exists for speed: with Java's
- * general {@code DateTimeFormatter}, dates and times took most of the CPU time for a row.
+ * Parses and formats the common forms of ISO 8601 dates and times. This class exists for speed.
+ * When Java's general {@code DateTimeFormatter} was used, most of the CPU time for each row of a
+ * file went into dates and times.
  */
 final class IsoText {
   private static final int DAY_LENGTH = 10;

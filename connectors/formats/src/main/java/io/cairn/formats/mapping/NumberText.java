@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The notations of numbers in text. Every notation also accepts spaces and apostrophes between
- * groups of three digits, because they are never ambiguous.
+ * The notations of numbers in text. Every notation also accepts spaces and apostrophes as thousands
+ * separators, because these characters cannot be mistaken for a decimal separator.
  */
 enum NumberText {
   /**

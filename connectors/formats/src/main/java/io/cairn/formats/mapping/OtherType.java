@@ -4,8 +4,8 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type that the mapping does not know. JSON formats leave such values to Jackson, and the other
- * formats refuse the type.
+ * A Java type for which Cairn's formats have no conversion of their own. JSON formats leave values
+ * of such a type to Jackson, and the other formats refuse the type.
  */
 public record OtherType(Type type) implements ValueType {
 

@@ -10,11 +10,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record class together with the job's settings for it, which apply in the same way to every
- * format. This class is immutable.
+ * A Java record class, together with the job's settings for reading and writing it. The settings
+ * apply in the same way to every format. This class is immutable.
  *
  * @param record the components of the class and their types
- * @param columnNames the column names of those components that the job has renamed
+ * @param columnNames the column names that the job has set explicitly, by component name
  * @param decimals the precision and scale of decimal columns, by component name
  * @param spelling how values are written as text
  */
@@ -79,7 +79,8 @@ public record RecordMapping<T extends Record>(
   }
 
   /**
-   * Checks that columns can hold all types of the record, and returns this mapping.
+   * Checks that each component of the record has a type that a column can hold, and returns this
+   * mapping.
    *
    * @param recursive whether the format allows a record to contain records of its own type
    * @throws IllegalArgumentException if a type can only be represented in JSON
@@ -123,7 +124,10 @@ public record RecordMapping<T extends Record>(
     within.remove(record);
   }
 
-  /** Creates a record from raw values. The parameters are those of {@link RecordType#make}. */
+  /**
+   * Creates a record from the values that a format has read. The parameters are those of {@link
+   * RecordType#make}.
+   */
   public T make(@Nullable Object[] values, List<String> fileNames) throws BrokenRecordException {
     try {
       return type.cast(record.make(values, fileNames, spelling));
@@ -133,8 +137,9 @@ public record RecordMapping<T extends Record>(
   }
 
   /**
-   * Converts the error about a value to the error about its record. If the record's own constructor
-   * threw the exception, the constructor's message is used.
+   * Converts the exception for a single value to the exception that reports the whole record as
+   * broken. If the record's own constructor has rejected the values, the constructor's message is
+   * used.
    */
   public static BrokenRecordException broken(UnfitValueException e) {
     return e.concernsWholeRecord() && e.getCause() instanceof Exception refused

@@ -81,9 +81,10 @@ public final class RecordType implements ValueType {
   }
 
   /**
-   * Converts raw values and creates a record from them.
+   * Converts the values that a format has read to the types of the components, and creates a record
+   * from them.
    *
-   * @param values the raw value of each component; this method overwrites the array
+   * @param values the unconverted value of each component; this method overwrites the array
    * @param fileNames the name of each component in the file, for error messages
    */
   Object make(@Nullable Object[] values, List<String> fileNames, SpellingRules spelling) {

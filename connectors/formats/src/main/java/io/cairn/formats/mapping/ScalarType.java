@@ -30,8 +30,9 @@ public final class ScalarType implements ValueType {
   }
 
   /**
-   * Converts a raw value from a file. It refuses the value by throwing {@code
-   * IllegalArgumentException}, {@code ArithmeticException} or {@code DateTimeException}.
+   * Converts a value from the type that it has in a file to this scalar type. The conversion
+   * refuses a value by throwing {@code IllegalArgumentException}, {@code ArithmeticException} or
+   * {@code DateTimeException}.
    */
   interface Reading {
     Object of(Object found, SpellingRules spelling);

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The table of all supported scalar types, each with its conversion from raw values. */
+/**
+ * The table of all scalar types that Cairn's formats support. Each entry includes the conversion
+ * from a value that was read from a file.
+ */
 public final class ScalarTypes {
   private static final Map<Class<?>, ScalarType> TYPES = new HashMap<>();
   private static final String WHOLE = "a whole number";
@@ -108,8 +111,8 @@ public final class ScalarTypes {
   }
 
   /**
-   * Returns the type of an enum. Constants are matched like column names, so {@code In progress} is
-   * read as {@code IN_PROGRESS}.
+   * Returns the scalar type for an enum. When a text is matched to a constant, case, spaces and
+   * punctuation are ignored. So {@code In progress} is read as {@code IN_PROGRESS}.
    */
   private static ScalarType ofEnum(Class<?> type) {
     Map<String, Object> exact = new TreeMap<>();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The type of a list, a set or an array. Elements may be null, unless they are primitives.
  *
  * @param collection creates an empty collection of the declared class, or is null for an array
- * @param component the component class of an array
+ * @param component the class of the elements, if this is an array
  */
 public record SequenceType(
     ValueType element, @Nullable Supplier<Collection<Object>> collection, Class<?> component)

@@ -29,8 +29,8 @@ public final class SpellingAdvice {
   }
 
   /**
-   * Returns the rest of an error message after the quoted value, such as {@code , not a number},
-   * with advice if there is any.
+   * Returns the second half of an error message, which follows the quoted value. An example is
+   * {@code , not a number}. Advice is appended if there is any.
    *
    * @param wanted the description of a valid value
    */

@@ -77,12 +77,15 @@ public final class SpellingRules {
     return times;
   }
 
-  /** Converts a number in this spelling to the notation that Java parses. */
+  /** Converts a number from the notation of these rules to the notation that Java parses. */
   String number(String text) {
     return numbers.plain(text);
   }
 
-  /** Returns whether a text is a null marker. The result is false for an empty text. */
+  /**
+   * Returns whether a text is one of the null markers, such as "NA", that stand for a missing
+   * value. The result is false for an empty text.
+   */
   public boolean isNull(String text) {
     return !nulls.isEmpty() && !text.isEmpty() && nulls.contains(text);
   }

@@ -24,14 +24,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses and formats dates and times, either by the job's patterns or as ISO 8601. For ISO 8601, it
- * also accepts a space instead of the T and an offset such as {@code +01}, as databases write them.
+ * Parses and formats dates and times, either with the patterns that the job has set or as ISO 8601.
+ * When parsing ISO 8601, this class also accepts two variants that databases write: a space instead
+ * of the T, and a short offset such as {@code +01}.
  *
  * @param day the pattern of dates, or null for ISO 8601
  * @param dayTime the pattern of timestamps, or null for ISO 8601; an offset may follow a timestamp
  * @param clock the pattern of times without a date, or null for ISO 8601
  * @param named whether the pattern of timestamps includes a zone or an offset
- * @param zone the zone of timestamps that name none, or null if the job has not set one
+ * @param zone the zone that is assumed for timestamps without a zone, or null if the job has not
+ *     set one
  */
 public record TimeText(
     @Nullable DateTimeFormatter day,
@@ -60,8 +62,8 @@ public record TimeText(
   private static final int DAY_LENGTH = 10;
 
   /**
-   * Returns a copy with a pattern for dates. A timestamp is then such a date with an optional time
-   * of day.
+   * Returns a copy with a pattern for dates. The pattern also applies to timestamps, which then
+   * consist of a date in this pattern and an optional time of day.
    */
   TimeText withDays(String pattern) {
     DateTimeFormatterBuilder both =

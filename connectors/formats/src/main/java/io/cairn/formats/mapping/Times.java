@@ -22,7 +22,10 @@ final class Times {
    */
   private static final long PLAIN_SECONDS = 7_258_118_400L;
 
-  /** The start of the year 10000 in epoch seconds. A larger number must be in a smaller unit. */
+  /**
+   * The start of the year 10000 in epoch seconds. A larger number is assumed to count a smaller
+   * unit, such as milliseconds.
+   */
   private static final long MAX_SECONDS = 253_402_300_800L;
 
   private static final long NANOS = 1_000_000_000L;

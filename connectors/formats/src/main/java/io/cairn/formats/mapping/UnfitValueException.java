@@ -3,8 +3,9 @@ package io.cairn.formats.mapping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that a value does not fit its component or its column. The message gives the path of the
- * component and the reason.
+ * Signals that a value does not fit its destination. When reading, the destination is a component
+ * of a Java record. When writing, it is a column. The message gives the reason, preceded by the
+ * path of the component, such as {@code items[2].price}.
  */
 public final class UnfitValueException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;

@@ -3,10 +3,11 @@ package io.cairn.formats.mapping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The type of a record component, with the conversion from the raw values that formats read. All
- * formats share these conversions. Implementations are immutable.
+ * Describes the type of one component of a Java record, and converts raw values to that type. A raw
+ * value is what a format such as CSV or Avro has read, before any conversion. All formats share
+ * these conversions. Implementations are immutable.
  *
- * <p>A raw value has the type that the file itself gives it:
+ * <p>Raw values are represented as follows:
  *
  * <ul>
  *   <li>A scalar is a {@code Boolean}, {@code Long}, {@code BigInteger}, {@code Float}, {@code

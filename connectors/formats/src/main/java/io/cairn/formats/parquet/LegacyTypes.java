@@ -6,11 +6,12 @@ import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Java classes of the columns in a Parquet file that release 0.2.0 wrote. That release stored
- * times as plain numbers, and recorded their classes in an Avro schema in the file's metadata. This
- * class is immutable.
+ * The Java classes of the columns in a Parquet file that was written by Cairn 0.2.0. That release
+ * stored times as plain numbers. To preserve their meaning, it listed their Java classes in an Avro
+ * schema in the file's metadata. This class is immutable.
  *
- * @param classes the class names by column path, in which a dot precedes each component name
+ * @param classes the class names, by column path. A path has a dot before each name, as in {@code
+ *     .order.time}.
  */
 public record LegacyTypes(Map<String, String> classes) {
   static final LegacyTypes NONE = new LegacyTypes(Map.of());

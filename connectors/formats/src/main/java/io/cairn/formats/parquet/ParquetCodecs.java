@@ -19,8 +19,8 @@ import org.xerial.snappy.Snappy;
 
 /**
  * Compresses and decompresses Parquet pages with libraries that need neither Hadoop's configuration
- * nor its native code. Setting up the Parquet library's own codecs takes longer than reading a
- * small file. This class is thread-safe.
+ * nor its native code. The Parquet library's own codecs are not used, because setting them up takes
+ * longer than reading a small file. This class is thread-safe.
  */
 final class ParquetCodecs implements CompressionCodecFactory {
 

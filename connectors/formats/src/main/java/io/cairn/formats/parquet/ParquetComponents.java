@@ -7,15 +7,16 @@ import org.apache.parquet.io.api.GroupConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the component values of a record, or the key and value of a map entry, while a row is
- * read. This class is not thread-safe.
+ * Collects the values of one Parquet group into an array while a row is read. The values are either
+ * the components of a Java record, or the key and value of a map entry. This class is not
+ * thread-safe.
  */
 final class ParquetComponents extends GroupConverter {
   private final Converter[] converters;
 
   /**
-   * The indexes of the components that are repeated fields without an enclosing list group. Their
-   * lists are created when the record starts.
+   * The indexes of the components whose Parquet field is repeated but has no enclosing list group.
+   * {@link #start} creates an empty list for each of them.
    */
   private final List<Integer> repeated = new ArrayList<>();
 

@@ -23,10 +23,10 @@ import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Parquet file that is open for reading. Its rows are stored in row groups. All rows of a group
- * have the position of that group, and differ in their index within the group.
+ * A Parquet file that is open for reading. Its rows are stored in row groups. A row is addressed by
+ * a position and an index: the byte position of its group, and the row's index within that group.
  *
- * @param columns the columns that the record needs
+ * @param columns the columns that the job's Java record needs
  */
 public record ParquetFile<T extends Record>(
     BlobInput bytes,

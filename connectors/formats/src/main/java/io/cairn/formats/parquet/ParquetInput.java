@@ -20,11 +20,12 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the columns of a Parquet file that a record needs, and builds their converters. Other
- * columns are not read, so their types do not matter. Lists and maps are supported in all the
- * layouts that the Parquet specification describes.
+ * Selects the columns of a Parquet file that match the components of a job's Java record, and
+ * builds the converters for those columns. Other columns are not read, so their types do not
+ * matter. Lists and maps are supported in all the layouts that the Parquet specification describes.
  *
- * @param legacy the classes that release 0.2.0 recorded in the file, if it wrote the file
+ * @param legacy the Java classes of the columns, as listed in the file's metadata. Only files that
+ *     Cairn 0.2.0 wrote have this list.
  */
 public record ParquetInput(LegacyTypes legacy) {
 
@@ -53,9 +54,9 @@ public record ParquetInput(LegacyTypes legacy) {
   }
 
   /**
-   * Returns the group of columns for a record type.
+   * Returns the group of columns for a Java record type.
    *
-   * @param columnNames the column names of those components that the job has renamed
+   * @param columnNames the column names that the job has set explicitly, by component name
    * @throws UnfitValueException if the file has no column for a component that needs one
    */
   Column record(GroupType group, RecordType type, Map<String, String> columnNames, String path) {

@@ -37,8 +37,9 @@ import org.apache.parquet.schema.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives a Parquet schema from a record class and builds the writer for it. The schema has one
- * column for each component, in the same order, with a standard Parquet type.
+ * Derives a Parquet schema from a Java record class, and builds a writer for records of that class.
+ * The schema has one column for each component of the record, in the same order. Each column has a
+ * standard Parquet type.
  *
  * @param mapping the record type, with its column names and its decimal precisions
  */
@@ -74,8 +75,9 @@ record ParquetOutput(RecordMapping<?> mapping) {
   }
 
   /**
-   * Returns the repetition of a column whose Java type is not a primitive. Callers pass {@code
-   * REPEATED} as a placeholder for the default, which is {@code OPTIONAL}.
+   * Returns the Parquet repetition of a column whose Java type is not a primitive. Here, {@code
+   * REPEATED} does not have its usual meaning. Callers pass it to ask for the default, which is
+   * {@code OPTIONAL}.
    */
   private static Type.Repetition repetitionOf(Type.Repetition wanted) {
     return wanted == Type.Repetition.REPEATED ? Type.Repetition.OPTIONAL : wanted;

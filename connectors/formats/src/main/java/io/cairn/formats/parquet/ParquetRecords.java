@@ -5,8 +5,8 @@ import org.apache.parquet.io.api.RecordMaterializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the raw component values of each row to the Parquet library's record reader. This class is
- * not thread-safe.
+ * Hands each row to the Parquet library's record reader, as an array with one value for each
+ * component of the job's Java record. This class is not thread-safe.
  */
 final class ParquetRecords extends RecordMaterializer<@Nullable Object[]> {
   private final GroupConverter converter;

@@ -17,9 +17,10 @@ import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records to a Parquet file, one row group at a time. The library's {@code ParquetWriter}
- * needs a Hadoop configuration, and in Cairn only the blob store has one. So this class uses the
- * library's lower-level writers instead. Only the task's thread may use it.
+ * Writes records to a Parquet file, one row group at a time. The Parquet library's {@code
+ * ParquetWriter} needs a Hadoop configuration, which is not available outside Cairn's blob store.
+ * So this class uses the library's lower-level writers instead. Only the task's thread may use this
+ * class.
  */
 public final class ParquetRows<T extends Record> implements RecordWriter<T> {
 

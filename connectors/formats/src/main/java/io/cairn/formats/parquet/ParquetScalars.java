@@ -20,9 +20,10 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the scalar values of a Parquet column according to its logical type, such as a date or a
- * decimal. A value that cannot be converted is returned unchanged, so that the record mapping can
- * report it with the name of its component. This class is immutable.
+ * Converts the scalar values of a Parquet column according to the column's logical type, such as a
+ * date or a decimal. A value that cannot be converted is returned unchanged. It is then rejected
+ * when the job's Java record is built, where the error can name the affected component. This class
+ * is immutable.
  */
 record ParquetScalars(LongFunction<Object> number, Function<Binary, Object> bytes) {
   private static final long JULIAN_DAY_OF_1970 = 2_440_588;
@@ -32,8 +33,8 @@ record ParquetScalars(LongFunction<Object> number, Function<Binary, Object> byte
   /**
    * Returns the conversions for a column.
    *
-   * @param legacy the class name that release 0.2.0 recorded for the column, or null if there is
-   *     none
+   * @param legacy the name of the column's Java class if the file was written by Cairn 0.2.0 and
+   *     lists that class, and otherwise null
    */
   static ParquetScalars of(PrimitiveType type, @Nullable String legacy) {
     LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
@@ -126,10 +127,12 @@ record ParquetScalars(LongFunction<Object> number, Function<Binary, Object> byte
   }
 
   /**
-   * Decodes an INT96 timestamp from Impala, Hive or Spark, which holds the nanoseconds of the day
-   * and a Julian day. For very late dates, Spark's microsecond arithmetic overflows when it writes,
-   * and overflows back to the original value when it reads. This method deliberately overflows in
-   * the same way, so that it reads the same dates as Spark.
+   * Decodes an INT96 timestamp, as Impala, Hive and Spark write it. It consists of the nanoseconds
+   * of the day and a Julian day.
+   *
+   * <p>For very late dates, Spark's microsecond arithmetic overflows when it writes the value. A
+   * second overflow restores the original date when Spark reads the value. This method deliberately
+   * overflows in the same way, so that it reads the same dates as Spark.
    */
   private static Object impalaTime(Binary bytes) {
     var fields = bytes.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);

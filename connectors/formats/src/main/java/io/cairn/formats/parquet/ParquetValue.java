@@ -6,8 +6,9 @@ import org.apache.parquet.io.api.PrimitiveConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the values of a primitive column from the Parquet library, converts them and puts them
- * into a slot. This class is not thread-safe.
+ * Receives the values of a primitive column from the Parquet library, and converts them to Java
+ * values. Each converted value is passed to a callback, the {@link ParquetInput.Slot}. This class
+ * is not thread-safe.
  */
 final class ParquetValue extends PrimitiveConverter {
   private final ParquetScalars meaning;

@@ -10,11 +10,14 @@ import java.util.Arrays;
  * Finds the first record that begins at or after a given byte offset, without reading the file up
  * to that offset. This lets several tasks share one text file.
  *
- * <p>Whether a byte is inside quotes depends on everything before it. The search therefore starts
- * one candidate parser for each possible state, and runs them side by side. A wrong candidate soon
- * fails: either it finds an illegal character after what it takes for a closing quote, or its
- * record exceeds the maximum length. The answer is the record start on which all remaining
- * candidates agree, provided that they continue for a while without failing.
+ * <p>A line break ends a record only if it is outside quotes, and whether it is depends on all the
+ * text before it. So the parser's state at the offset is unknown. The search therefore starts one
+ * candidate parser for each possible state, and runs them side by side.
+ *
+ * <p>A candidate that started in the wrong state soon fails. Either it mistakes a quote for a
+ * closing quote and finds an illegal character after it, or its record exceeds the maximum length.
+ * When all remaining candidates have found the same record start, they read a little further. If
+ * they do not fail, that record start is the answer.
  *
  * <p>If no candidate remains, or the candidates can never agree, the file is read from its
  * beginning. That is slow, but correct.
@@ -34,7 +37,7 @@ public final class RecordStart {
 
   /**
    * The number of bytes that are read as confirmation once the candidates agree. Agreement alone is
-   * not proof, because a broken row may have eliminated the right candidate. In that case the
+   * not proof, because a malformed record may have eliminated the right candidate. In that case the
    * remaining candidates are wrong, and are likely to fail within this distance.
    */
   private static final int CONFIRMATION_BYTES = 1 << 14;

@@ -23,7 +23,7 @@ public record Syntax(char separator, char quote, char escape, char lineEnd) {
 
   /**
    * The state after a quote inside a quoted field. That quote either closes the field or is the
-   * first of two.
+   * first half of a doubled quote.
    */
   static final int CLOSED = 3;
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 public record TextReader<T>(TextRecords texts, Parser<T> parser) implements RecordReader<T> {
 
   /**
-   * Parses the text of one record, without its line ending. It returns null for a text to be
-   * skipped.
+   * Parses the text of one record, which is given without its line ending. The parser returns null
+   * if the text should be skipped.
    */
   @FunctionalInterface
   public interface Parser<T> {

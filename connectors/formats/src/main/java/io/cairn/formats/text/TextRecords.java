@@ -11,8 +11,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
 /**
- * Splits a text file into the texts of its records, and tracks the byte offset of each. A record
- * with unbalanced quotes is broken. Only the first line of a broken record is skipped, so that the
+ * Splits a text file into records, and tracks the byte offset of each. A record is one line, or
+ * several lines if a quoted field contains line breaks. A record with unbalanced quotes cannot be
+ * read, and is called broken. Only the first line of a broken record is skipped, so that the
  * records on the following lines are not lost. This class is not thread-safe.
  */
 public final class TextRecords implements Closeable {
@@ -35,8 +36,8 @@ public final class TextRecords implements Closeable {
   private final Syntax syntax;
 
   /**
-   * Marks the bytes that do not change the state inside an unquoted field. They make up most of a
-   * file, and are skipped in a fast loop.
+   * For each byte value, whether that byte has no special meaning inside an unquoted field. Such
+   * bytes make up most of a file, and are skipped in a fast loop.
    */
   private final boolean[] plain = new boolean[1 << Byte.SIZE];
 
@@ -131,8 +132,8 @@ public final class TextRecords implements Closeable {
   }
 
   /**
-   * Skips the first line of the broken record that begins at {@code from}, and returns its
-   * exception.
+   * Skips the first line of the broken record that begins at {@code from}, and returns the
+   * exception that reports the record.
    */
   private BrokenRecordException broken(long from, String why) throws IOException {
     in.close();
@@ -162,8 +163,8 @@ public final class TextRecords implements Closeable {
     if (text.indexOf(REPLACEMENT) < 0) {
       return text;
     }
-    // The replacement character means invalid bytes, unless the file itself contains it. A strict
-    // decoder shows which is the case.
+    // The text contains Unicode's replacement character. Either the decoder has inserted it for
+    // invalid bytes, or the file really contains it. A strict decoder shows which is the case.
     try {
       return form.charset()
           .newDecoder()
