@@ -160,8 +160,9 @@ public final class Aggregates {
 
   /**
    * Returns the record with the minimum value. If several records have that value, the one that
-   * arrived first wins. In a sliding window, a record in an earlier pane wins over one in a later
-   * pane. Records whose value is null are skipped, and the result is null if all values are null.
+   * arrived first wins. However, a sliding window is aggregated in slices of time, and a record in
+   * an earlier slice wins over one in a later slice. Records whose value is null are skipped, and
+   * the result is null if all values are null.
    *
    * @param type the class of the records
    */
@@ -208,8 +209,9 @@ public final class Aggregates {
 
   /**
    * Returns the record with the maximum value. If several records have that value, the one that
-   * arrived first wins. In a sliding window, a record in an earlier pane wins over one in a later
-   * pane. Records whose value is null are skipped, and the result is null if all values are null.
+   * arrived first wins. However, a sliding window is aggregated in slices of time, and a record in
+   * an earlier slice wins over one in a later slice. Records whose value is null are skipped, and
+   * the result is null if all values are null.
    *
    * @param type the class of the records
    */

@@ -6,12 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator behind the temporal join {@link KeyedStream#asOf}. The second stream is a table,
- * whose records are the versions of each key. Each record of the first stream is joined with the
- * version that was valid at its timestamp.
+ * The operator behind the temporal join {@link KeyedStream#asOf}. The second stream acts as a
+ * table: each of its records is a new version of the value for its key. Each record of the first
+ * stream is joined with the version that was valid at that record's timestamp.
  *
- * <p>If the table's watermark has passed that timestamp, the record is joined at once. Otherwise it
- * waits in the state. All waiting records of a key within one short span of time share a timer.
+ * <p>If the table's watermark has passed that timestamp, the record is joined at once. Otherwise
+ * the record waits in the state. Event time is divided into <em>spans</em> of {@value #SPAN_MILLIS}
+ * ms. The waiting records of a key whose timestamps are in the same span share one timer, which
+ * fires at the end of that span.
  */
 final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private static final long SPAN_MILLIS = 200;

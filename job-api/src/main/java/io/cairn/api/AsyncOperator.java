@@ -44,7 +44,10 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   private final Serializer<T> serializer;
   private final Optional<KeyBy<T, ?>> keyBy;
 
-  /** Requests whose calls have not started, because they were restored or exceed the limit. */
+  /**
+   * Requests whose calls have not started yet. They were restored from a checkpoint, or they
+   * arrived when the maximum number of calls was in flight.
+   */
   private final ArrayDeque<Request<T, R>> waiting = new ArrayDeque<>();
 
   /** Requests whose calls have started, in the order of their records. */
@@ -76,8 +79,8 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   /**
    * Makes the operator.
    *
-   * @param keyBy the key, if the input is keyed. After a restore, the task that owns a record's key
-   *     repeats its call.
+   * @param keyBy the key, if the input is keyed. After a restore, the call for a record is then
+   *     repeated by the task that owns the record's key.
    */
   AsyncOperator(AsyncCalls<T, R> calls, Serializer<T> serializer, Optional<KeyBy<T, ?>> keyBy) {
     this.calls = calls;
@@ -154,7 +157,11 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
     return !completed.isEmpty();
   }
 
-  /** Holds the watermark back behind the oldest call in flight, so that no result is late. */
+  /**
+   * Takes the input's watermark, and returns the watermark for the output. While calls are in
+   * flight, the returned watermark stays below the one at which the oldest of their records
+   * arrived. This keeps the results from being late.
+   */
   @Override
   public long time(long millis) {
     watermark = millis;
@@ -162,8 +169,8 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
       return millis;
     }
     long oldest = inFlight.iterator().next().watermark;
-    // An idle input has a special watermark value. Subtracting 1 also turns that value into an
-    // ordinary watermark, so the output is not idle while calls are in flight.
+    // The saved watermark may be the special value that marks an idle input. Subtracting 1 turns
+    // that value into an ordinary watermark, so the output is not idle while calls are in flight.
     return oldest == Long.MIN_VALUE ? oldest : oldest - 1;
   }
 

@@ -2,11 +2,11 @@ package io.cairn.api;
 
 /**
  * Thrown by the {@link Output} of a source for a record that cannot enter the job, for example
- * because it is null or has no timestamp. No operator has seen the record, so the source may
- * continue with the next one. Failures of downstream operators never have this type.
+ * because the record is null or has no timestamp. No operator has seen the record, so the source
+ * may continue with the next one. Failures of downstream operators never have this type.
  *
- * <p>The message says what is wrong without quoting the record, so every viewer of the cluster may
- * see it.
+ * <p>The message says what is wrong without quoting the record. It is therefore safe to show to any
+ * user who may view the cluster's status.
  */
 public final class BadRecordException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -3,10 +3,12 @@ package io.cairn.api;
 import io.cairn.api.BadRecordPolicy.Action;
 
 /**
- * Applies the {@link BadRecordPolicy} of one task. The policy comes from the job's code, unless it
- * has been overridden with {@code cairn job bad-records}. Connectors use this class so that all of
- * them count bad records in the same way and fail with the same advice. Only one thread may use it
- * at a time.
+ * Applies the {@link BadRecordPolicy} of one task. A bad record is one that a source cannot parse,
+ * or that the destination of a sink refuses. The policy comes from the job's code, unless a user
+ * has overridden it with {@code cairn job bad-records}.
+ *
+ * <p>Connectors use this class so that all of them count bad records in the same way, and give the
+ * same advice in their error messages. Only one thread may use an instance at a time.
  */
 public final class BadRecords {
 
@@ -40,7 +42,10 @@ public final class BadRecords {
         : BadRecordPolicy.fail();
   }
 
-  /** Returns what is done with bad records in this attempt. */
+  /**
+   * Returns what the task does with bad records. The answer does not change until the task
+   * restarts.
+   */
   public Action action() {
     return policy.action();
   }
@@ -54,8 +59,8 @@ public final class BadRecords {
    * Checks and counts a bad record. If this method returns, the caller skips the record or writes
    * it as a dead letter, as {@link #action} says.
    *
-   * <p>Every viewer of the cluster may see the position and the reason, so neither may contain
-   * values from the record.
+   * <p>The position and the reason may be shown to any user who may view the cluster's status. So
+   * neither may contain values from the record.
    *
    * @param position where the record is, such as its topic, partition and offset
    * @param reason what is wrong with the record

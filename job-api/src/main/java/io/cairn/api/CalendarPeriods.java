@@ -23,7 +23,10 @@ final class CalendarPeriods {
   /** The largest daylight saving shift of any time zone, which is that of Antarctica/Troll. */
   private static final Duration LARGEST_CLOCK_CHANGE = Duration.ofHours(2);
 
-  /** With one slot for each hour, the cache covers records that are ten days out of order. */
+  /**
+   * The cache has one slot for each hour. This size is enough for records that are up to ten days
+   * out of order.
+   */
   private static final int CACHE_SLOTS = 256;
 
   private final ZoneId zone;
@@ -90,7 +93,7 @@ final class CalendarPeriods {
 
   /**
    * Returns the number of the period that ends at about the given time. The time need not be exact,
-   * because it may come from an agent that has different rules for the time zone.
+   * because it may have been computed on a machine with another version of the time zone database.
    */
   long numberEndingNear(long end) {
     return periodOf(end - 12 * HOUR_MILLIS).number();

@@ -9,13 +9,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of one row of a table, as change data capture (CDC) reports it: an upsert or a delete.
- * This class is immutable.
+ * A change of one row of a table, as change data capture (CDC) reports it: an upsert or a delete. A
+ * row is represented by a Java record, with one record <em>component</em> for each column. This
+ * class is immutable.
  *
  * <p>A database does not always log the whole row. A delete may carry only the key, and an update
  * may leave out large values that have not changed. Such a change is not {@linkplain #isComplete
- * complete}. It has no {@link #row}, and only its {@linkplain #has known} components can be read.
- * No value is made up for the others.
+ * complete}, and has no {@link #row}. Only the components whose values are {@linkplain #has known}
+ * can be read. No default values are filled in for the other components.
  *
  * <pre>{@code
  * changes
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     .map(Change::row, Customer.class)
  * }</pre>
  *
- * @param <T> the record type of a row
+ * @param <T> the Java record class that represents a row
  */
 public final class Change<T extends Record> {
   private final Kind kind;
@@ -32,7 +33,7 @@ public final class Change<T extends Record> {
   /** The row, or null if the change is not complete. */
   private final @Nullable T row;
 
-  /** The known components of a change that is not complete, in the order of the class. */
+  /** The known components of a change that is not complete, in the order of their declaration. */
   private final Map<String, Object> partial;
 
   /** What has happened to the row. */
@@ -58,8 +59,8 @@ public final class Change<T extends Record> {
   /**
    * Returns a change that updates some components of a row, and leaves the others unchanged.
    *
-   * @param known the values by the names of their components, each of the type that the record
-   *     declares
+   * @param known maps component names to their new values. Each value must have the declared type
+   *     of its component.
    * @throws IllegalArgumentException if a name or a value does not fit the class
    */
   public static <T extends Record> Change<T> upsert(Class<T> type, Map<String, ?> known) {
@@ -74,8 +75,8 @@ public final class Change<T extends Record> {
   /**
    * Returns a change that deletes the row with this key.
    *
-   * @param key the values by the names of their components, each of the type that the record
-   *     declares
+   * @param key maps the names of the key's components to their values. Each value must have the
+   *     declared type of its component.
    * @throws IllegalArgumentException if a name or a value does not fit the class
    */
   public static <T extends Record> Change<T> delete(Class<T> type, Map<String, ?> key) {
@@ -169,7 +170,10 @@ public final class Change<T extends Record> {
     return value;
   }
 
-  /** Returns the names of the components whose values are not known, in the order of the class. */
+  /**
+   * Returns the names of the components whose values are not known, in the order of their
+   * declaration.
+   */
   public List<String> unknown() {
     return row != null
         ? List.of()

@@ -6,8 +6,9 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * The serializer of a {@link Change}. It writes one byte of flags. The whole row follows if the
- * change is complete, and the known components follow otherwise. This class is immutable.
+ * The serializer of a {@link Change}, which is an upsert or a delete of one table row. It first
+ * writes one byte of flags. If the change has values for all columns, the whole row follows.
+ * Otherwise only the known values follow. This class is immutable.
  */
 final class ChangeSerializer<T extends Record> implements Serializer<Change<T>> {
   private static final int DELETE = 1;

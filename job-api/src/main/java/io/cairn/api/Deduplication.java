@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operator behind {@link KeyedStream#deduplicate}. For each key, it stores the times of the
- * records that it has emitted. These times are kept in a {@link SpanState} whose spans are as long
- * as the deduplication interval, so old entries are dropped without timers.
+ * records that it has emitted.
+ *
+ * <p>These times are kept in a {@link SpanState}, which divides time into equal slices called
+ * <em>spans</em>. Here each span is as long as the deduplication interval. An old span is dropped
+ * as a whole, so no timers are needed to remove old entries.
  */
 final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
   private static final int ONLY_ENTRY = 0;
@@ -24,8 +27,9 @@ final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
   /**
    * Makes an operator that works in event time or in processing time.
    *
-   * @param at gets the timestamp from a record. If it is empty, the inherited timestamp or the
-   *     processing time is used.
+   * @param at the function that gets the timestamp from a record. Without such a function, the
+   *     operator uses the timestamp that the record inherited from upstream, or else the processing
+   *     time.
    */
   Deduplication(boolean eventTime, Optional<ToLongFunction<? super T>> at, long withinMillis) {
     this.eventTime = eventTime;

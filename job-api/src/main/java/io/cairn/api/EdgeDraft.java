@@ -4,13 +4,14 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * An edge of a job that is still being defined. It is only a draft, because the rest of the job
- * decides whether the edge must carry timestamps.
+ * An edge of a job that is still being defined. It is only a draft, because whether the edge must
+ * carry timestamps depends on operators that are added later.
  *
  * @param from the index of the sending operator
  * @param to the index of the receiving operator
- * @param stream the whole stream that the receiver reads, which may be a union
- * @param origin where this edge begins, which is one of the stream's origins
+ * @param stream the whole stream that the receiver reads, which may be a union of the outputs of
+ *     several operators
+ * @param origin the one output among those at which this edge begins
  */
 record EdgeDraft<T>(
     int from,

@@ -12,7 +12,8 @@ public interface EventClock {
 
   /**
    * Returns the watermark of the current key. A record with an older timestamp is late. After a
-   * rescale, this watermark may be ahead of {@link #passed} for a while.
+   * rescale, the key may come from a task that was further ahead, so this watermark may be ahead of
+   * {@link #passed} for a while.
    */
   long lateBefore();
 

@@ -9,9 +9,9 @@ import java.util.function.ToLongFunction;
  *
  * @param millisOf gets the timestamp from a record, in milliseconds since 1970
  * @param watermarks how the source's watermark advances
- * @param futureRecordsTo the side output for records that are far ahead of the clock. If it is
- *     empty, they stay in the stream.
- * @param rewinds whether a restored watermark that is far ahead of the clock is set back
+ * @param futureRecordsTo the side output for records whose timestamps are far ahead of the wall
+ *     clock. Without a side output, such records stay in the stream.
+ * @param rewinds whether to set a restored watermark back if it is far ahead of the wall clock
  */
 @Internal
 public record EventTime<T>(
@@ -26,14 +26,17 @@ public record EventTime<T>(
   }
 
   /**
-   * Makes settings that keep records far ahead of the clock in the stream, and that never rewind
-   * the watermark.
+   * Makes settings that have no side output for records with future timestamps, and that never
+   * rewind the watermark.
    */
   public EventTime(ToLongFunction<? super T> millisOf, Watermarks watermarks) {
     this(millisOf, watermarks, Optional.empty(), false);
   }
 
-  /** Returns how much older than the newest record of its split a record may be. */
+  /**
+   * Returns the allowed out-of-orderness: how far a record's timestamp may lag behind the newest
+   * timestamp in the same split.
+   */
   public long latenessMillis() {
     return watermarks.outOfOrdernessMillis();
   }

@@ -12,7 +12,7 @@ public interface InputPart extends InputSplit {
     return of(InputSplit.untimed());
   }
 
-  /** Returns a view of a split under this type. */
+  /** Wraps a split so that it implements this deprecated interface. */
   @Internal
   static InputPart of(InputSplit split) {
     return new InputPart() {

@@ -1,15 +1,16 @@
 package io.cairn.api;
 
 /**
- * An independently ordered split of a source's input, such as a partition or a file. The watermark
- * waits for the slowest split that is not idle. A source gets its splits from {@link
- * TaskContext#inputSplit}, and calls {@link #begin} before it emits records from one. A source does
- * not need this interface if it reads a single split, or reads its splits one after the other. Only
- * the task's thread may use a split.
+ * A part of a source's input that has its own order, such as a partition or a file. Each split has
+ * a watermark, and the source's watermark waits for the slowest split that is not idle.
  *
- * <p>A split becomes idle only when the source has proof that it has read the split to its current
- * end. On each poll, call {@link #idle} while there is such proof. Call {@code pause(true)} while
- * the source cannot tell, for example because its server does not answer.
+ * <p>A source gets its splits from {@link TaskContext#inputSplit}, and calls {@link #begin} before
+ * it emits records from one. A source does not need this interface if it reads a single split, or
+ * reads its splits one after the other. Only the task's thread may use a split.
+ *
+ * <p>A split becomes idle only when the source has verified that it has read the split to its
+ * current end. Call {@link #idle} on each poll in which that is verified. While the source cannot
+ * tell, for example because its server does not answer, call {@code pause(true)} instead.
  */
 public interface InputSplit {
 
@@ -18,19 +19,22 @@ public interface InputSplit {
 
   /**
    * Reports that the source has just verified that it has emitted everything in this split. Call it
-   * on each poll while that is true. A poll that returns {@link Poll#idle} makes this report for
-   * all splits, except those on which it has called this method or {@link #pause}.
+   * on each poll while that is true.
+   *
+   * <p>Returning {@link Poll#idle} from a poll has the same effect as calling this method on every
+   * split. The exceptions are the splits on which the source has already called this method or
+   * {@link #pause} during that poll.
    */
   void idle();
 
   /**
-   * Does the same as {@link #idle()} for a source that verified the end of the split some time ago.
-   * The watermark then advances only as far as it could have at that earlier time, so outdated
-   * proof never makes a record late.
+   * Does the same as {@link #idle()}, but for a source whose last check for new records was some
+   * time ago. The watermark then advances only as far as it could have at the time of that check.
+   * So an outdated check never makes a record late.
    *
-   * @param proofAgeNanos the age of the proof: the source has emitted everything that was written
-   *     to the split before then. Measure the age from when the request was sent, and not from when
-   *     the response was read.
+   * @param proofAgeNanos how long ago the check was made. The source must have emitted everything
+   *     that was written to the split before the check. If the check was a request to a server,
+   *     measure from when the request was sent, and not from when the response was read.
    */
   default void idle(long proofAgeNanos) {
     idle();
@@ -49,8 +53,9 @@ public interface InputSplit {
 
   /**
    * Reports that the source has nothing to emit from this split now, but that the next record may
-   * be as old as the last one. The split's watermark then does not follow the clock. Call it on
-   * each poll while that is true. It overrides {@link #idle} and {@link Poll#idle} for that poll.
+   * be as old as the last one. Unlike the watermark of an idle split, the watermark of a paused
+   * split does not advance with the wall clock. Call this method on each poll while the split is
+   * paused. The call overrides {@link #idle} and {@link Poll#idle} for that poll.
    *
    * @param holds whether the source's watermark waits for this split. If false, only the other
    *     splits count.

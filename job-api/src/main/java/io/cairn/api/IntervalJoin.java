@@ -6,13 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator behind the interval join of {@link KeyedStream}. It stores the records of both
- * streams in spans of time that are at least as long as the interval. A record therefore looks at
- * no more than two spans of the other stream. A span is dropped as a whole when only late records
- * could still match it.
+ * The operator behind the interval join of {@link KeyedStream}. It divides event time into equal
+ * slices, called <em>spans</em>, and stores the records of both streams by span. A span is at least
+ * as long as the join's interval. The matches of a record therefore lie in at most two spans of the
+ * other stream. A span is dropped as a whole once any record that could match its records would be
+ * late.
  */
 final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
-  /** The minimum length of a span. Shorter spans would only create more rows in the state. */
+  /** The minimum length of a span. Shorter spans would only create more entries in the state. */
   private static final long LEAST_SPAN_MILLIS = 1_000;
 
   private final JoinedStreams.Plan<L, R, O> plan;
@@ -147,7 +148,8 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private void forget(Opened<L, R> state) {
     long passed = state.clock().time().passed();
     if (EventClock.isKnown(passed)) {
-      // Even if the interval lies wholly in the past, a record must stay until its timer has fired.
+      // The upper bound "to" may be negative. Even then, a record of the first stream must be kept
+      // until its timer has fired.
       state.firsts().forgetBefore(spanOf(passed - Math.max(0, to)));
       state.seconds().forgetBefore(spanOf(passed + from));
     }

@@ -101,8 +101,8 @@ public final class JobBuilder {
 
   /**
    * Switches operator chaining off, so that every task has a thread of its own. By default, an
-   * operator whose only input is a forward edge runs in the thread of the operator before it.
-   * {@link Stream#separateThread} switches chaining off for one operator.
+   * operator whose only input is a forward edge runs in the thread of the operator before it. To
+   * switch chaining off for just one operator, use {@link Stream#separateThread}.
    */
   public JobBuilder separateThreads() {
     separateThreads = true;
@@ -110,9 +110,9 @@ public final class JobBuilder {
   }
 
   /**
-   * Declares that no operator or step changes a record that it has read or emitted. Within an
-   * operator chain, records are then passed on as they are. Without this declaration, a record
-   * whose class is mutable is copied with its serializer. Flink calls this object reuse.
+   * Declares that the job's code never changes a record that it has read or emitted. Within an
+   * operator chain, records are then passed on without being copied. Without this declaration, a
+   * record whose class is mutable is copied with its serializer. Flink calls this object reuse.
    */
   public JobBuilder recordsNeverChange() {
     recordsNeverChange = true;
@@ -130,20 +130,22 @@ public final class JobBuilder {
   }
 
   /**
-   * Adds the job's dead-letter sink, which has one task. It receives, exactly once:
+   * Adds the job's dead-letter sink, which has one task. It receives each of the following records
+   * exactly once:
    *
    * <ul>
-   *   <li>the records that a source cannot parse, or that have no timestamp;
-   *   <li>the records that come too late for a window or a join;
-   *   <li>the records that fail {@link Stream#validate}, that are given to {@link Output#reject},
-   *       or whose key is null;
-   *   <li>the records that the store of a Kafka, JDBC or Connect sink refuses. For these, the
-   *       dead-letter sink must be a file sink, a JDBC sink or an exactly-once Kafka sink.
+   *   <li>Records that a source cannot parse, and records that have no timestamp.
+   *   <li>Records that come too late for a window or a join.
+   *   <li>Records that fail {@link Stream#validate} or are given to {@link Output#reject}.
+   *   <li>Records whose key is null.
+   *   <li>Records that the destination of a Kafka, JDBC or Kafka Connect sink refuses. To receive
+   *       these, the dead-letter sink must be a file sink, a JDBC sink or an exactly-once Kafka
+   *       sink.
    * </ul>
    *
-   * <p>A choice that the job makes for one source or window, such as {@link WindowedStream#lateTo},
-   * takes precedence. Every operator is connected to this sink, so the whole job becomes one
-   * failover region.
+   * <p>A setting for a single source or window, such as {@link WindowedStream#lateTo}, takes
+   * precedence over this sink. Every operator is connected to this sink, so the whole job becomes
+   * one failover region.
    *
    * @param code makes the sink
    */
@@ -156,15 +158,20 @@ public final class JobBuilder {
   }
 
   /**
-   * Adds a source whose connector knows the type of its records, with the default parallelism.
+   * Adds a source with the default parallelism. The source's connector must know the type of its
+   * records.
    *
-   * @param code a supplier that implements {@link TypedInput}, as those of Cairn's connectors do
+   * @param code a supplier that implements {@link TypedInput}, as the suppliers of Cairn's
+   *     connectors do
    */
   public <T> Stream<T> source(String id, Supplier<? extends Source<T>> code) {
     return source(id, defaultParallelism, code);
   }
 
-  /** Adds a source whose connector knows the type of its records, with its own parallelism. */
+  /**
+   * Adds a source with the given parallelism. The source's connector must know the type of its
+   * records.
+   */
   @SuppressWarnings("unchecked") // a connector names the type of the records that it emits
   public <T> Stream<T> source(String id, int parallelism, Supplier<? extends Source<T>> code) {
     Optional<Serializer<T>> serializer =
@@ -225,7 +232,8 @@ public final class JobBuilder {
   /**
    * Returns the finished definition.
    *
-   * @throws JobDefinitionException if there is no source, or a source that nothing reads
+   * @throws JobDefinitionException if the job has no source, or if no operator reads one of its
+   *     sources
    */
   public JobDefinition build() {
     checkSourcesAreRead();
@@ -341,7 +349,10 @@ public final class JobBuilder {
     times.add(id, time);
   }
 
-  /** Sends the records of a source that are far ahead of the clock to a side output. */
+  /**
+   * Makes a source send a record to a side output if the record's timestamp is far ahead of the
+   * wall clock.
+   */
   <T> void futureRecordsTo(Origin<T> origin, SideOutput<T> output) {
     times.futureRecordsTo(origin, output);
   }

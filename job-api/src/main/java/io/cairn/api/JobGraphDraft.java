@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * The operators and edges that a {@link JobBuilder} has collected so far. This class checks each
- * addition, and the builder finally turns its content into a {@link JobPlan}. Each operator comes
- * after the operators that feed it, and edges are in the order of their receivers.
+ * addition. In the end, the builder turns the draft into a {@link JobPlan}. Each operator is listed
+ * after the operators that feed it. Edges are listed in the order of their receiving operators.
  */
 final class JobGraphDraft {
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
@@ -21,8 +21,10 @@ final class JobGraphDraft {
   /**
    * An operator as it was added.
    *
-   * @param readsTimestamps whether its code needs timestamps that the records do not hold
-   * @param emitsTimestamps whether its results inherit timestamps
+   * @param readsTimestamps whether the operator's code needs timestamps that cannot be extracted
+   *     from the records, and must therefore be sent along with them
+   * @param emitsTimestamps whether the operator's results inherit the timestamps of its input
+   *     records
    */
   record Added(
       OperatorDescription description,
@@ -73,7 +75,10 @@ final class JobGraphDraft {
     return operators.get(index);
   }
 
-  /** Adds an operator with an edge from each origin of its inputs. A source has no inputs. */
+  /**
+   * Adds an operator, and an edge from each upstream output that it reads. An input that is a union
+   * gets several edges. A source has no inputs.
+   */
   void add(
       OperatorDescription operator, OperatorCode code, List<Input<?>> inputs, TimestampUse use) {
     String id = operator.id();

@@ -55,8 +55,10 @@ public record JobPlan(
    * @param side the id of the side output at which the edge begins, or empty for the main output
    * @param isChained whether the receiver may share the sender's thread
    * @param entry how the records are handed to the receiver's code
-   * @param step the last of the stateless steps that the sender applies, if there are any
-   * @param timestamp gets the timestamp from a record; present only if the receiver needs it
+   * @param step the last of the stateless steps, such as {@code map} or {@code filter}, that the
+   *     sender applies to the records; empty if there are none
+   * @param timestamp the function that gets the timestamp from a record; present only if the
+   *     receiver needs timestamps
    */
   public record Edge<T>(
       int from,
@@ -91,8 +93,9 @@ public record JobPlan(
    *
    * @param input 1 for the second of two input streams, and 0 otherwise
    * @param as converts a record to the value that the operator's code receives
-   * @param aheadMillis the edge is not read while its watermark is this far ahead of the slowest
-   *     input. {@link Long#MAX_VALUE} means that there is no limit.
+   * @param aheadMillis the limit for watermark alignment. The operator does not read the edge while
+   *     the edge's watermark is this far ahead of the slowest input. {@link Long#MAX_VALUE} means
+   *     that there is no limit.
    */
   public record Entry<T>(int input, Function<? super T, ?> as, long aheadMillis) {
     private static final Function<Object, Object> ITSELF = Function.identity();
@@ -160,8 +163,8 @@ public record JobPlan(
   }
 
   /**
-   * Returns the sources whose watermarks reach a node. For a source with watermarks, the result is
-   * that source.
+   * Returns the sources whose watermarks reach a node. If the node is itself a source with
+   * watermarks, the result contains just that node.
    */
   public List<Node> timedSourcesOf(int node) {
     boolean[] reaches = new boolean[node + 1];

@@ -4,8 +4,9 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * The event time of a join: the watermark, the timestamps of the records of both streams, and the
- * handling of late records. Only the task's thread may use this class.
+ * Handles event time for a join operator. It provides the watermark and the timestamps of the
+ * records of both streams, and it sets late records aside. Only the task's thread may use this
+ * class.
  */
 record JoinClock<L, R>(
     EventClock time,
@@ -18,12 +19,17 @@ record JoinClock<L, R>(
         context.eventClock(), context.recordTimestamp(), new LateRecords(context), plan);
   }
 
-  /** Returns the timestamp of the record of the first stream that is being processed. */
+  /**
+   * Returns the timestamp of the record that is being processed, which belongs to the first stream.
+   */
   long ofFirst(L record) {
     return of(plan.firstAt(), record);
   }
 
-  /** Returns the timestamp of the record of the second stream that is being processed. */
+  /**
+   * Returns the timestamp of the record that is being processed, which belongs to the second
+   * stream.
+   */
   long ofSecond(R record) {
     return of(plan.secondAt(), record);
   }

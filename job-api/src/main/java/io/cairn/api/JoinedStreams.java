@@ -23,8 +23,8 @@ import java.util.function.ToLongFunction;
  */
 public final class JoinedStreams<K, L, R> {
   /**
-   * How far one stream's watermark may be ahead of the other's, in addition to the interval of the
-   * join.
+   * The join stops reading a stream whose watermark is too far ahead of the other stream's. The
+   * permitted lead is the interval of the join plus this margin.
    */
   private static final long AHEAD_MILLIS = Duration.ofMinutes(1).toMillis();
 
@@ -40,8 +40,8 @@ public final class JoinedStreams<K, L, R> {
   /**
    * The settings that all join operators need.
    *
-   * @param result makes the result from a record of the first stream and its match, which is empty
-   *     if it has none
+   * @param result makes the result from a record of the first stream and its match. The second
+   *     argument is empty if the record has no match.
    */
   record Plan<L, R, O>(
       Optional<ToLongFunction<? super L>> firstAt,
@@ -228,8 +228,9 @@ public final class JoinedStreams<K, L, R> {
             result,
             joinType,
             late);
-    // In an interval join, the first match depends on the order of arrival. The timestamp of a
-    // semi-join's result would therefore not be deterministic.
+    // A semi-join emits its result at the first match. In an interval join, which match comes first
+    // depends on the order of arrival. The result's timestamp would therefore not be deterministic,
+    // so the result gets none.
     boolean byChance = joinType == JoinType.SEMI && rule instanceof JoinRule.Within;
     TimestampUse use = byChance ? TimestampUse.READS_AND_DROPS : TimestampUse.READS;
     return new PairedStreams<>(first, second, spanMillis + AHEAD_MILLIS)

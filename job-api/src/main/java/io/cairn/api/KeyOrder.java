@@ -8,15 +8,17 @@ import java.util.Set;
 
 /**
  * Changes the edges of a job so that the records of each key reach a {@link KeyedOutput} in order.
+ * A keyed output is a sink in which a newer record replaces an older one with the same key, such as
+ * a table that is written by upsert.
  *
  * <p>With round robin, two records of a key can take different paths, and the older one may arrive
- * last. So the edge into such a sink is partitioned by the output's key. Further upstream that key
- * is not known, because operators may change the records. On those upstream edges, each task sends
- * all its records to one fixed task instead. This applies as far back as the nearest {@code keyBy}
- * or source.
+ * last. So the edge into such a sink is partitioned by the sink's key. Further upstream that key is
+ * not known, because operators may change the records. On those upstream edges, each task sends all
+ * its records to one fixed task instead. This applies as far back as the nearest {@code keyBy} or
+ * source.
  *
- * <p>Forward edges already keep the order. An explicit {@code rebalance()} upstream of the sink's
- * own edge is left unchanged, because the job has chosen speed over order.
+ * <p>Forward edges already keep the order. If the job calls {@code rebalance()} for one of the
+ * upstream edges, that edge is left unchanged, because the job has chosen speed over order.
  */
 final class KeyOrder {
   private KeyOrder() {}
@@ -61,7 +63,7 @@ final class KeyOrder {
         : Optional.empty();
   }
 
-  // The key of a sink is defined for the records that the sink receives.
+  // The cast is safe: a sink's key selector takes the type of record that the sink receives.
   @SuppressWarnings("unchecked")
   private static <T> JobPlan.Edge<T> partitioned(
       JobPlan.Edge<T> edge, Partitioning partitioning, Optional<KeyBy<?, ?>> key) {

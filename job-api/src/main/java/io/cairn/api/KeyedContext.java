@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The context in which a {@link KeyedOperator} declares its keyed state and its timers. It must do
- * so in {@code open}.
+ * The context in which a {@link KeyedOperator} declares its keyed state and its timers. The
+ * operator must declare them in {@code open}.
  *
  * <pre>{@code
  * count = context.value("count", Long.class);
@@ -47,8 +47,9 @@ public interface KeyedContext extends TaskContext {
   }
 
   /**
-   * Declares a state with one value for each key, which expires when its TTL has passed since it
-   * was last written. The TTL costs neither a timer nor a deletion for each value.
+   * Declares a state with one value for each key. A value expires when the TTL has passed since its
+   * last write. Expired values are dropped in bulk, so there is no timer and no deletion for each
+   * value.
    */
   default <V> ValueState<V> value(String name, Serializer<V> serializer, Ttl ttl) {
     return new TtlValueState<>(map(name, Serializers.integers(), serializer, ttl));
@@ -89,8 +90,8 @@ public interface KeyedContext extends TaskContext {
   }
 
   /**
-   * Declares a state with a map for each key and each span of time. Old spans are dropped as a
-   * whole.
+   * Declares a state that divides time into slices, called spans, and holds a map for each key and
+   * span. An old span is dropped as a whole.
    */
   @Internal
   default <M, V> SpanState<M, V> spans(
@@ -108,10 +109,13 @@ public interface KeyedContext extends TaskContext {
   }
 
   /**
-   * Declares the window length of an operator that implements its own windows, including any
-   * allowed lateness. Call it in {@code open}. A {@link Watermarks#REWIND_ARGUMENT rewind} then
-   * leaves the operator's watermark this far ahead of the clock. This prevents a window that was
-   * already emitted from opening again.
+   * Declares the window length of an operator that implements its own windows. The length must
+   * include any allowed lateness. Call this method in {@code open}.
+   *
+   * <p>The length matters for a {@link Watermarks#REWIND_ARGUMENT rewind}, which sets back a
+   * restored watermark that is far ahead of the wall clock. The rewind leaves this operator's
+   * watermark ahead of the clock by the declared length. This prevents a window that was already
+   * emitted from opening again.
    */
   default void declareWindowLength(Duration length) {}
 

@@ -8,17 +8,17 @@ import java.util.Optional;
  * {@link Stream#sink}.
  *
  * <p>The job then keeps the records of each key in order on their way to the sink, at any
- * parallelism. Instead of sending them round robin, it partitions them by this key, or sends them
- * from each task to one fixed task.
+ * parallelism. To do so, it avoids round robin. The edge into the sink is partitioned by the
+ * output's key. On edges further upstream, each task sends all its records to one fixed task.
  *
  * @param <T> the record type
  */
 public interface KeyedOutput<T> {
 
   /**
-   * Returns the key of the output, or nothing if records do not replace each other. The selector
-   * and the serializer must not throw for any record, because it is the sink that handles bad
-   * records.
+   * Returns the key of the output, or nothing if records do not replace each other. The key's
+   * selector and serializer must not throw, even for a bad record. A bad record has to reach the
+   * sink, which handles it.
    */
   Optional<KeyBy<T, ?>> outputKey();
 }

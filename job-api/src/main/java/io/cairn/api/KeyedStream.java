@@ -210,18 +210,18 @@ public final class KeyedStream<K, T> {
   }
 
   /**
-   * Begins a temporal join. The other stream is a table, whose records are the versions of each
-   * key. Each record of this stream is joined with the version that was valid at its timestamp,
-   * which is the last version up to that time. For example, an order gets the price of its own
-   * time, even if the price has changed since.
+   * Begins a temporal join. The other stream acts as a table: each of its records is a new version
+   * of the value for its key. Each record of this stream is joined with the latest version that is
+   * not newer than the record. For example, an order is joined with the price that was valid when
+   * the order was placed, even if the price has changed since.
    */
   public <U> JoinedStreams<K, T, U> asOf(KeyedStream<K, U> table) {
     return new JoinedStreams<>(this, table, new JoinRule.Newest(), 0);
   }
 
   /**
-   * Joins each record with all records of another stream that have the same key, whenever they
-   * come. The state of this join grows for ever, so prefer an interval join where one will do.
+   * Joins each record with all records of another stream that have the same key, no matter when
+   * they arrive. The state of this join grows for ever, so prefer an interval join if possible.
    *
    * @param serializer the serializer of the results
    */
@@ -315,8 +315,9 @@ public final class KeyedStream<K, T> {
   }
 
   /**
-   * The former name of {@link #deduplicate}. As in earlier releases, it uses processing time for
-   * records that only inherit their timestamps.
+   * The former name of {@link #deduplicate}. As in earlier releases, it uses event time only if
+   * this stream has a timestamp function of its own. If the records merely inherit their timestamps
+   * from upstream, it uses processing time.
    *
    * @deprecated use {@link #deduplicate}
    */

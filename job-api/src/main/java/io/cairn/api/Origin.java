@@ -4,14 +4,16 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Where some of the records of a {@link Stream} come from: an output of an operator, followed by
- * any number of stateless steps. A union has several origins.
+ * Describes where records of a {@link Stream} come from. An origin is an output of an operator,
+ * followed by any number of stateless <em>steps</em>, such as {@code map} and {@code filter}. A
+ * stream has one origin, unless it is a union.
  *
  * @param side the id of the side output, or empty for the operator's main output
  * @param step the last step, if there is one
- * @param serializer the serializer of the records behind the last step
+ * @param serializer the serializer of the records that come out of the last step
  * @param at gets the timestamp from a record, if the job has given such a function
- * @param inheritsTimestamps whether each record has the timestamp of the record that caused it
+ * @param inheritsTimestamps whether each record has the timestamp of the input record from which it
+ *     was made
  */
 record Origin<T>(
     String operator,
@@ -45,7 +47,9 @@ record Origin<T>(
     return new Origin<>(operator, side, Optional.of(next), serializer, at, inheritsTimestamps);
   }
 
-  /** Appends a step that makes other records, which inherit the timestamps. */
+  /**
+   * Appends a step that turns each record into new records. The new records inherit its timestamp.
+   */
   <R> Origin<R> then(Step.Kind kind, Step.Code<T, R> code, Serializer<R> results) {
     Step<T, R> next = new Step<>(this, kind, code);
     return new Origin<>(

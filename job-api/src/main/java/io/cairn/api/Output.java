@@ -1,8 +1,8 @@
 package io.cairn.api;
 
 /**
- * The output to which a source, an operator or a step emits its records. Only the task's thread may
- * use it.
+ * The output to which a source, an operator or a {@code flatMap} function emits its records. Only
+ * the task's thread may use it.
  *
  * @param <T> the record type. A record is serialized or copied at once, so the caller may reuse it.
  */
@@ -25,12 +25,13 @@ public interface Output<T> {
   }
 
   /**
-   * Sends a record that the job refuses to process to the job's {@link JobBuilder#deadLetters
-   * dead-letter sink}. If the job has none, the task fails with the reason.
+   * Rejects a record that the job's code cannot process. The record goes to the job's {@link
+   * JobBuilder#deadLetters dead-letter sink}. If the job has no such sink, the task fails with the
+   * given reason.
    *
-   * @param record its {@code toString} becomes the text of the dead letter
-   * @param reason what is wrong with the record; it should not quote the record's values, because
-   *     every viewer of the cluster can see a failure
+   * @param record the record, whose {@code toString} becomes the text of the dead letter
+   * @param reason what is wrong with the record. It should not quote the record's values, because
+   *     any user who may view the cluster's status can read why a task failed.
    */
   default void reject(Object record, String reason) throws Exception {
     emit(

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The accumulator of a key's records in one span of time. A window consists of one or more panes;
- * see {@link Windows}.
+ * A slice of time, together with the accumulator of one key's records in that slice. A window
+ * consists of one or more such panes; see {@link Windows}.
  *
  * @param start the first millisecond of the pane, since 1970
  * @param end the first millisecond after the pane
@@ -16,8 +16,8 @@ import java.util.List;
 record Pane<A>(long start, long end, A value) {
 
   /**
-   * Returns the serializer of the list of a key's panes. It writes their number (4 bytes), and then
-   * the start (8 bytes), the end (8 bytes) and the accumulator of each.
+   * Returns the serializer for a list of panes. It first writes the number of panes (4 bytes). For
+   * each pane, it then writes the start (8 bytes), the end (8 bytes) and the accumulator.
    */
   static <A> Serializer<List<Pane<A>>> serializer(Serializer<A> values) {
     return new Serializer<>() {

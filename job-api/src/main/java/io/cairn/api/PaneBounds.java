@@ -1,7 +1,8 @@
 package io.cairn.api;
 
 /**
- * The span of time that a {@link Pane} covers, in milliseconds since 1970.
+ * The start and the end of a {@link Pane}, in milliseconds since 1970. A pane is a slice of time
+ * whose records are aggregated together. A window consists of one or more panes.
  *
  * @param start the first millisecond of the pane
  * @param end the first millisecond after the pane

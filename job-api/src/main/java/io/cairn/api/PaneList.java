@@ -3,8 +3,12 @@ package io.cairn.api;
 import java.util.List;
 
 /**
- * Keeps all panes of a key in one row of the state, in the order of time. Each operation scans the
- * list, which is the fastest layout for a few panes. {@link PaneTree} is the layout for many.
+ * Keeps all panes of a key in one list, ordered by time. A <em>pane</em> is a slice of time with
+ * the accumulator of its records, and a window consists of one or more panes. The list is stored as
+ * a single value of the keyed state, called the <em>row</em>.
+ *
+ * <p>Each operation scans the list. This is the fastest layout for a few panes, and {@link
+ * PaneTree} is the layout for many.
  */
 final class PaneList<T, A> implements Panes<T, A> {
   private final PaneRules<T, A> rules;
@@ -40,9 +44,10 @@ final class PaneList<T, A> implements Panes<T, A> {
   }
 
   /**
-   * Finds the pane of a calendar window. The stored panes may come from an agent with another
-   * version of the time zone database, so they may overlap the period that this agent computes.
-   * Such an overlap must never merge two days into one pane, or split one day into two.
+   * Finds the pane for a timestamp if the windows are calendar periods, such as days. The stored
+   * panes may have been written on a machine with another version of the time zone database. Their
+   * bounds may then differ from those of the periods that this machine computes. Such a difference
+   * must never merge two days into one pane, or split one day into two.
    */
   private PaneBounds calendarBoundsFor(long timestamp) {
     int next = firstEndingAfter(timestamp);
@@ -89,8 +94,8 @@ final class PaneList<T, A> implements Panes<T, A> {
     for (int i = from + 1; i < to; i++) { // The record joins several sessions.
       accumulator = aggregate.merge(accumulator, panes.get(i).value());
     }
-    // A late record may extend a session that has already ended. The new end may come before the
-    // timer that was set for the session's removal.
+    // A late record may extend a session that has already ended. The key's timer is then set for
+    // the time when that session is to be removed. The session's new end may be earlier than that.
     boolean hasNewEnd = from == to || panes.get(to - 1).end() != pane.end();
     boolean dueFirst = hasNewEnd && rules.nextDue(pane.start(), pane.end(), now) < nextDue(now);
     Pane<A> updated = new Pane<>(pane.start(), pane.end(), aggregate.add(accumulator, record));

@@ -7,23 +7,28 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a {@link PaneTree}, which is one row of the state. It has {@value #SLOTS} slots. A
- * used slot of a leaf holds the accumulator of a pane. A used slot of an inner node stands for a
- * child, and may hold the child's <em>summary</em>: the merge of all panes below that child.
+ * One node of a {@link PaneTree}, the tree that holds a key's panes. A <em>pane</em> is a slice of
+ * time with the accumulator of its records, and a sliding window consists of many panes.
  *
- * <p>Accumulators stay serialized here. So only those that are needed are deserialized, and each
- * use gets a copy that it may change.
+ * <p>A node has {@value #SLOTS} slots. In a leaf, a used slot holds the accumulator of a pane. In
+ * an inner node, a used slot stands for a child. Such a slot may hold the child's <em>summary</em>,
+ * which is the merged accumulator of all panes below that child.
  *
- * <p>The row begins with one byte, whose bits 0 to 3 mark the used slots and whose bit 4 is {@link
- * #isSummarized}. Each used slot follows as a length byte and its value. A length byte of 0 means
- * no value, 1 to 254 is the length plus one, and 255 is followed by the length in four bytes.
+ * <p>Accumulators stay serialized in the node. So only those that are needed are deserialized, and
+ * each caller gets a copy that it may change.
+ *
+ * <p>Each node is stored as one entry of the keyed state. The entry begins with one byte, whose
+ * bits 0 to 3 mark the used slots and whose bit 4 is {@link #isSummarized}. Each used slot follows
+ * as a length byte and the value. A length byte of 0 means that the slot has no value. A length
+ * byte from 1 to 254 is the length of the value plus one. A length byte of 255 means that the
+ * length follows in four bytes.
  */
 final class PaneNode {
   static final int SLOT_BITS = 2;
 
   /**
-   * The number of slots is a trade-off. With more slots, a window result would read fewer rows, but
-   * each record would write more bytes.
+   * The number of slots is a trade-off. With more slots, computing a window's result would read
+   * fewer nodes, but adding a record would write more bytes.
    */
   static final int SLOTS = 1 << SLOT_BITS;
 

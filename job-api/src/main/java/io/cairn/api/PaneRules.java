@@ -2,7 +2,8 @@ package io.cairn.api;
 
 /**
  * The settings of a window operator that decide how panes are aggregated and how long they are
- * kept.
+ * kept. A <em>pane</em> is a slice of time with the accumulator of its records. A window consists
+ * of one or more panes, and sliding windows share panes.
  *
  * @param latenessMillis the allowed lateness
  * @param accumulators the serializer of the accumulators, which is kept here because creating it
@@ -19,7 +20,10 @@ record PaneRules<T, A>(
     return windows.lastEnd(start, end) + latenessMillis;
   }
 
-  /** Returns when the next window of a pane ends, or else when the pane may be removed. */
+  /**
+   * Returns the end of the next window that contains the given pane and ends after the given time.
+   * If no such window is left, returns the time at which the pane may be removed.
+   */
   long nextDue(long start, long end, long after) {
     long next = windows.nextEnd(start, end, after);
     return next == Long.MAX_VALUE ? overAt(start, end) : next;

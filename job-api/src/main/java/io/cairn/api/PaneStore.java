@@ -7,25 +7,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keyed state of a window operator. It chooses the layout for each key: a {@link PaneList} for
- * a few panes, and a {@link PaneTree} for many. Only the task's thread may use this class.
+ * The keyed state of a window operator, which consists of panes. A <em>pane</em> is a slice of time
+ * with the accumulator of its records, and a window consists of one or more panes. This class
+ * chooses the layout for each key: a {@link PaneList} for a few panes, and a {@link PaneTree} for
+ * many. Only the task's thread may use this class.
  *
- * <p>Every key begins with a list in the state {@value #LISTS}. If the list has become too long
- * when it is loaded, its panes move to a tree in the state {@value #TREES}. The same rule migrates
- * the lists that were written by releases without trees. An empty list stays behind as a marker
- * that the key has a tree. Thanks to this marker, the second state is never read for a key without
- * a tree.
+ * <p>Every key begins with a list in the state {@value #LISTS}. Each time a list is loaded, its
+ * length is checked. If the list has become too long, its panes move to a tree in the state {@value
+ * #TREES}. This check also converts the long lists from older releases, which had no trees. An
+ * empty list stays behind as a marker that the key has a tree. Thanks to this marker, a key without
+ * a tree normally needs no lookup in the state {@value #TREES}.
  */
 final class PaneStore<T, A> {
-  /** The name of the state in which every key that has panes has a row. */
+  /** The name of the state that holds the lists. Every key that has panes has an entry there. */
   static final String LISTS = "panes";
 
   private static final String TREES = "pane-tree";
 
-  /** The format level from which all agents of a cluster can read trees. */
+  /**
+   * The lowest format level at which trees may be written. A cluster's format level tells which
+   * storage formats all of its machines can read.
+   */
   private static final int TREE_FORMAT_LEVEL = 8;
 
-  /** Up to this number of panes, one row with a list costs about as much as the rows of a tree. */
+  /** Up to this number of panes, using a list costs about as much as using a tree. */
   private static final int MOST_PANES_IN_A_LIST = 16;
 
   private final PaneRules<T, A> rules;

@@ -16,25 +16,28 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the panes of a key in a segment tree, for sliding windows that have many panes. A record
- * usually changes one small row. A window result takes O(log n) merges, in the order of time. The
- * aggregate does not need an operation that subtracts a pane.
+ * Keeps the panes of a key in a segment tree, for sliding windows that have many panes. A
+ * <em>pane</em> is a slice of time with the accumulator of its records. Each {@link PaneNode node}
+ * of the tree has four slots, and is one entry of the keyed state. Adding a record usually changes
+ * just one small node. Computing a window's result takes O(log n) merges, which are done in the
+ * order of time. The aggregate does not need an operation that subtracts a pane.
  *
  * <p>A pane's <em>number</em> is its start divided by its length. Its <em>position</em> is that
  * number with the sign bit flipped, so that times before and after 1970 have a common root. The
  * lowest two bits of a position select the slot in a leaf, and the other bits are the index of that
- * leaf. The index of a node is in turn its position at the next level. Only {@link PaneNode nodes}
- * with panes below them are stored. They are read one by one, because a scan of the state would
- * flush the state's write buffer.
+ * leaf. In the same way, the index of any node serves as a position one level up, where it selects
+ * the node's parent and the slot in that parent. Only nodes with panes below them are stored. They
+ * are read one by one, because a scan of the state would flush the state's write buffer.
  *
- * <p>The <em>summary</em> of a node is the merge of all panes below it. It is computed when a
- * window first contains the whole node, and is then kept in the node's parent. A record that
- * changes a summarized node invalidates the summaries above it. Nodes ahead of the watermark
- * usually have no summaries yet, so a record there touches only its leaf, even if it arrives out of
- * order.
+ * <p>The <em>summary</em> of a node is the merged accumulator of all panes below it. It is computed
+ * when a window first contains the whole node, and is then kept in the node's parent. A record that
+ * changes a summarized node invalidates the summaries above that node. Nodes ahead of the watermark
+ * usually have no summaries yet. So a record that is ahead of the watermark changes only its leaf,
+ * even if it arrives out of order.
  *
- * <p>The header is stored in the first slot of a node at level -1: the length of a pane (8 bytes),
- * the number of the first pane (8) and the level of the root (1).
+ * <p>The tree's header is stored in the first slot of a special node at level -1. It holds the
+ * length of a pane (8 bytes), the number of the earliest pane (8 bytes) and the level of the root
+ * (1 byte).
  */
 final class PaneTree<T, A> implements Panes<T, A> {
   private static final Address HEADER = new Address(-1, 0);
@@ -50,9 +53,10 @@ final class PaneTree<T, A> implements Panes<T, A> {
   private boolean headerChanged;
 
   /**
-   * What the trees of all keys of a task share.
+   * The objects that a task uses for the trees of all its keys.
    *
-   * @param marker the row that marks that a key has a tree; it is cleared with the last pane
+   * @param marker the state entry that tells that a key has a tree; it is cleared when the key's
+   *     last pane is removed
    * @param buffer a reusable buffer for serializing accumulators
    */
   record Storage(MapState<Address, PaneNode> nodes, ValueState<?> marker, ByteWriter buffer) {}
@@ -69,7 +73,9 @@ final class PaneTree<T, A> implements Panes<T, A> {
     PaneTree<T, A> tree = new PaneTree<>(rules, storage);
     PaneNode header = storage.nodes().get(HEADER);
     if (header == null) {
-      tree.headerChanged = true; // Clears a marker whose tree was dropped with --drop-state.
+      // Makes save() clear the marker, which is left over if a user dropped the tree with
+      // --drop-state.
+      tree.headerChanged = true;
     } else {
       ByteBuffer fields = ByteBuffer.wrap(Objects.requireNonNull(header.value(0)));
       tree.paneMillis = fields.getLong();
@@ -234,8 +240,9 @@ final class PaneTree<T, A> implements Panes<T, A> {
   }
 
   /**
-   * Merges the slots of one level from one position to another, both included, into an accumulator.
-   * Nodes that lie wholly in the range are taken from the next level, as summaries.
+   * Merges a range of slots into an accumulator. The range lies on one level, and includes the
+   * positions at both of its ends. If all slots of a node are in the range, the node's summary is
+   * taken from the level above instead.
    *
    * @param before the merge of all earlier panes, or null if there are none
    */

@@ -1,8 +1,10 @@
 package io.cairn.api;
 
 /**
- * The panes of the current key, as {@link WindowOperator} uses them. {@link PaneStore} loads them
- * for one record or one timer. All times are in milliseconds since 1970.
+ * The panes of the current key, as {@link WindowOperator} uses them. A <em>pane</em> is a slice of
+ * time with the accumulator of its records, and a window consists of one or more panes. {@link
+ * PaneStore} loads the panes anew for each record and each timer. All times are in milliseconds
+ * since 1970.
  *
  * @param <T> the record type
  * @param <A> the accumulator type
@@ -11,7 +13,10 @@ sealed interface Panes<T, A> permits PaneList, PaneTree {
 
   boolean isEmpty();
 
-  /** Returns the bounds that the pane of a record will have once the record is added. */
+  /**
+   * Returns the bounds of the pane for a record with this timestamp. They are the bounds after the
+   * record has been added, which matters because a record can extend a session.
+   */
   PaneBounds boundsFor(long timestamp);
 
   /**
@@ -19,7 +24,7 @@ sealed interface Panes<T, A> permits PaneList, PaneTree {
    *
    * @param pane the result of {@link #boundsFor}
    * @param now the watermark or the processing time
-   * @return whether this pane is due before all others, so that the key needs an earlier timer
+   * @return whether this pane needs a timer earlier than any other pane of the key does
    */
   boolean add(PaneBounds pane, T record, long now);
 

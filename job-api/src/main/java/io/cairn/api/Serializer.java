@@ -28,9 +28,9 @@ public interface Serializer<T> {
    * keyed state. State can be opened only by a serializer whose format name matches the stored one.
    * Change the name whenever the format changes.
    *
-   * <p>The serializers of records and protobuf messages in {@link Serializers} return a description
-   * of their type instead. They also accept state of an older version of that type, if they can
-   * still read it.
+   * <p>The built-in serializers for Java records and protobuf messages return a description of the
+   * class instead of a name. They also accept state that was written with an older version of that
+   * class, provided that the change is compatible. See {@link Serializers}.
    */
   default String schema() {
     return "unnamed";

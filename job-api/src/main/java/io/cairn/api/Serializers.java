@@ -69,10 +69,11 @@ public final class Serializers {
   private Serializers() {}
 
   /**
-   * Returns the serializer that a method of the API uses when it is given a class: {@link #string}
-   * for {@code String.class}, {@link #records} for a record class, {@link #messages} for a protobuf
-   * message, and so on. So a job can change from a serializer to its class and keep its state.
-   * Enums, {@code BigDecimal}, {@code UUID} and the types of {@code java.time} work too.
+   * Returns the default serializer for a class. The methods of the API use this serializer when
+   * they are given a class. For example, it is {@link #string} for {@code String.class}, {@link
+   * #records} for a Java record class, and {@link #messages} for a protobuf message. A job that
+   * passes one of those serializers can therefore pass the class instead, and keep its state.
+   * Enums, {@code BigDecimal}, {@code UUID} and the types of {@code java.time} are supported too.
    *
    * @throws IllegalArgumentException if values of the class cannot be serialized
    */

@@ -6,11 +6,12 @@ import java.util.Optional;
 /**
  * Writes records to an external system exactly once, with a two-phase commit.
  *
- * <p>At each checkpoint barrier the sink <em>prepares</em> a transaction. It makes the records
- * written since the previous barrier durable, but not yet visible. It returns a few bytes that
- * describe the transaction, and the checkpoint stores them. When that checkpoint or a later one of
- * the same attempt is complete, the sink <em>commits</em> the transaction, which makes its records
- * visible.
+ * <p>At each checkpoint barrier the sink <em>prepares</em> a transaction. That is, it makes the
+ * records written since the previous barrier durable, but not yet visible. The sink returns a few
+ * bytes that describe the transaction, and the checkpoint stores them. When that checkpoint is
+ * complete, the sink <em>commits</em> the transaction, which makes its records visible. The
+ * completion of a later checkpoint of the same attempt has the same effect. An <em>attempt</em> is
+ * one run of the task, from a start or restart until it stops.
  *
  * <p>One thread calls all methods, in this order:
  *
@@ -29,9 +30,9 @@ public interface Sink<T> {
    * the first start.
    *
    * <p>The sink must commit the given transactions, any of which may have been committed already.
-   * It must roll back all other transactions that <em>older</em> attempts left prepared. That
-   * covers the transactions of this task and, after a rescale, those of each task that it
-   * {@linkplain TaskContext#standsFor stands for}.
+   * It must roll back all other transactions that <em>older</em> attempts of this task left
+   * prepared. After a rescale, it must do the same for each former task that this task {@linkplain
+   * TaskContext#standsFor has replaced}.
    *
    * <p>The sink must not touch the transactions of other jobs. A job in another cluster may have
    * the same job id, so compare the {@link TaskContext#clusterId} too.

@@ -44,11 +44,12 @@ final class SourceTimes {
   }
 
   /**
-   * Sets the side output for a source's future records. A job that sets one treats future
-   * timestamps as errors, so the limit on future timestamps is never lifted automatically for this
-   * source.
+   * Sets the side output for a source's future records, whose timestamps exceed the limit on how
+   * far they may be ahead of the wall clock. By default, Cairn may lift that limit automatically.
+   * It never does so for a source with this side output, because such a job treats future
+   * timestamps as errors.
    */
-  // The settings and the side output belong to the stream of the same source.
+  // The cast is safe: the settings and the side output belong to the stream of the same source.
   @SuppressWarnings("unchecked")
   <T> void futureRecordsTo(Origin<T> origin, SideOutput<T> output) {
     EventTime<T> time = (EventTime<T>) bySource.get(origin.operator());

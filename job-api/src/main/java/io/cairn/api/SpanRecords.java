@@ -10,12 +10,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the records of the current key for a join, by span of time and in the order of their
- * arrival. Each row of the state holds a limited number of records, so the cost of adding a record
- * does not grow with the size of the span.
+ * Stores the records of the current key for a join. Event time is divided into equal slices, called
+ * <em>spans</em>. The records are grouped by span, and kept in the order of their arrival.
  *
- * <p>Row 0 holds the newest records. Each time it is full, its records move to the next free row:
- * first to row 1, then to row 2, and so on.
+ * <p>The records of a span are stored in numbered <em>rows</em>, each of which is one entry of the
+ * keyed state. A row holds a limited number of records, so the cost of adding a record does not
+ * grow with the number of records in the span. Row 0 holds the newest records. Each time it is
+ * full, its records move to the next free row: first to row 1, then to row 2, and so on.
  */
 final class SpanRecords<T> {
   private static final int RECORDS_PER_ROW = 16;
@@ -23,9 +24,10 @@ final class SpanRecords<T> {
   private final SpanState<Integer, Row<T>> rows;
 
   /**
-   * One row of the state.
+   * One row of a span.
    *
-   * @param full in row 0, the number of other rows in the span
+   * @param full the number of the span's other rows, which are all full. Only row 0 keeps this
+   *     count.
    */
   private record Row<T>(int full, List<T> records) {}
 

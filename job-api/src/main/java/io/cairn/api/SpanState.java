@@ -4,10 +4,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keyed state that holds a map for the current key in each span of time, such as each hour. An old
- * span is dropped as a whole, for all keys at once, without a timer or a deletion for each entry.
- * Joins, deduplication and state with a {@link Ttl} are built on it. Only the task's thread may use
- * it.
+ * Keyed state that is divided by time. A <em>span</em> is a numbered slice of time, such as one
+ * hour, and the state holds one map for each key and span. An old span is dropped as a whole, for
+ * all keys at once. So its entries need no timers and no individual deletions. Joins, deduplication
+ * and state with a {@link Ttl} are built on this interface. Only the task's thread may use it.
  *
  * @param <M> the type of the map keys
  * @param <V> the type of the values

@@ -6,11 +6,12 @@ import java.util.function.Consumer;
 
 /**
  * A {@link Sink} whose task keeps running while the destination is slow or unavailable. The sink
- * writes to the agent's local disk, and a background thread delivers the data to the destination.
+ * writes to the local disk, and a background thread delivers the data to the destination.
  *
- * <p>An agent calls {@link #spoolTo} before {@code open}. From then on, the background thread calls
- * {@code restore}, {@link #persist} and {@code commit}, in the order in which they became due. A
- * checkpoint completes only when all calls before it have returned.
+ * <p>The agent, which is the process that runs the task, calls {@link #spoolTo} before {@code
+ * open}. From then on, the calls to {@code restore}, {@link #persist} and {@code commit} are
+ * queued, and the background thread makes them in order. A checkpoint completes only when all calls
+ * that were queued before it have returned.
  *
  * <p>An {@link java.io.IOException} from one of those calls counts as an outage. The call is then
  * retried until it succeeds, even though it may already have taken effect partly or completely. Any
@@ -28,9 +29,10 @@ public interface SpoolingSink<T> extends Sink<T> {
    * Sets the local directory in which the sink keeps data until {@link #persist} is called.
    *
    * @param directory a directory that only this task uses; it is deleted when the task ends
-   * @param whole a callback for data that is complete before its transaction ends, so that {@code
-   *     persist} can deliver it early. The sink calls it on the task's thread, with a description
-   *     like that from {@code prepare}.
+   * @param whole a callback that the sink calls when a part of the current transaction, such as a
+   *     file, is complete. That part can then be passed to {@code persist} before the transaction
+   *     ends. The sink calls the callback on the task's thread, and describes the part in the same
+   *     format as {@code prepare} describes a transaction.
    */
   void spoolTo(Path directory, Consumer<byte[]> whole);
 
@@ -51,9 +53,9 @@ public interface SpoolingSink<T> extends Sink<T> {
   default void willCommit(byte[] transaction) {}
 
   /**
-   * Returns whether a checkpoint waits until the background calls before it have returned. A sink
-   * returns false if the checkpoint itself holds all data that those calls need. Its destination
-   * may then be unavailable for any length of time.
+   * Returns whether a checkpoint must wait for the background calls that were queued before it. A
+   * sink returns false if the checkpoint itself holds all data that those calls need. The
+   * destination may then be unavailable for any length of time.
    */
   default boolean delaysCheckpoints() {
     return true;

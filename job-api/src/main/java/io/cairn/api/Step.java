@@ -9,13 +9,16 @@ import java.util.function.ToLongFunction;
  * A stateless step of a stream, such as a {@code map} or a {@code filter}.
  *
  * <p>A step is not an operator. It runs in the task that emits the record, before the record is
- * partitioned. So it has no id, no slot and no place in a checkpoint, and a new version of a job
- * may add or remove steps freely. The steps behind one output of an operator form a tree: each step
- * names its predecessor, and each edge names its last step. A step that several edges share runs
- * once for each record, which is why steps are compared by identity.
+ * partitioned. So it has no id, needs no task slot and is not part of any checkpoint. A new version
+ * of a job may add or remove steps freely.
  *
- * @param <T> the records that it reads
- * @param <R> the records that it emits
+ * <p>The steps that follow one output of an operator form a tree. Each step refers to the step
+ * before it, and each edge of the job graph refers to its last step. A step that several edges
+ * share must run only once for each record. To recognize shared steps, the runtime compares steps
+ * by identity.
+ *
+ * @param <T> the type of the records that the step reads
+ * @param <R> the type of the records that the step emits
  */
 @Internal
 public final class Step<T, R> {
@@ -28,14 +31,17 @@ public final class Step<T, R> {
     /** The step passes records on without changing them, so it needs no copy of them. */
     INSPECTS,
 
-    /** The step makes other records. It gets a copy of a mutable record. */
+    /**
+     * The step turns a record into new records. If the input record is mutable, the step gets a
+     * copy.
+     */
     TRANSFORMS,
 
     /** The source's watermark is derived from the records that this step emits. */
     ASSIGNS_WATERMARKS
   }
 
-  /** The code of a step. All tasks of an agent share one instance. */
+  /** The code of a step. All tasks in the same process share one instance. */
   public interface Code<T, R> {
     /**
      * Processes one record.

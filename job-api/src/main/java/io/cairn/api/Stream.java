@@ -25,16 +25,18 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p><b>Stateless steps.</b> {@link #map}, {@link #flatMap}, {@link #filter} and {@link #validate}
- * run in the tasks that emit the records. They need no id and no slot, and a new version of the job
- * may add or remove them. All tasks of an agent share their functions, which must therefore keep no
- * state. Use {@link #process} for code that needs state or a parallelism of its own.
+ * run in the tasks that emit the records. They need no id and no task slot, and a new version of
+ * the job may add or remove them. The function of a step is shared by all tasks in one process, so
+ * it must keep no state. Use {@link #process} for code that needs state or a parallelism of its
+ * own.
  *
  * <p><b>Timestamps.</b> After {@link #withWatermarks}, each result of a step or an operator
- * inherits the timestamp of the record that caused it. The result of a window has the last
- * millisecond of the window, and what a timer emits has the time of the timer.
+ * inherits the timestamp of the record that caused it. The timestamp of a window's result is the
+ * last millisecond of the window. A record that a timer emits gets the time of that timer.
  *
- * <p><b>Null.</b> A record or a key must not be null. The components of a Java record may be null
- * on every edge and in state, but lists, sets and maps must not contain null.
+ * <p><b>Null.</b> A record or a key must not be null. If it is an instance of a Java record class,
+ * its fields may be null, both between operators and in state. Lists, sets and maps must not
+ * contain null.
  *
  * @param <T> the record type
  */
@@ -104,14 +106,15 @@ public final class Stream<T> extends FormerStreamMethods<T> {
   }
 
   /**
-   * Gives the records of a source their timestamps, and gives this stream and all that follow it a
-   * watermark. A record that is older than the watermark is late. The watermark waits for the
-   * slowest split that is not idle, and is stored in each checkpoint. Only stateless steps may
-   * stand between the source and this call.
+   * Assigns timestamps to the records of a source, and starts a watermark that also reaches all
+   * downstream operators. A record that is older than the watermark is late. The watermark waits
+   * for the slowest split that is not idle, and is stored in each checkpoint. Only stateless steps
+   * may stand between the source and this call.
    *
    * @param at returns the timestamp of a record; a record for which it throws or returns null is a
    *     {@link BadRecordException bad record}
-   * @param outOfOrderness how much older than the newest record of its split a record may be
+   * @param outOfOrderness how far a record's timestamp may lag behind the newest timestamp in the
+   *     same split
    */
   public Stream<T> withWatermarks(Function<? super T, Instant> at, Duration outOfOrderness) {
     return withWatermarks(at, Watermarks.boundedOutOfOrderness(outOfOrderness));
@@ -152,8 +155,8 @@ public final class Stream<T> extends FormerStreamMethods<T> {
 
   /**
    * Takes the records whose timestamps are {@link Watermarks#maxAheadOfClock far in the future} out
-   * of a source's stream, and emits them to a side output, which {@link #side} must read. Call it
-   * right after {@link #withWatermarks}.
+   * of a source's stream, and emits them to a side output. Call this method right after {@link
+   * #withWatermarks}. The job must read the side output with {@link #side}.
    */
   public Stream<T> futureRecordsTo(SideOutput<T> output) {
     origins.forEach(origin -> job.futureRecordsTo(origin, output));
@@ -336,9 +339,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
   }
 
   /**
-   * Begins a temporal join without a key: each record is joined with the record of another stream
-   * that was the newest at its timestamp, such as the weather. One task does all the work. {@link
-   * KeyedStream#asOf} joins by key, in parallel.
+   * Begins a temporal join without a key. Each record of this stream is joined with the latest
+   * record of the other stream that is not newer than it. For example, a trip is joined with the
+   * last weather report before it. One task does all the work. To join by key and in parallel, use
+   * {@link KeyedStream#asOf}.
    */
   public <U> JoinedStreams<Integer, T, U> asOf(Stream<U> table) {
     return keyBy(record -> 0, Integer.class).asOf(table.keyBy(record -> 0, Integer.class));
@@ -377,7 +381,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return new Stream<>(job, both);
   }
 
-  /** Returns what the operators of this stream, and their steps, emit to a side output. */
+  /**
+   * Returns the stream of a side output. It has the records that are emitted to this side output by
+   * the operators that produce this stream, or by the stateless steps after those operators.
+   */
   public <S> Stream<S> side(SideOutput<S> output) {
     return new Stream<>(
         job,
@@ -427,8 +434,8 @@ public final class Stream<T> extends FormerStreamMethods<T> {
   }
 
   /**
-   * Returns the function that gets the timestamp from a record, if all origins use the same
-   * function.
+   * Returns the function that gets the timestamp from a record. For a union, returns nothing unless
+   * all its inputs use the same function.
    */
   Optional<ToLongFunction<? super T>> at() {
     boolean same = origins.stream().map(Origin::at).distinct().count() == 1;

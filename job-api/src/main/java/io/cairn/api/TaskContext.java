@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 public interface TaskContext {
 
   /**
-   * Returns the id of the cluster that runs the job, or an id of the run if there is no cluster. It
-   * is empty in some tests. Jobs in two clusters may have the same job id, so include this id in
-   * any name that both clusters could write.
+   * Returns the id of the cluster that runs the job. For a local run without a cluster, it is an id
+   * of that run. It is empty in some tests. Jobs in two clusters may have the same job id. So
+   * include the cluster id in the name of anything that a job creates in a shared external system.
    */
   default String clusterId() {
     return "";
@@ -50,18 +50,20 @@ public interface TaskContext {
   int parallelism();
 
   /**
-   * Returns whether this task is responsible for the leftovers of an older attempt's task in an
-   * external system, such as open transactions. Exactly one current task is responsible for each
-   * older task. If the parallelism is unchanged, it is the task with the same index.
+   * Returns whether this task must clean up after the task that had the given index in an older
+   * attempt. That task may have left something behind in an external system, such as open
+   * transactions. Exactly one current task is responsible for each older task. If the parallelism
+   * is unchanged, it is the task with the same index.
    */
   default boolean standsFor(int olderInstance) {
     return olderInstance % parallelism() == instance();
   }
 
   /**
-   * Returns the cluster's format level at the start of this attempt. During an upgrade, an older
-   * release may restore this task's snapshots. Cairn's own sources, operators and sinks therefore
-   * never write a format that is newer than this level.
+   * Returns the cluster's format level at the start of this attempt. The level tells which storage
+   * formats all machines of the cluster can read. During an upgrade, an older release may restore
+   * this task's snapshots. Cairn's own sources, operators and sinks therefore never write a format
+   * that is newer than this level.
    */
   default int formatLevel() {
     return Integer.MAX_VALUE;
@@ -77,9 +79,9 @@ public interface TaskContext {
   }
 
   /**
-   * Returns whether the job has a {@link JobBuilder#deadLetters dead-letter sink}. If it has, a
-   * source emits the records that it cannot read to {@link DeadLetter#OUTPUT}, unless the job has
-   * chosen something else for that source.
+   * Returns whether the job has a {@link JobBuilder#deadLetters dead-letter sink}. If so, a source
+   * sends its unreadable records to {@link DeadLetter#OUTPUT}, unless the job has chosen another
+   * policy for that source.
    */
   default boolean hasDeadLetterSink() {
     return false;
@@ -95,8 +97,8 @@ public interface TaskContext {
   record DeadLetterSink(String id, Supplier<? extends Sink<DeadLetter>> code) {}
 
   /**
-   * Returns the job's dead-letter sink, so that another sink can write to it directly. It returns
-   * nothing if the job has none, or if this task is that sink itself.
+   * Returns the job's dead-letter sink, so that another sink can write to it directly. Returns
+   * nothing if the job has no dead-letter sink, or if this task belongs to the dead-letter sink.
    */
   @Internal
   default Optional<DeadLetterSink> deadLetterSink() {
@@ -197,10 +199,11 @@ public interface TaskContext {
   }
 
   /**
-   * Opens a file store with the agent's settings. The caller closes it.
+   * Opens a file store with the settings of the agent, which is the process that runs this task.
+   * The caller closes the store.
    *
    * @param root for example {@code hdfs://host:8020/results} or {@code file:///tmp/results}
-   * @throws IOException if it cannot be reached
+   * @throws IOException if the store cannot be reached
    */
   BlobStore openBlobStore(URI root) throws IOException;
 

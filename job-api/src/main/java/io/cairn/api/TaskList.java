@@ -11,7 +11,10 @@ import java.util.List;
 @Deprecated(since = "0.4.0")
 public interface TaskList<V> extends OperatorState<V> {
 
-  /** The former name of {@link OperatorState.Redistribution}, with its constants in that order. */
+  /**
+   * The former name of {@link OperatorState.Redistribution}. The constants of both enums correspond
+   * to each other in order.
+   */
   enum Sharing {
     DEALT,
     TO_ALL,
@@ -22,7 +25,7 @@ public interface TaskList<V> extends OperatorState<V> {
       return values()[redistribution.ordinal()];
     }
 
-    /** Returns the constant's present name. */
+    /** Returns the corresponding constant of the new enum. */
     @Internal
     @SuppressWarnings("EnumOrdinal")
     public Redistribution redistribution() {
@@ -30,7 +33,7 @@ public interface TaskList<V> extends OperatorState<V> {
     }
   }
 
-  /** Returns a view of operator state under this type. */
+  /** Wraps operator state so that it implements this deprecated interface. */
   @Internal
   static <V> TaskList<V> of(OperatorState<V> state) {
     return new TaskList<>() {

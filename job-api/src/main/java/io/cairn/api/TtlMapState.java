@@ -10,14 +10,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map state with a {@link Ttl}. Each entry is stored with the time at which it was written, in a
- * {@link SpanState} whose spans are as long as the TTL. So every live entry is in the current span
+ * A map state with a {@link Ttl}. Each entry is stored with the time at which it was written. The
+ * entries are kept in a {@link SpanState}, which divides time into equal slices called
+ * <em>spans</em>. Here each span is as long as the TTL. So every live entry is in the current span
  * or in the previous one, and older spans are dropped.
  */
 final class TtlMapState<M, V> implements MapState<M, V> {
   /**
-   * The span and the time of entries that are written before the first watermark. Their TTL starts
-   * with that watermark.
+   * The placeholder for both the span and the write time of an entry that is written before the
+   * first watermark. The TTL of such an entry starts when that watermark arrives.
    */
   private static final long UNKNOWN_TIME = Long.MIN_VALUE;
 

@@ -11,8 +11,9 @@ import java.util.Optional;
  */
 public interface TypedInput<T> {
   /**
-   * Returns the serializer of the records, or nothing if their type is not known, as after a
-   * mapping function. It is called while the job is defined, and only if the job names no type.
+   * Returns the serializer of the records, or nothing if their type is not known. The type is
+   * unknown, for example, if a user's function converts the records. This method is called while
+   * the job is defined, and only if the job does not name the type itself.
    *
    * @throws IllegalArgumentException if the type is known but cannot be serialized
    */

@@ -2,8 +2,8 @@ package io.cairn.api;
 
 /**
  * An {@link Operator} that can emit after an external event, without receiving a record. {@link
- * Stream#processAsync} uses it to emit the answers of calls. Such an operator must begin an
- * operator chain; see {@link Stream#separateThread}.
+ * Stream#processAsync} uses it to emit the results of asynchronous calls. Such an operator must be
+ * the first in its operator chain; see {@link Stream#separateThread}.
  *
  * <p>The task's thread calls all methods.
  *

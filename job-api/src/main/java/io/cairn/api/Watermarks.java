@@ -13,14 +13,14 @@ import java.time.Duration;
  */
 public final class Watermarks {
   /**
-   * The name of a job argument. The value {@code allow} applies {@link #allowFutureTimestamps} to
-   * all sources.
+   * The name of a job argument. If the argument is set to {@code allow}, {@link
+   * #allowFutureTimestamps} applies to all sources.
    */
   public static final String FUTURE_ARGUMENT = "cairn.watermarks.future";
 
   /**
-   * The name of a job argument. The value {@code true} sets back a restored watermark that is far
-   * ahead of the clock.
+   * The name of a job argument. If the argument is set to {@code true}, a restored watermark that
+   * is far ahead of the wall clock is set back.
    */
   public static final String REWIND_ARGUMENT = "cairn.watermarks.rewind";
 
@@ -62,10 +62,11 @@ public final class Watermarks {
   }
 
   /**
-   * Returns settings with which the watermark of each split stays a fixed time behind the split's
-   * newest record.
+   * Returns settings that keep the watermark of each split a fixed time behind the split's newest
+   * record.
    *
-   * @param allowedDelay how much older than the newest record of its split a record may be
+   * @param allowedDelay how far a record's timestamp may lag behind the newest timestamp in the
+   *     same split
    */
   public static Watermarks boundedOutOfOrderness(Duration allowedDelay) {
     return new Watermarks(
@@ -92,9 +93,9 @@ public final class Watermarks {
 
   /**
    * Makes the watermark wait for the next record when all input is idle. By default, the watermark
-   * of idle input follows the clock. With this setting, a producer that was down can catch up
-   * without its records being late. In return, the last windows stay open until new records arrive.
-   * All sources that feed the same operator must make the same choice.
+   * of idle input advances with the wall clock. With this setting, a producer that was down can
+   * catch up without its records being late. The drawback is that the last windows stay open until
+   * new records arrive. All sources that feed the same operator must make the same choice.
    */
   public Watermarks waitWhenIdle() {
     return new Watermarks(
@@ -102,9 +103,9 @@ public final class Watermarks {
   }
 
   /**
-   * Sets how far a timestamp may be ahead of the agent's clock and still move the watermark. The
-   * default limit is 5 minutes. That default is lifted automatically if all records of a source are
-   * further ahead.
+   * Sets how far a timestamp may be ahead of the wall clock and still move the watermark. Without
+   * this call, the limit is 5 minutes, and it is lifted automatically if all records of the source
+   * exceed it. A limit that is set with this method is never lifted.
    */
   public Watermarks maxAheadOfClock(Duration limit) {
     return withLimit(millis("a limit ahead of the clock", limit, 0));

@@ -7,9 +7,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator behind the window join of {@link KeyedStream}. It stores the records of both streams
- * by pane (see {@link Windows}), and joins the records of a window when that window ends. Only
- * records of the first stream set timers, because a window without them has no result.
+ * The operator behind the window join of {@link KeyedStream}. It stores the records of both
+ * streams, and joins the records of a window when that window ends. Only records of the first
+ * stream set timers, because a window without such records has no result.
+ *
+ * <p>The records are stored by <em>pane</em>, which is a slice of time. A sliding window consists
+ * of several panes, which it shares with the windows that overlap it. Any other window is a single
+ * pane. See {@link Windows}.
  */
 final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private final JoinedStreams.Plan<L, R, O> plan;
@@ -106,8 +110,8 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
    * @param clears whether to delete the panes that belong to no later window. This is needed at the
    *     end of the input, when windows are emitted before their timers fire. Those timers would
    *     otherwise emit the same windows again.
-   * @return the end of the next window that contains one of this window's records from the first
-   *     stream, or {@link Long#MAX_VALUE} if there is none
+   * @return the end of the next window that shares a record of the first stream with this window,
+   *     or {@link Long#MAX_VALUE} if there is none
    */
   private long join(Opened<L, R> state, long end, boolean clears, Output<O> out) throws Exception {
     List<L> firsts = new ArrayList<>();
@@ -131,9 +135,9 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   }
 
   /**
-   * Emits the results of a calendar window, and deletes the window's records from the first stream.
-   * The timer may fire early if it was set by an agent with different time zone rules. More records
-   * may then arrive for this window, and they set a new timer.
+   * Emits the results of a calendar window, and then deletes the first stream's records for that
+   * window. The window's timer may fire early if it was set on a machine with different time zone
+   * rules. More records may then arrive for this window, and they set a new timer.
    */
   private void joinPeriod(Opened<L, R> state, long period, long end, Output<O> out)
       throws Exception {

@@ -4,12 +4,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator behind {@link WindowedStream#aggregate}. It adds each record to a pane of its key,
- * and merges the panes of a window when that window ends. {@link PaneStore} holds the panes.
+ * The operator behind {@link WindowedStream#aggregate}. It aggregates the records of each key in
+ * panes. A <em>pane</em> is a slice of time with the accumulator of its records, and a window
+ * consists of one or more panes. When a window ends, its panes are merged. {@link PaneStore} holds
+ * the panes.
  *
- * <p>Each key has a timer for its next event, which is the end of a window or the removal of a
- * pane. A session that grows does not move its timer. The timer then fires with nothing to do, and
- * is set again.
+ * <p>Each key has a timer for its next <em>event</em>, which is the end of a window or the removal
+ * of a pane. When a record extends a session window, the timer is not moved. It then fires too
+ * early, finds nothing to do, and is set again.
  */
 final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
   private static final String EARLY = "early";
@@ -152,7 +154,10 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
     }
   }
 
-  /** Closes the windows in processing time. The final watermark closes those in event time. */
+  /**
+   * Closes all open windows if they are processing-time windows. Event-time windows need nothing
+   * here, because the final watermark closes them.
+   */
   @Override
   public void endOfInput(Keys<K> keys, Output<R> out) throws Exception {
     if (windows.isProcessingTime()) {

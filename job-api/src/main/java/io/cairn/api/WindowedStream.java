@@ -73,9 +73,10 @@ public final class WindowedStream<K, T> {
   }
 
   /**
-   * Emits early results for the windows that have not ended. After a key has received a record, the
-   * current results of its open windows are emitted when this much processing time has passed. So a
-   * key has early results at most this often, and none while it receives no records.
+   * Makes the operator emit early results for the windows that have not ended. When a key receives
+   * a record, a processing-time timer starts with the given duration, unless it is already running.
+   * When that timer fires, the current results of the key's open windows are emitted. So a key has
+   * early results at most once per interval, and none while it receives no records.
    */
   public WindowedStream<K, T> early(Duration every) {
     return new WindowedStream<>(

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Windows are in event time, unless {@link #processingTime} is called. A window includes its
  * start and excludes its end. A window without records has no result.
  *
- * <p>The state holds no records, but one accumulator for each <em>pane</em>. A pane of sliding
- * windows is the longest span that divides both the size and the step. For all other kinds, a pane
+ * <p>An aggregation does not store the records. It divides time into slices, called <em>panes</em>,
+ * and stores one accumulator for each pane. For sliding windows, the length of a pane is the
+ * greatest common divisor of the window size and the step. For all other kinds of windows, a pane
  * is a whole window.
  */
 public final class Windows {
@@ -62,7 +63,8 @@ public final class Windows {
    * them. They are aligned to 1970-01-01T00:00Z.
    *
    * <p>A record is added to one pane only, however many windows it is in. The cost of a result
-   * grows only with the logarithm of the number of panes, so a day may slide by the minute.
+   * grows only with the logarithm of the number of panes. So even a size of one day with a step of
+   * one minute is affordable.
    *
    * @param step the time from the start of one window to the start of the next; at least a
    *     millisecond, and at most the size
@@ -96,8 +98,8 @@ public final class Windows {
    * exist, the day begins at its first valid time. If midnight occurs twice, the day begins at the
    * first one.
    *
-   * <p>The zone's rules come from the agent's JVM. An open window keeps its bounds when its task
-   * moves to an agent with different rules.
+   * <p>The zone's rules come from the JVM that runs the task. An open window keeps its bounds when
+   * its task moves to a JVM with different rules.
    */
   public static Windows calendarDays(ZoneId zone) {
     return of(CalendarPeriods.days(zone));
@@ -129,14 +131,17 @@ public final class Windows {
   }
 
   /**
-   * Returns the same windows in processing time. A record then belongs to the windows of the moment
-   * at which the task processes it, and the stream needs no watermarks.
+   * Returns the same windows in processing time. A record is then assigned to windows by the time
+   * at which the task processes it. The stream needs no watermarks.
    */
   public Windows processingTime() {
     return new Windows(sizeMillis, stepMillis, calendar, true);
   }
 
-  /** Returns the size of a window, the gap of sessions, or the longest calendar period. */
+  /**
+   * Returns the size of a window. For session windows this is the gap, and for calendar windows it
+   * is the greatest possible length.
+   */
   long sizeMillis() {
     return sizeMillis;
   }
@@ -154,7 +159,10 @@ public final class Windows {
     return calendar;
   }
 
-  /** Returns whether each pane has bounds of its own, and is exactly one window. */
+  /**
+   * Returns true for session windows and calendar windows. Their panes vary in length, and each
+   * pane is exactly one window.
+   */
   boolean paneIsWindow() {
     return stepMillis == 0;
   }

@@ -42,7 +42,8 @@ final class Closing implements KeyedPair<Long, Auction, Bid, Sold> {
   public void open(KeyedContext context) {
     auction = context.value("auction", Auction.class);
     best = context.value("best", Bid.class);
-    // A bid may be read before its auction. The TTL removes bids for auctions that have ended.
+    // A bid may be read before its auction, and then waits here. A bid for an auction that has
+    // already ended would wait for ever, so the TTL removes it.
     early = context.value("early", listOf(records(Bid.class)), Ttl.of(Duration.ofMinutes(1)));
     close = context.eventTimer("close");
   }

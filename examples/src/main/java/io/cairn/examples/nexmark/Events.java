@@ -18,7 +18,10 @@ public final class Events {
   private static final int OPEN_AUCTIONS = 100;
   private static final int ACTIVE_PEOPLE = 1_000;
 
-  /** An event may refer to this many people or auctions that have not been generated yet. */
+  /**
+   * An event may refer to a person or an auction that has not been generated yet. Such an id is at
+   * most this far ahead of the newest one.
+   */
   private static final int AHEAD = 10;
 
   /**

@@ -42,7 +42,7 @@ public final class JoinQueries {
   public record Sold(Auction auction, Bid bid) {}
 
   /**
-   * The running average price of a category or a seller. The component {@code of} is the id of that
+   * The running average price for a category or a seller. The field {@code of} is the id of that
    * category or seller.
    */
   public record Average(long of, long price) {}
@@ -172,7 +172,10 @@ public final class JoinQueries {
         .process("offers", parallelism, () -> new Offers(CATEGORY), Offer.class);
   }
 
-  /** Query 23 joins the bids of people who also sell with each of their own auctions. */
+  /**
+   * Query 23 finds the people who both bid and sell. It pairs each bid of such a person with each
+   * auction that the person has opened.
+   */
   public Stream<Dealing> q23() {
     return people()
         .keyBy(Person::id, Long.class)

@@ -58,7 +58,10 @@ public final class Queries {
     }
   }
 
-  /** A bid with the value that the table holds for the last digits of its auction's id. */
+  /**
+   * A result of query 13: a bid, with the value that was looked up in a table by the last digits of
+   * the auction's id.
+   */
   public record Valued(long auction, long bidder, long price, long at, String value) {}
 
   /** The number of bids that a person made in a window. */

@@ -48,8 +48,8 @@ public final class OrderReceipts implements Job {
   }
 
   /**
-   * A line of either input. A union needs one type for both inputs, so a component tells them
-   * apart.
+   * A line of either input. A union needs one type for both inputs, so the flag {@code payment}
+   * tells orders and payments apart.
    *
    * @param order the id of the order
    * @param payment true for a payment, and false for an order

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Prefixes each line with a unique number. The numbers come from blocks. Each block belongs to one
- * task, and may move to another task when the parallelism changes.
+ * Prefixes each line with a unique number. The numbers come from blocks. A <em>block</em> is a
+ * counter with a unique name, and a number consists of that name and the counter's value. Each
+ * block belongs to one task, and may move to another task when the parallelism changes.
  *
  * <p>This is the pattern for any resource that is divided among tasks, such as the partitions of a
  * service. Each task lists what it owns in operator state. Cairn stores that list in each
@@ -20,7 +21,8 @@ final class ReceiptNumbers implements Operator<String, String> {
   /**
    * A block of numbers, of which {@code next} is the first unused one.
    *
-   * @param name a unique name, made of the attempt and the index of the task that created the block
+   * @param name a unique name. It consists of the job's attempt number, which grows with each
+   *     restart, and the index of the task that created the block.
    */
   record Block(String name, long next) {}
 

@@ -12,12 +12,16 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The {@link IdempotentWriter} for the directory of a {@link TransactionalFileSink}. Each batch
- * becomes one file, {@code committed/refused-UUID.EXTENSION}. The UUID is derived from the series
- * and the batch number, and a store never replaces a file, so a batch cannot appear twice.
+ * The {@link IdempotentWriter} for the directory of a {@link TransactionalFileSink}. It is used to
+ * write dead letters. They come in numbered batches, and the batches of one sender form a named
+ * <em>series</em>.
+ *
+ * <p>Each batch becomes one file, {@code committed/refused-UUID.EXTENSION}. The UUID is derived
+ * from the series and the batch number. The file store never replaces a file, so a batch cannot
+ * appear twice.
  *
  * <p>The file is first written to {@code pending/}, where it is named like any other file of the
- * sink. If a crash leaves it there, the sink's next attempt therefore deletes it.
+ * sink. So if a crash leaves it there, the sink deletes it after the restart.
  */
 final class BatchFileWriter<T> implements IdempotentWriter<T> {
   private final BlobStore store;

@@ -23,8 +23,8 @@ public final class BrokenLineException extends Exception {
   }
 
   /**
-   * Returns the message without the parser's reason, which may quote the line. This text may be
-   * shown to every viewer of the cluster.
+   * Returns the message without the parser's reason, because that reason may quote the line. The
+   * result is safe to show to any user who may view the cluster's status.
    */
   public String withoutValues() {
     return withoutValues;

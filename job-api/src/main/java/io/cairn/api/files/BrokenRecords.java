@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the policy for bad records to the records and the files of a source. Only the task's
- * thread may use this class.
+ * Applies the policy for bad records in a file source. It handles both single bad records and whole
+ * files that are unreadable. Only the task's thread may use this class.
  *
- * <p>The policy in the job's code applies only to individual records. A whole unreadable file is
- * skipped only if a policy has been set with {@code cairn job bad-records}.
+ * <p>A policy that is set in the job's code applies only to single records. An unreadable file is
+ * skipped only if a user has set a policy with {@code cairn job bad-records}.
  */
 @SuppressWarnings("deprecation") // supports the former ways to handle bad records
 final class BrokenRecords {
@@ -33,7 +33,7 @@ final class BrokenRecords {
   /**
    * Where a record is.
    *
-   * @param file the file as messages name it
+   * @param file the name of the file, as it is shown in error messages
    * @param offset the byte offset at which the record begins
    * @param index the record's {@link RecordReader#index}, which is 0 in uncompressed text
    */
@@ -82,7 +82,8 @@ final class BrokenRecords {
   /**
    * Skips a bad record or emits it as a dead letter.
    *
-   * @param file the file in which to count lines, or null if it is not open as records
+   * @param file the open file, which is used to find the record's line number; null if it is not
+   *     available
    * @throws BrokenLineException if the policy does not let the task continue
    */
   void add(Position at, @Nullable RecordFile<?> file, BrokenRecordException broken, Output<?> out)

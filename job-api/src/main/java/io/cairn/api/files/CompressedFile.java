@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the records of a compressed file. Such a file is not seekable, so one task reads all of it.
- * All its records count as beginning at byte 0, and a record's index is its offset in the
- * decompressed content. Only the task's thread may use this class.
+ * Only the task's thread may use this class.
+ *
+ * <p>A {@link RecordFile} locates each record by a byte offset and an index. Here the byte offset
+ * is 0 for all records, and the index is the record's offset in the decompressed content.
  *
  * @param <T> the record type
  */
@@ -31,9 +33,9 @@ public final class CompressedFile<T> implements RecordFile<T> {
   /**
    * Opens a file in the given format, and decompresses it if it is compressed.
    *
-   * @param format the format of the content. It must not need the content's length before it has
-   *     read to the end.
-   * @throws IOException if the file cannot be read, or if there is no {@link Compression} for it
+   * @param format the format of the decompressed content. The format must work without knowing the
+   *     content's length in advance.
+   * @throws IOException if the file cannot be read, or if its compression is not supported
    */
   public static <T> RecordFile<T> open(BlobInput file, ReadFormat<T> format) throws IOException {
     Optional<Compression> compression = Compression.of(file);
@@ -81,7 +83,10 @@ public final class CompressedFile<T> implements RecordFile<T> {
   private final class Reader implements RecordReader<T> {
     private final @Nullable RecordReader<T> records;
 
-    /** Wraps the reader of the content, which is null if this reader has no records. */
+    /**
+     * Wraps the reader of the decompressed content. If the argument is null, this reader has no
+     * records.
+     */
     Reader(@Nullable RecordReader<T> records) {
       this.records = records;
     }

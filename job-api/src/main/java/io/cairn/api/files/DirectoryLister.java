@@ -12,11 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists a directory once a second for a source that watches or tails it. Only the first listing
- * blocks the task. Later listings run in the background, because a remote store takes seconds to
- * list thousands of files, which would delay checkpoint barriers. A missing directory yields no
- * listing rather than an empty one, so that its files do not appear to have been deleted. Only the
+ * Lists a directory once a second, for a source that looks for new or growing files. Only the
  * task's thread may use this class.
+ *
+ * <p>Only the first listing blocks the task. Later listings run in the background, because a remote
+ * store takes seconds to list thousands of files, which would delay checkpoint barriers.
+ *
+ * <p>If the directory is missing, no listing is returned at all. An empty listing would make its
+ * files seem deleted.
  */
 final class DirectoryLister {
   private static final Logger log = LoggerFactory.getLogger(DirectoryLister.class);
@@ -32,7 +35,7 @@ final class DirectoryLister {
   private @Nullable CompletableFuture<Listing> request;
   private long requestedNanos;
 
-  /** When the last listing was completed, and when it was requested. */
+  /** When the last listing was completed. The next field holds when that listing was requested. */
   private long listedNanos;
 
   private long provedNanos;
@@ -45,7 +48,8 @@ final class DirectoryLister {
   /**
    * The result of listing the directory once.
    *
-   * @param nanos when the listing was completed. That may be long ago if the task has been blocked.
+   * @param nanos when the listing was completed. If the task was blocked, that may be long before
+   *     the task gets the listing.
    */
   record Listing(List<ForeignFile> files, long nanos) {}
 
@@ -107,8 +111,9 @@ final class DirectoryLister {
   }
 
   /**
-   * Returns how long ago the last listing was requested. The result is negative if no listing is
-   * recent enough to prove that there are no other files.
+   * Returns how long ago the last successful listing was requested. The result is negative if
+   * listings are failing or the last one is too old. The source then cannot be sure that it knows
+   * all files.
    */
   long proofAgeNanos(long now) {
     return outage.lasts() || now - listedNanos >= FRESH_NANOS ? -1 : now - provedNanos;

@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles a file in a watched directory that has the same name or content as an earlier file. This
- * class decides which range of the new file is read. Whenever lines may be skipped or read twice,
- * it logs a warning that names the file. Only the task's thread may use this class.
+ * Decides how much of a file to read when it has the same name or content as an earlier file. It
+ * serves a source that watches a directory for new files. Whenever a decision may cause lines to be
+ * skipped or read twice, this class logs a warning that names the file. Only the task's thread may
+ * use this class.
  */
 final class FileChanges {
   private static final Logger log = LoggerFactory.getLogger(FileChanges.class);
@@ -47,8 +48,8 @@ final class FileChanges {
   }
 
   /**
-   * Decides what to read of a file with a known name, after the file has changed or was temporarily
-   * missing.
+   * Decides what to read of a file whose name has been seen before. It is called when the file has
+   * changed, or has reappeared after being missing.
    */
   Verdict of(ForeignFile file, Taken before) throws IOException {
     if (before.length == 0) {
@@ -101,8 +102,9 @@ final class FileChanges {
   }
 
   /**
-   * Decides what to read when the earlier file's fingerprint is unknown. That happens if an older
-   * release found the file, or if another instance read it after a rescale.
+   * Decides what to read when the earlier file's fingerprint is unknown. That happens if the
+   * earlier file was found by an older release of Cairn. It also happens if a rescale handed the
+   * earlier file to another task, which then read it.
    */
   private Verdict withoutContent(ForeignFile file, Taken before, boolean touched) {
     boolean sameLength = file.length() == before.length;
@@ -119,10 +121,10 @@ final class FileChanges {
   }
 
   /**
-   * Decides about a file that seems to have been renamed.
+   * Decides what to read of a file that seems to have been renamed.
    *
-   * @param before what is known about the file under its former name, or nothing if that name
-   *     belongs to another instance
+   * @param before what is known about the file under its former name, or nothing if another task is
+   *     responsible for that name
    */
   Verdict renamed(ForeignFile file, String formerPath, Optional<Taken> before) throws IOException {
     long content = before.map(known -> known.content).orElse(Fingerprint.UNKNOWN);

@@ -4,9 +4,9 @@ import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 
 /**
- * The share of a file that one instance reads: the records that begin in {@code [from, to)}. The
- * ranges of all instances cover the file after its header without overlap, so each record belongs
- * to exactly one instance.
+ * The share of a file that one parallel instance of a source reads: the records that begin in
+ * {@code [from, to)}. Together, the ranges of all instances cover the whole file except its header.
+ * They do not overlap, so each record belongs to exactly one instance.
  *
  * @param from the first byte offset of the range
  * @param to the first byte offset after the range

@@ -61,8 +61,8 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   private int formatLevel;
 
   /**
-   * The number of bytes that this instance reads, summed over all passes. After a rescale the
-   * number is an estimate.
+   * The total number of bytes that this instance has to read. If the input is repeated, each pass
+   * over it counts. After a rescale the number is an estimate.
    */
   private long share;
 
@@ -252,8 +252,8 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   }
 
   /**
-   * Returns this instance's unread input, divided so that there are at least {@value
-   * FileSplits#SPLITS} splits if the input is large enough.
+   * Returns this instance's unread input as splits. If the input is large enough, it is divided
+   * into at least {@value FileSplits#SPLITS} splits, so that a rescale can share it out.
    */
   @Override
   public List<byte[]> splits() {
@@ -264,7 +264,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     return splits.divided(current).stream().map(one -> one.ofLevel(formatLevel).encode()).toList();
   }
 
-  /** Returns the progress in bytes, over all passes. */
+  /** Returns the progress in bytes. If the input is repeated, each pass over it counts. */
   @Override
   public Optional<InputProgress> inputProgress() {
     long left = splits.left(current);

@@ -15,10 +15,11 @@ import java.util.function.Supplier;
  *
  * @param file a file, a directory or a pattern, as {@code file:///…} or {@code hdfs://…}
  * @param parser the function that turns a line into a record
- * @param headerLines how many lines to skip at the top of each file, in each pass
+ * @param headerLines how many lines to skip at the top of a file, each time that it is read
  * @param repeat how many times the input is read, at least 1
- * @param ratePerSecond about how many records each instance emits per second, or 0 for no limit
- * @param brokenLines what {@link #onBrokenLine} has chosen for lines that the parser refuses
+ * @param ratePerSecond about how many records each parallel instance emits per second, or 0 for no
+ *     limit
+ * @param brokenLines what happens to lines that the parser refuses, as set by {@link #onBrokenLine}
  * @param <T> the record type
  */
 @SuppressWarnings("deprecation") // supports the former ways to handle bad records
@@ -32,8 +33,9 @@ public record FileSourceSettings<T>(
     implements Supplier<Source<T>>, TypedInput<T> {
 
   /**
-   * Wraps the parser in order to store the policy for bad records in the component {@code parser}.
-   * A separate component would change the public constructor, which already compiled jobs may call.
+   * A parser that also carries the policy for bad records. The settings store the policy in this
+   * way because they cannot get another field. A new field would change their public constructor,
+   * which already compiled jobs may call.
    */
   private record WithPolicy<T>(LineParser<T> parser, BadRecordPolicy policy)
       implements LineParser<T> {
@@ -89,8 +91,8 @@ public record FileSourceSettings<T>(
    */
   @Deprecated(since = "0.4.0")
   public FileSourceSettings<T> onBrokenLine(BrokenLines policy) {
-    // FAIL is also the default of brokenLines, so an explicit FAIL is stored as a policy to tell it
-    // from the default.
+    // FAIL is also the default of brokenLines. To tell an explicit FAIL from that default, it is
+    // stored as a BadRecordPolicy too.
     FileSourceSettings<T> changed =
         new FileSourceSettings<>(file, plainParser(), headerLines, repeat, ratePerSecond, policy);
     return policy == BrokenLines.FAIL ? changed.onBadRecord(BadRecordPolicy.fail()) : changed;

@@ -6,12 +6,14 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * A byte range of a file that a {@link FileSource} still has to read. It contains the records whose
- * first byte is in {@code [from, to)}, so neither end has to be a record boundary. Checkpoints
- * store splits as {@link #encode} writes them.
+ * first byte is in {@code [from, to)}, so neither end has to be a record boundary. A source may be
+ * set to read its input several times, and each time is called a <em>pass</em>. Checkpoints store
+ * splits as {@link #encode} writes them.
  *
  * @param pass how many times the split has been read to its end
  * @param at the offset before which all records have been read in this pass
- * @param index the {@link RecordReader#index} of the next record at that offset
+ * @param index the {@link RecordReader#index} of the next record, which tells apart records that
+ *     begin at the same offset
  * @param from the first byte offset of the split
  * @param to the first byte offset after the split
  * @param fileLength the file's length when it was first opened
@@ -30,16 +32,24 @@ record FileSplit(
     String file)
     implements Comparable<FileSplit> {
 
-  /** The version that is written if there is no fingerprint and no name, and the index is 0. */
+  /**
+   * The version of the encoding for a split that has no fingerprint, no file name and an index of
+   * 0.
+   */
   private static final byte WITHOUT_INDEX = 2;
 
-  /** The version that is written if there is an index, but no fingerprint and no name. */
+  /**
+   * The version of the encoding for a split that has an index, but no fingerprint and no file name.
+   */
   private static final byte WITHOUT_NAME = 3;
 
-  /** The version that is written if there is a name, but no fingerprint. */
+  /** The version of the encoding for a split that has a file name, but no fingerprint. */
   private static final byte WITHOUT_FINGERPRINT = 4;
 
-  /** The format level from which every agent reads fingerprints. */
+  /**
+   * The lowest format level at which fingerprints may be written. A cluster's format level tells
+   * which storage formats all of its machines can read.
+   */
   private static final int FINGERPRINT_LEVEL = 6;
 
   private static final byte VERSION = 5;
@@ -49,7 +59,7 @@ record FileSplit(
     this(pass, at, 0, from, to, fileLength, Fingerprint.UNKNOWN, "");
   }
 
-  /** Returns an unread range of a source's only file. */
+  /** Returns an unread range for a source that reads a single file. */
   static FileSplit fresh(long from, long to, long fileLength) {
     return new FileSplit(0, from, from, to, fileLength);
   }
@@ -147,14 +157,14 @@ record FileSplit(
     return Math.max(0, to - at);
   }
 
-  /** Returns the split of those records that begin before the given offset. */
+  /** Returns the part of this split whose records begin before the given offset. */
   FileSplit head(long end) {
     FileSplit head =
         new FileSplit(pass, Math.min(at, end), index, from, end, fileLength, fingerprint, file);
     return at >= end ? head.nextPass() : head;
   }
 
-  /** Returns the split of those records that begin at the given offset or later. */
+  /** Returns the part of this split whose records begin at the given offset or later. */
   FileSplit tail(long begin) {
     return new FileSplit(
         pass,

@@ -10,8 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The splits that one instance of a {@link FileSource} still has to read, in reading order. Only
- * the task's thread may use this class.
+ * The splits that one parallel instance of a {@link FileSource} still has to read, in reading
+ * order. A source may be set to read its input several times, and each time is called a
+ * <em>pass</em>. Only the task's thread may use this class.
  *
  * <p>For a checkpoint the splits are divided further, so that each instance gets some work after a
  * rescale to a higher parallelism. An instance that gets several of the pieces reads them in their
@@ -102,8 +103,8 @@ final class FileSplits {
   }
 
   /**
-   * Returns how many bytes of a split can be divided. In the last pass, only the unread bytes
-   * count.
+   * Returns the size of the part of a split that can be divided. That is the whole split, except in
+   * the last pass, where it is only the unread part.
    */
   private long divisible(FileSplit split) {
     return split.pass() + 1 < passes ? split.to() - split.from() : split.left();

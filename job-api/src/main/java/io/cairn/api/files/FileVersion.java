@@ -3,14 +3,16 @@ package io.cairn.api.files;
 import io.cairn.storage.blob.ForeignFile;
 
 /**
- * Distinguishes a file in a watched directory from a later file with the same name. From format
- * level {@value #FORMAT_LEVEL} on, checkpoints store a version for each {@link SeenFile}.
+ * Distinguishes a file in a watched directory from a later file with the same name. Checkpoints
+ * store one version for each {@link SeenFile}, provided that the cluster's storage format level is
+ * at least {@value #FORMAT_LEVEL}.
  *
  * @param id the {@link SeenFile#id} of the file
  * @param modifiedMicros the file's {@link ForeignFile#modifiedMicros}
- * @param content the file's {@link Fingerprint#ofContent}. The fingerprint is unknown until the
- *     file is opened by the instance that found it.
- * @param laterFiles how many other files have been found since this one was last listed
+ * @param content the file's {@link Fingerprint#ofContent}. It is unknown until the task that found
+ *     the file has opened it.
+ * @param laterFiles how many new files have been found since this file last appeared in a listing
+ *     of the directory
  */
 record FileVersion(long id, long modifiedMicros, long content, int laterFiles) {
   static final int FORMAT_LEVEL = 7;

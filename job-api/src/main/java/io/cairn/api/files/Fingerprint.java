@@ -18,8 +18,8 @@ final class Fingerprint {
   static final int START_BYTES = 1 << 10;
 
   /**
-   * How many bytes before a position a fingerprint covers. They show whether the file is unchanged
-   * up to that position.
+   * How many bytes a fingerprint covers just before the position up to which a file was read. These
+   * bytes show whether the file is unchanged up to that position.
    */
   static final int END_BYTES = 1 << 8;
 
@@ -54,7 +54,10 @@ final class Fingerprint {
     return isTaken(fingerprint) ? fingerprint : ~fingerprint;
   }
 
-  /** Returns the fingerprint of a file up to a length, computed from both ends of that range. */
+  /**
+   * Returns the fingerprint of the first {@code length} bytes of a file. Only the start and the end
+   * of that range are hashed.
+   */
   static long upTo(BlobInput file, long length) throws IOException {
     return ofEnds(file, length, START_BYTES, END_BYTES);
   }

@@ -29,8 +29,8 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
   private static final char ANY = '*';
 
   /**
-   * The maximum number of files. At this limit, their splits add a few megabytes to each
-   * checkpoint.
+   * The maximum number of files. At this limit, the read positions of the files add a few megabytes
+   * to each checkpoint.
    */
   private static final int MOST_FILES = 50_000;
 
@@ -55,7 +55,7 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
     }
   }
 
-  /** Opens a watched directory, whose files come and go. It may still be empty. */
+  /** Opens a directory that the source watches for new files. The directory may still be empty. */
   static InputFiles watched(URI given, TaskContext context) throws IOException {
     boolean named = patternOf(given).isEmpty() && !given.getPath().endsWith("/");
     URI directory = named ? URI.create(given + "/") : given.resolve(".");
@@ -70,8 +70,9 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
   }
 
   /**
-   * Lists the files and subdirectories whose names match and are not temporary, sorted by name. In
-   * the directory of a file sink, it lists the committed files. Any thread may call this method.
+   * Lists the files and subdirectories whose names match the pattern and are not temporary, sorted
+   * by name. If the directory is the output of a {@link TransactionalFileSink}, that sink's
+   * committed files are listed instead. Any thread may call this method.
    */
   List<ForeignFile> now() throws IOException {
     String pattern = patternOf(given);
@@ -180,7 +181,7 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
     return store.openForeign(name.isEmpty() ? single : name);
   }
 
-  /** Returns the name under which messages refer to a file. */
+  /** Returns the name of a file as it is shown in log and error messages. */
   String displayName(String name) {
     return name.isEmpty() ? given.toString() : given + ": " + name;
   }

@@ -6,17 +6,22 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Handles the zero bytes at the start of a truncated log. They appear when the writer did not open
- * the log in append mode, for example when {@code copytruncate} rotates the output of {@code
- * program > app.log}. After the truncation, the writer continues at its old offset, which leaves a
- * hole of zeros before that offset. Positions in checkpoints include the hole, but formats see the
- * file without it.
+ * Handles the run of zero bytes, called the <em>hole</em>, at the start of a truncated log. A hole
+ * appears if the writer did not open the log in append mode. After the truncation, such a writer
+ * continues at its old offset, and everything before that offset reads as zeros. This happens, for
+ * example, when logrotate's {@code copytruncate} rotates the output of {@code program > app.log}.
+ *
+ * <p>The byte offsets in checkpoints count the hole. The code that parses the records sees the file
+ * without the hole.
  */
 final class LeadingHole {
   private static final int BLOCK_BYTES = 1 << 16;
   private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
-  /** The fingerprint of the start of any file with a large hole. */
+  /**
+   * The fingerprint of a file's first bytes if they are all zeros. All files with a large hole
+   * share it.
+   */
   static final long START = Fingerprint.of(ZEROS, 0, Fingerprint.START_BYTES);
 
   private LeadingHole() {}

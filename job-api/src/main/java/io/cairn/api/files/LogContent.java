@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.zip.ZipException;
 
 /**
- * The present content of one file of a tailed log, which may be compressed. It is used to recognize
- * files by their content. Only the task's thread may use this class.
+ * The current content of one log file, which may be compressed. A source that follows a log, as
+ * {@code tail -F} does, uses this class to recognize each file by its content after a rotation has
+ * renamed it. Only the task's thread may use this class.
  */
 final class LogContent implements Closeable {
   private static final int BLOCK_BYTES = 1 << 16;
@@ -19,8 +20,8 @@ final class LogContent implements Closeable {
   private final Optional<Compression> compression;
 
   /**
-   * The file's first bytes. A comparison reads them last, because a match then also proves that the
-   * file was not truncated during the comparison.
+   * The file's first bytes. When the file is compared with a known one, these bytes are read last.
+   * A match then also proves that the file was not truncated during the comparison.
    */
   private byte[] start = new byte[0];
 
@@ -44,7 +45,10 @@ final class LogContent implements Closeable {
     return file.isAway();
   }
 
-  /** Returns the length of the file's {@link LeadingHole}, or 0 if it has none. */
+  /**
+   * Returns the number of zero bytes that a truncation has left at the start of the file; see
+   * {@link LeadingHole}.
+   */
   long hole() throws IOException {
     if (!LeadingHole.begins(start())) {
       return 0;
@@ -58,7 +62,7 @@ final class LogContent implements Closeable {
     }
   }
 
-  /** Opens the records of a compressed file, after a hole of the given length. */
+  /** Opens the records of a compressed file, skipping the given number of leading zero bytes. */
   <T> RecordFile<T> decompressed(long hole, ReadFormat<T> format) throws IOException {
     return hole == 0
         ? format.open(file)
@@ -106,7 +110,10 @@ final class LogContent implements Closeable {
     return bytes.length < count ? Fingerprint.UNKNOWN : Fingerprint.of(bytes, 0, count);
   }
 
-  /** Reads bytes of the content. Returns fewer than requested if the content ends before. */
+  /**
+   * Reads bytes of the content. Returns fewer bytes than requested if it reaches the end of the
+   * content.
+   */
   private byte[] bytes(long from, int count) throws IOException {
     if (compression.isEmpty()) {
       byte[] bytes = new byte[(int) Math.max(0, Math.min(count, file.length() - from))];
@@ -125,7 +132,7 @@ final class LogContent implements Closeable {
     }
   }
 
-  /** Returns whether this is the file that the given position refers to. */
+  /** Returns whether this file is the given known file, judging by the stored fingerprints. */
   boolean is(TailedFile known) throws IOException {
     if (isCompressed() && known.packed() != Fingerprint.UNKNOWN) {
       return compressedFingerprint() == known.packed();

@@ -20,10 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the files of one tailed log, such as {@code app.log} and its rotated copies, and how far
- * each has been read. Whenever a listing shows changed names, lengths or times, each known file is
- * searched for by its content. The search tries the file's last name first, and then the other
- * names. Only the task's thread may use this class.
+ * Tracks the files of one log that a source follows, such as {@code app.log} and its rotated
+ * copies. It knows how far each file has been read. Only the task's thread may use this class.
+ *
+ * <p>The source lists the directory once a second. Whenever a listing shows changed names, lengths
+ * or times, this class identifies each known file again by its content. It first tries the name
+ * under which the file was last seen, and then the other names.
  */
 final class LogFiles {
   private static final Logger log = LoggerFactory.getLogger(LogFiles.class);
@@ -32,8 +34,9 @@ final class LogFiles {
   private static final long COMPRESSED_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * The maximum number of missing files that are remembered for a whole day. The limit exists
-   * because each missing file is searched for once a second.
+   * A known file that disappears may be remembered for a whole day, but only if no more than this
+   * many files are missing. The limit exists because each missing file is searched for once a
+   * second.
    */
   private static final int MOST_MISSING = 32;
 
@@ -54,10 +57,13 @@ final class LogFiles {
   /** Whether there are files that will be read but are not in {@link #readings} yet. */
   private boolean behind;
 
-  /** The files that may be copies, or that may still be being compressed. */
+  /**
+   * The new files that are not read yet, because they may be copies of other files, or because
+   * their compression may not have finished.
+   */
   private final Map<String, Waiting> waiting = new HashMap<>();
 
-  /** The files with an unsupported compression for which a warning has been logged. */
+  /** The files that have already caused a warning about an unsupported compression. */
   private final Set<String> unsupported = new HashSet<>();
 
   private record Waiting(long length, long sinceNanos) {}
@@ -90,7 +96,7 @@ final class LogFiles {
    * Applies a new listing.
    *
    * @param there the listed files that belong to this log
-   * @param empty whether the directory has no file of any log
+   * @param empty whether the directory has no log files at all
    * @param patient whether to wait until a compressed file is certainly complete
    */
   void update(List<ForeignFile> there, long now, boolean empty, boolean patient)
@@ -172,7 +178,7 @@ final class LogFiles {
         return false;
       }
       if (one.isCompressed() && !content.isCompressed() && file.equals(name)) {
-        return false; // The current file merely begins like an old one.
+        return false; // This is the log's active file, which merely begins like the old one.
       }
       if (content.isCompressed() && !one.isCompressed()) {
         one.compressedAs(content.compressedFingerprint());
@@ -222,8 +228,8 @@ final class LogFiles {
    * Starts tracking the listed files that match no known file. Older files come first, so that
    * lines are read in the order in which they were written.
    *
-   * @return false if it stopped at a file whose compression may still be in progress, so that newer
-   *     files have to wait
+   * @return false if this method stopped at a file that may still be being compressed. The newer
+   *     files then have to wait.
    */
   private boolean begin(Map<String, ForeignFile> free, long now, boolean patient)
       throws IOException {
@@ -260,7 +266,10 @@ final class LogFiles {
     return true;
   }
 
-  /** Returns whether a file has an unsupported compression, or is still too short to tell. */
+  /**
+   * Returns whether a file must be ignored. That is the case if its compression is not supported,
+   * or if the file is still too short to identify its compression.
+   */
   private boolean isLeftOut(String path, LogContent content) throws IOException {
     if (content.isCompressed()) {
       return false;
@@ -302,8 +311,9 @@ final class LogFiles {
 
   /**
    * Returns whether a file is a copy of another one. A copy exists while a file is being
-   * compressed, and between the two steps of {@code copytruncate}. Short files may be equal by
-   * chance, so they count as copies only for a limited time.
+   * compressed. It also exists when logrotate's {@code copytruncate} has copied a log but not yet
+   * truncated it. Short files may be equal by chance, so they count as copies only for a limited
+   * time.
    */
   private boolean isCopy(String path, LogContent content, long now) throws IOException {
     if (content.isCompressed()) {
@@ -313,8 +323,9 @@ final class LogFiles {
       return false;
     }
     long waited = waitedNanos(path, content, now);
-    // The file may hold the content of the current log, which was just truncated or renamed. If so,
-    // the next listing must compare again.
+    // The log's active file may just have been truncated or renamed, so that this file now holds
+    // the only copy of its content. To notice that, the next listing must compare the contents
+    // again.
     unsure |= waited < COMPRESSED_AFTER_NANOS;
     return content.length() >= Fingerprint.START_BYTES || waited < LogReading.CLOSED_AFTER_NANOS;
   }

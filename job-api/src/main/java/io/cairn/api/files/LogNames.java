@@ -56,8 +56,9 @@ final class LogNames {
   }
 
   /**
-   * Returns the name of the log that a file would belong to if all possible logs existed. Unlike
-   * {@link #logOf}, the result depends only on the name.
+   * Returns the name that remains when everything that looks like a rotation number, a date or a
+   * compression suffix is removed. Unlike with {@link #logOf}, the result does not depend on which
+   * logs are known.
    */
   static String family(String name) {
     String plain = older(name).orElse(withoutCompression(name));
@@ -67,8 +68,8 @@ final class LogNames {
   }
 
   /**
-   * Orders the files of one log from oldest to newest. A higher number is older, as with {@code
-   * logrotate}, and so is an earlier date.
+   * Orders the files of one log from oldest to newest. Among numbered files, a higher number means
+   * an older file, as with {@code logrotate}. Dated files are ordered by their dates.
    */
   static Comparator<String> oldestFirst(String log) {
     return Comparator.comparing((String name) -> age(name, log)).thenComparing(name -> name);

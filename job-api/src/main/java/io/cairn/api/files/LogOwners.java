@@ -10,18 +10,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which instance of a tailing source reads a log. Only the task's thread may use this
- * class.
+ * Decides which parallel instance of a source reads a log, for sources that follow logs as {@code
+ * tail -F} does. Only the task's thread may use this class.
  *
- * <p>The instance is chosen by the {@linkplain LogNames#family family} of the log's name. So {@code
+ * <p>Under the <em>family rule</em>, the instance is chosen by the {@linkplain LogNames#family
+ * family} of the log's name, which is the name without any date or rotation number. So {@code
  * app.log} and {@code app-2026-12-01.log} always go to the same instance, whether or not both
  * exist.
  *
- * <p>Releases up to 0.3.0 chose the instance by the whole name. The rule cannot simply be switched,
- * because each instance is restored with only its own positions. A job that began under the old
- * rule therefore keeps that rule until the source runs once with parallelism 1. Under the old rule,
- * every instance remembers the names of all logs, in order to know which log a dated file belongs
- * to.
+ * <p>Releases up to 0.3.0 chose the instance by the whole name. A running job cannot simply switch
+ * from this old rule, because each instance is restored with only its own read positions. A job
+ * that began under the old rule therefore keeps that rule until the source runs once with
+ * parallelism 1. Under the old rule, every instance remembers the names of all logs, in order to
+ * know which log a dated file belongs to.
  */
 final class LogOwners {
   private static final int FORMAT_LEVEL = 7;

@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One file of a tailed log: how far it has been read, and what the listings have shown of it. Only
- * the task's thread may use this class.
+ * Tracks one file of a log that a source follows as {@code tail -F} does. It knows how far the file
+ * has been read, and what the periodic listings of the directory have shown about it. Only the
+ * task's thread may use this class.
  */
 final class LogReading {
   /** After a rotation, the writer is assumed to switch to the new file within this time. */
@@ -25,8 +26,9 @@ final class LogReading {
 
   /**
    * How long a missing file is remembered if its fingerprint is so distinctive that no new file
-   * could match it. The file's disk may only be unmounted while programs write new logs to the
-   * mount point. If the file were forgotten, it would be read again when the disk returns.
+   * could match it. The file may be missing only because its disk is unmounted, even if new logs
+   * appear under the mount point. If the file were forgotten, it would be read again when the disk
+   * returns.
    */
   private static final long DISTINCT_GONE_AFTER_NANOS = TimeUnit.DAYS.toNanos(1);
 
@@ -39,7 +41,7 @@ final class LogReading {
   private boolean warned;
   private boolean closed;
 
-  /** Whether the log has a newer file, and since when. */
+  /** Whether the log has a newer file than this one. The next field holds since when. */
   private boolean older;
 
   private long olderSince;
@@ -50,7 +52,10 @@ final class LogReading {
    */
   private long nothingUpTo = -1;
 
-  /** The length of the file's {@link LeadingHole}, or a negative number until it is measured. */
+  /**
+   * The number of zero bytes that a truncation has left at the start of the file, or a negative
+   * number until they are counted. See {@link LeadingHole}.
+   */
   private long hole = -1;
 
   LogReading(TailedFile known) {
@@ -74,14 +79,17 @@ final class LogReading {
   }
 
   /**
-   * Returns whether the file's known content consists only of leading zeros. Other files may begin
-   * the same way, so this does not identify it.
+   * Returns whether only zero bytes have been seen of the file so far. Other files may begin with
+   * zeros too, so the file cannot be identified by its content.
    */
   boolean isIndistinct() {
     return known.read() == 0 && !isCompressed() && known.start() == LeadingHole.START;
   }
 
-  /** Returns the length of the file's {@link LeadingHole}, which is fixed once a line is read. */
+  /**
+   * Returns the number of zero bytes at the start of the file. Once a line has been read, they are
+   * not counted again.
+   */
   long hole(LogContent content) throws IOException {
     if (hole < 0 || known.read() == 0) {
       hole = content.hole();
@@ -125,8 +133,8 @@ final class LogReading {
   /**
    * Records that the file is missing from a listing.
    *
-   * @param empty whether the directory has no log at all, as when its disk is not mounted. In that
-   *     case, the timeout for forgetting the file is restarted.
+   * @param empty whether the directory has no log files at all, as happens when its disk is not
+   *     mounted. In that case, the timeout for forgetting the file is restarted.
    */
   void notSeen(long now, boolean empty) {
     forgottenFrom = missing && !empty ? forgottenFrom : now;

@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the complete files in a watched directory that one instance has not read yet. A file is
+ * Finds the new, complete files in a directory that a source watches. Each parallel instance of the
+ * source has one object of this class, which finds only the files that the instance owns. A file is
  * complete when no writer is known to have it open, and its length and modification time have not
  * changed for a while. Only the task's thread may use this class.
  */
@@ -35,13 +36,16 @@ final class NewFiles {
   private final FormerNames formerNames;
   private final InputSplit inputSplit;
 
-  /** Tracks failures to open a file in order to compare it with an earlier one. */
+  /** Tracks the failures that occur when a file is opened to be compared with an earlier file. */
   private final Outage comparing;
 
   /** This instance's files that may still be growing, by path. */
   private Map<String, Growing> growing = new HashMap<>();
 
-  /** The file whose name sorts last, and since when it has been the last. */
+  /**
+   * The name that sorts last in the directory. The next field holds since when it has been the
+   * last.
+   */
   private String last = "";
 
   private long lastSince;
@@ -72,8 +76,8 @@ final class NewFiles {
   /**
    * Applies a new listing.
    *
-   * @param unread the files of which this instance still has splits. A change to such a file is
-   *     examined only after those splits have been read.
+   * @param unread the files that this instance has not finished reading. A change to such a file is
+   *     examined only after the instance has finished it.
    * @return the splits of the complete files that have not been read before
    */
   List<FileSplit> added(DirectoryLister.Listing listing, Set<String> unread) throws IOException {
@@ -166,7 +170,10 @@ final class NewFiles {
         file, former.get(), Optional.ofNullable(taken.get(SeenFile.idOf(former.get()))));
   }
 
-  /** Takes a file's fingerprint when it is opened for reading, to tell it from later versions. */
+  /**
+   * Takes a file's fingerprint when the file is opened for reading. The fingerprint tells this
+   * version of the file from later ones.
+   */
   void opened(FileSplit split, BlobInput file) throws IOException {
     Taken known = taken.get(SeenFile.idOf(split.file()));
     if (known != null
@@ -177,9 +184,10 @@ final class NewFiles {
   }
 
   /**
-   * Decides whether this instance holds the watermark back, which is the duty of the instance that
-   * owns the last file. When a new last file appears, the previous owner keeps that duty for a few
-   * more seconds. By then the new owner has seen the file and holds the watermark back itself.
+   * Decides whether this instance holds the watermark back while there is nothing to read. That is
+   * the duty of the instance that owns the file whose name sorts last. When a new file takes the
+   * last place, the owner of the previous one keeps the duty for a few more seconds. This gives the
+   * owner of the new file time to see it and take over.
    */
   private void noteLast(String name, long now) {
     if (!name.equals(last)) {

@@ -10,8 +10,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The file that a source is reading at the moment. Only the task's thread may use this class.
  *
- * @param name the file's name in its splits, which is empty if the source reads a single file
- * @param displayName the file's name in messages
+ * @param name the name by which splits refer to the file. It is empty if the source reads a single
+ *     file.
+ * @param displayName the file's name as it is shown in log and error messages
  */
 record OpenInput<T>(String name, String displayName, ReopenedInput bytes, RecordFile<T> records)
     implements Closeable {
@@ -50,8 +51,8 @@ record OpenInput<T>(String name, String displayName, ReopenedInput bytes, Record
    * Checks that the file has not changed since the split was made. Appended bytes are allowed,
    * because they belong to no split.
    *
-   * @param watched whether the source watches the directory, and so deals with appended bytes
-   *     itself
+   * @param watched whether the source watches the directory for new files. Such a source handles
+   *     appended bytes elsewhere, so no warning about them is logged here.
    */
   void check(FileSplit split, boolean watched) throws IOException {
     long now = bytes.length();

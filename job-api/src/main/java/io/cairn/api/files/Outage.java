@@ -16,14 +16,16 @@ import org.slf4j.LoggerFactory;
 final class Outage {
   private static final Logger log = LoggerFactory.getLogger(Outage.class);
 
-  /** The task fails after this time, so that a new attempt can try with new connections. */
+  /**
+   * The task fails when an outage has lasted this long, so that it restarts with new connections.
+   */
   private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final String displayName;
   private @Nullable String reason;
   private long sinceNanos;
 
-  /** Creates a tracker for the input that has this name in messages. */
+  /** Creates a tracker for an input. The name is used in log and error messages. */
   Outage(String displayName) {
     this.displayName = displayName;
   }
@@ -63,8 +65,8 @@ final class Outage {
   }
 
   /**
-   * Returns the first line of an error's message. The JDK's file errors often contain only a file
-   * name, so the exception's class is added to those.
+   * Returns the first line of an error's message. The JDK's file errors often have only a file name
+   * as their message. For those errors, the name of the exception's class is added.
    */
   static String reasonOf(Throwable why) {
     String message = why.getMessage();

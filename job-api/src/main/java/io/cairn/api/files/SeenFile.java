@@ -3,12 +3,14 @@ package io.cairn.api.files;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A file in a watched directory, as checkpoints store it. Either the file has been read, or its
- * unread splits are in the same checkpoint.
+ * A checkpoint's entry for a file that a source has found in a watched directory. Either the file
+ * has been read completely, or the same checkpoint holds splits for its unread parts.
  *
- * @param id the {@link Fingerprint} of the file's name. The special entry {@link #NONE} is not a
- *     file; it records that the source was watching the directory.
- * @param length the file's length when it was found to be complete
+ * <p>The special entry {@link #NONE} stands for no file. It only records that the source was
+ * watching the directory.
+ *
+ * @param id the {@link Fingerprint} of the file's name
+ * @param length the file's length when the source decided that its writer had finished
  */
 record SeenFile(long id, long length) {
   static final SeenFile NONE = new SeenFile(Fingerprint.UNKNOWN, 0);

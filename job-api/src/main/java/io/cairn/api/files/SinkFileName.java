@@ -9,16 +9,17 @@ import java.util.regex.Pattern;
 
 /**
  * The name of a file that a {@link TransactionalFileSink} writes. The name identifies the writer
- * and is never used twice. Its fields are separated by dots, which operator ids cannot contain.
+ * and is never used twice. It has the form {@code
+ * job-JOB.OPERATOR.INSTANCE.ATTEMPT.SEQUENCE.UNIQUE.EXTENSION}. Operator ids cannot contain dots.
  *
- * <p>The second to last field begins with the cluster's id and ends with random digits. Up to
- * release 0.2.0 the whole field was random. The syntax has stayed the same, because older releases
- * must be able to commit these files during an upgrade and after a rollback. As a side effect, a
- * file from release 0.2.0 or earlier seems to belong to another cluster, so it is not deleted as a
- * leftover.
+ * <p>The second to last field begins with the first digits of the cluster's id, and ends with
+ * random digits. Up to release 0.2.0 the whole field was random. The syntax has stayed the same,
+ * because older releases must be able to commit these files during an upgrade and after a rollback.
+ * As a side effect, a file from release 0.2.0 or earlier seems to belong to another cluster. The
+ * sink therefore spares such a file when it deletes the uncommitted files of earlier attempts.
  *
  * @param owner the task that wrote the file
- * @param attempt the attempt of the job that wrote the file
+ * @param attempt the job's attempt number when the file was written; it grows with each restart
  */
 record SinkFileName(Owner owner, long attempt, long sequence, String unique, String extension) {
 

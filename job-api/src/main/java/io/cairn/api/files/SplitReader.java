@@ -7,8 +7,9 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the open file and the reader for the split that a {@link FileSource} is reading. It also
- * tells an unavailable store from an unreadable file. Only the task's thread may use this class.
+ * Holds the open file and the reader for the split that a {@link FileSource} is reading. After a
+ * failure, it also decides whether the whole file store is unavailable or just this file is
+ * unreadable. Only the task's thread may use this class.
  */
 final class SplitReader<T> implements Closeable {
   private final InputFiles files;
@@ -107,7 +108,7 @@ final class SplitReader<T> implements Closeable {
     }
   }
 
-  /** Returns the name under which messages refer to the split's file. */
+  /** Returns the name of the split's file as it is shown in log and error messages. */
   String displayName(FileSplit split) {
     return files.displayName(split.file());
   }

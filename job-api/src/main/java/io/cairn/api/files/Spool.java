@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a file sink's output on the agent's disk until it has been uploaded to the store. The files
- * are not needed after a crash, so they are never synced. One thread writes the files, and another
- * uploads them.
+ * Keeps a file sink's output on the local disk of the agent, the process that runs the task, until
+ * the output has been uploaded to the file store. The local files are not needed after a crash, so
+ * they are never synced. One thread writes the files, and another uploads them.
  */
 final class Spool {
   /**
@@ -49,8 +49,8 @@ final class Spool {
 
   /**
    * Creates a file. If the disk is nearly full, this method waits for pending uploads to free some
-   * space. If the disk is full of other data or cannot be written, the file is written directly to
-   * the store.
+   * space. If there is still no room, or if the disk cannot be written, the file is written
+   * directly to the store.
    */
   BlobOutput create(String name, SpooledOutput.Direct direct) throws IOException {
     Path file = directory.resolve(name);

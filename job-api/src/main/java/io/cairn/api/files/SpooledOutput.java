@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An output file on the agent's disk. If writing to the disk fails, the bytes so far are copied to
- * the store, and the rest is written there directly. This class is not thread-safe.
+ * An output file that is written to the local disk, from where it is later uploaded to the file
+ * store. If writing to the disk fails, the bytes so far are copied to the store, and the rest is
+ * written there directly. This class is not thread-safe.
  */
 final class SpooledOutput extends BlobOutput {
   private final Path file;

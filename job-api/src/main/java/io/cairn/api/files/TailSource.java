@@ -12,8 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source behind {@link FileTail}. It follows the logs that belong to one instance. Only the
- * task's thread may use this class.
+ * The source behind {@link FileTail}, which reads log files while they are written, as {@code tail
+ * -F} does. Each parallel instance of the source follows its own share of the logs. Only the task's
+ * thread may use this class.
  */
 final class TailSource<T> implements Source<T> {
   /** Limits one poll to less than about a millisecond of work, because a barrier waits for it. */
@@ -34,7 +35,10 @@ final class TailSource<T> implements Source<T> {
   private @Nullable TailedLines<T> lines;
   private long read;
 
-  /** Whether applying the last listing has failed, so that the positions may be out of date. */
+  /**
+   * Whether the last listing of the directory could not be applied, so that the read positions may
+   * be out of date.
+   */
   private boolean stale;
 
   private record Opened(
@@ -81,7 +85,10 @@ final class TailSource<T> implements Source<T> {
     return result;
   }
 
-  /** Applies a new listing if there is one, and loads the next lines if none are loaded. */
+  /**
+   * Applies a new listing of the directory if there is one, and loads the next lines if none are
+   * loaded.
+   */
   private void load(Opened open, long now) throws IOException {
     Optional<DirectoryLister.Listing> listing = open.lister().next(now);
     try {

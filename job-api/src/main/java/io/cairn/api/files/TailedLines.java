@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next lines of one file of a tailed log, while they are being emitted. They are about a
- * megabyte of an uncompressed file, or the rest of a compressed one. Only the task's thread may use
- * this class.
+ * The batch of lines that a source is currently emitting from a growing or rotated log file. For an
+ * uncompressed file, a batch is about one megabyte. For a compressed file, it is the whole rest of
+ * the file. Only the task's thread may use this class.
  */
 final class TailedLines<T> implements Closeable {
   private final LogFiles log;
@@ -33,8 +33,8 @@ final class TailedLines<T> implements Closeable {
   }
 
   /**
-   * Loads the next lines of a file. Returns nothing if no complete line is unread, or if the name
-   * now belongs to another file.
+   * Loads the next lines of a file. Returns nothing if there is no complete unread line, or if the
+   * file's name now belongs to another file.
    */
   static <T> Optional<TailedLines<T>> load(
       InputFiles store, LogFiles log, LogReading file, long now) throws IOException {
@@ -67,8 +67,8 @@ final class TailedLines<T> implements Closeable {
   }
 
   /**
-   * Handles a file that was truncated or renamed since the last listing. Reading pauses until the
-   * next listing has located the file again.
+   * Handles a file that was truncated or renamed since the directory was last listed. Reading
+   * pauses until the next listing has located the file again.
    */
   private static <T> Optional<TailedLines<T>> changed(LogFiles log, LogReading file) {
     file.noteNothingUpTo(Long.MAX_VALUE);

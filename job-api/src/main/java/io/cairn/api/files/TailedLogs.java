@@ -19,8 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The logs that one instance of a {@link TailSource} reads, with the positions in their files. Only
- * the task's thread may use this class.
+ * The logs that one parallel instance of a {@link TailSource} reads, with the read positions in
+ * their files. A <em>log</em> is a file such as {@code app.log} together with its rotated copies.
+ * This class learns about files from periodic listings of the directory. Only the task's thread may
+ * use this class.
  */
 final class TailedLogs {
   private static final Logger log = LoggerFactory.getLogger(TailedLogs.class);
@@ -113,8 +115,8 @@ final class TailedLogs {
   }
 
   /**
-   * Merges a log into its parent. For example, {@code app-2026-12-01.log} counts as a log of its
-   * own until {@code app.log} appears.
+   * Merges a supposed log into the log to which it really belongs. For example, {@code
+   * app-2026-12-01.log} counts as a log of its own until {@code app.log} appears.
    */
   private void merge(String name, String parent) {
     LogFiles dated = logOf(name);

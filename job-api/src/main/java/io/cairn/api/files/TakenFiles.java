@@ -12,14 +12,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files in a watched directory that one instance has <em>taken</em>, which means that it has
- * read them or is about to. The hash of a file's name decides which instance takes it. Only the
- * task's thread may use this class.
+ * The files in a watched directory that one parallel instance of a source has <em>taken</em>, which
+ * means that it has read them or is about to. The hash of a file's name decides which instance
+ * takes the file. Only the task's thread may use this class.
  *
  * <p>A file that is missing from a listing has not necessarily been deleted, because an unmounted
- * disk looks like an empty directory. So a timeout alone never makes this class forget a missing
- * file. Many other files must also have been taken in the meantime. This rule still limits the size
- * of a checkpoint.
+ * disk looks like an empty directory. So a missing file is forgotten only when two conditions hold:
+ * a timeout has passed, and many other files have been taken in the meantime. Even so, the number
+ * of remembered files stays bounded, and with it the size of a checkpoint.
  */
 final class TakenFiles {
   /**

@@ -26,16 +26,18 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sink that writes records to files exactly once. The records between two checkpoints form one
- * file, or one file for each 128 MiB. No file is written if there are no records.
+ * A sink that writes records to files exactly once. A task writes the records between two
+ * checkpoints to one file. If that file reaches 128 MiB, the task begins another. No file is
+ * written if there are no records.
  *
  * <p>A file is made durable in {@code pending/} before its checkpoint is acknowledged. It is moved
  * to {@code committed/} under the same name when the checkpoint is complete. Files in {@code
  * committed/} never change and together contain each record once, so other programs may read that
  * directory at any time. Jobs of several clusters may write to the same directory.
  *
- * <p>A task writes each file to the agent's disk first, and uploads it when it is complete. So the
- * task continues while the store is slow or unavailable, until the disk is nearly full.
+ * <p>A task writes each file to the local disk first, and uploads the file when it is complete. So
+ * the task continues while the file store is slow or unavailable, until the local disk is nearly
+ * full.
  *
  * <p>In a checkpoint, a transaction is stored as the names of its files, separated by newlines.
  *
@@ -105,7 +107,8 @@ public final class TransactionalFileSink<T>
   }
 
   /**
-   * Reports only the directory, without any user or password. The agent measures the delays itself.
+   * Reports only the directory's URI, without any user name or password. It reports no delay,
+   * because the runtime measures that itself.
    */
   @Override
   public Optional<DeliveryProgress> deliveryProgress() {
@@ -178,8 +181,8 @@ public final class TransactionalFileSink<T>
   }
 
   /**
-   * Commits a restored file in the directory where it was prepared. A new version of the job may
-   * write to another directory.
+   * Commits a file that the restored checkpoint names, in the directory where the file was
+   * prepared. That may not be the current directory, if a new version of the job has changed it.
    */
   private void commitWhereItIs(String name) throws IOException {
     for (String before : older) {

@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The directory in which a tailing source finds its logs. The source reads all logs there, those
- * that match a pattern, or a single one. The rotated files of a log are in the same directory.
+ * The directory in which a source finds the logs that it follows. A <em>log</em> is a file such as
+ * {@code app.log} together with its rotated copies, which are in the same directory. Depending on
+ * its URI, the source reads all logs in the directory, the logs that match a pattern, or a single
+ * log.
  *
  * @param pattern the pattern for the names of logs, or an empty string for all
  */
@@ -62,7 +64,8 @@ record WatchedLogs(InputFiles files, String pattern) {
       }
     }
     if (!pattern.isEmpty() && pattern.indexOf('*') < 0) {
-      logs.add(pattern); // The named log counts even if it is missing, as it is during a rotation.
+      // A log that the URI names counts even while its file is missing, as during a rotation.
+      logs.add(pattern);
     }
     Map<String, List<ForeignFile>> byLog = new HashMap<>();
     for (ForeignFile one : there) {

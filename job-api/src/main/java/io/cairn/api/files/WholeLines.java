@@ -9,23 +9,25 @@ import java.io.SequenceInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of a growing file that ends after its next complete lines. The lines are copied into
- * memory first, and the file's identity is checked afterwards. So the lines are known to come from
- * the right file, and a later truncation does not affect them. Only the task's thread may use this
- * class.
+ * A view of a growing log file that hides any incomplete last line. The view ends after the next
+ * batch of complete lines. Only the task's thread may use this class.
+ *
+ * <p>The lines are copied into memory first. Only then is the file checked to be the expected one,
+ * and not a new file with the same name. So the lines are known to come from the right file, and a
+ * later truncation does not affect them.
  */
 final class WholeLines implements BlobInput {
   /** The number of bytes that are loaded at once, unless a single line is longer. */
   private static final int MOST_BYTES = 1 << 20;
 
-  /** A longer line is treated as a bad record. */
+  /** The maximum length of a line. A longer line is treated as a bad record. */
   private static final int MAX_LINE_BYTES = 16 << 20;
 
   private final LogContent content;
 
   /**
    * The file offset at which the buffer begins. The buffer includes some bytes before the lines,
-   * because the next fingerprint may need them.
+   * because each read position is stored with a fingerprint of the bytes just before it.
    */
   private final long from;
 
@@ -142,7 +144,8 @@ final class WholeLines implements BlobInput {
   }
 
   /**
-   * Streams the bytes before the buffer from the file itself. A format needs them for its header.
+   * Streams the bytes that precede the buffer, reading them from the file itself. A format such as
+   * CSV needs them to read the file's header.
    */
   private final class Before extends InputStream {
     private long position;

@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * A source that emits one record for each number from 0 on, either at a fixed rate or as fast as
- * the job takes them. {@link Generator} is the shorter way to give one to a job.
+ * A source that makes one record from each of the numbers 0, 1, 2 and so on, using a given
+ * function. It emits the records either at a fixed rate or as fast as the job takes them. {@link
+ * Generator} is a more convenient way to add this source to a job.
  *
  * <p>With a parallelism of p, instance i emits the records for the numbers i, i + p, i + 2p and so
  * on, in this order. If the function depends only on the number, a restarted job emits the same
@@ -109,8 +110,8 @@ public final class GeneratorSource<T> implements SplitSource<T> {
   }
 
   /**
-   * Returns the remaining numbers as splits of 16 bytes each. A single split is divided into
-   * {@value NumberSplit#SPLITS}.
+   * Returns the remaining numbers as splits, each encoded in 16 bytes. If there is only one split,
+   * it is divided into {@value NumberSplit#SPLITS} splits, so that a rescale can share them out.
    */
   @Override
   public List<byte[]> splits() {

@@ -28,7 +28,7 @@ final class NumberSplit {
     return next;
   }
 
-  /** Returns the runtime's handle for this split, which tracks its watermark. */
+  /** Returns the object through which the runtime tracks the watermark of this split. */
   InputSplit input() {
     return input;
   }
@@ -43,7 +43,7 @@ final class NumberSplit {
   }
 
   /**
-   * Moves to the next number and returns it. The result stays at the maximum instead of
+   * Moves to the next number and returns it. The number stops at {@link Long#MAX_VALUE} instead of
    * overflowing.
    */
   long advance() {

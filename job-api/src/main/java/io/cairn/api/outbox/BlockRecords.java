@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * The records in blocks that a {@link BlockWriter} wrote. Each iterator deserializes them again.
+ * Iterates over the records in a list of blocks. A <em>block</em> is a byte array in which a {@link
+ * BlockWriter} has stored records, each preceded by its length. Each iterator deserializes the
+ * records again.
  */
 record BlockRecords<R>(List<byte[]> blocks, Serializer<R> form) implements Iterable<R> {
 

@@ -5,8 +5,8 @@ import io.cairn.encoding.bytes.ByteWriter;
 import java.io.IOException;
 
 /**
- * Collects records into a block. Each record is stored as its length (4 bytes, big-endian) followed
- * by its bytes. This class is not thread-safe.
+ * Serializes records into a byte array, called a <em>block</em>. Each record is stored as its
+ * length (4 bytes, big-endian) followed by its bytes. This class is not thread-safe.
  */
 final class BlockWriter<R> {
   private final Serializer<R> form;

@@ -12,22 +12,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the records that a sink's store has refused to the job's dead-letter sink.
+ * Writes the records that a sink's external store has refused to the job's dead-letter sink.
  *
  * <p>A sink has no outgoing edge, and it may learn of a refusal after the job's final checkpoint.
  * So it cannot send the record to the dead-letter sink's task. Instead, this class creates its own
- * instance of that sink at the first refusal, and writes through its {@link IdempotentWriter}.
+ * instance of the dead-letter sink at the first refusal, and writes through that instance's {@link
+ * IdempotentWriter}.
+ *
+ * <p>An <em>outbox</em> is the uniquely named output that a sink's task produces between two
+ * restarts. The dead letters of each outbox are written as a separate series of numbered batches.
  *
  * <p>One thread writes at a time. Any thread may close the writer.
  */
 @Internal
 public final class DeadLetterWriter implements Closeable {
-  /** The format level from which every agent understands the {@linkplain Mark fine marks}. */
+  /**
+   * The lowest storage format level of the cluster at which this writer may be used. The writer
+   * relies on a newer format of the delivery position, the fine {@link Mark}, which all machines
+   * must understand.
+   */
   private static final int FORMAT_LEVEL = 7;
 
   /**
    * The suffix that turns an outbox name into the name of its series of dead letters. The names
-   * must differ, because both sinks may write to the same store.
+   * must differ, because the original sink and the dead-letter sink may write to the same store.
    */
   private static final String SERIES_SUFFIX = ".refused";
 
@@ -46,8 +54,9 @@ public final class DeadLetterWriter implements Closeable {
 
   /**
    * Returns the writer for a sink's task, or nothing if the sink's refused records do not go to the
-   * job's dead-letter sink. They go there in two cases: if the sink has no policy, or if its policy
-   * asks for dead letters but its store has no dead-letter table or topic.
+   * job's dead-letter sink. They go there in two cases. The first is that no policy for bad records
+   * is set for the sink. The second is that the policy asks for dead letters, but the sink's store
+   * has no dead-letter table or topic.
    *
    * @param chosen the policy that the job's code has chosen for the sink, if any
    * @param hasOwnDestination whether the sink's store has its own destination for dead letters
@@ -69,22 +78,25 @@ public final class DeadLetterWriter implements Closeable {
   /**
    * Makes sure that the dead-letter sink can take the refused records of an outbox.
    *
-   * @param problem describes the refused record without its values, for the message of a failure
-   * @throws IllegalStateException if the sink is of a kind that cannot take them
+   * @param problem a description of the refused record for an error message; it must not contain
+   *     the record's values
+   * @throws IllegalStateException if the dead-letter sink is of a kind that cannot take refused
+   *     records
    */
   void connect(String outbox, String problem) throws Exception {
     writer(problem).connect(outbox + SERIES_SUFFIX);
   }
 
   /**
-   * Writes dead letters, unless they have been written under the same number before.
+   * Writes a batch of dead letters, unless a batch with the same number has been written before.
    *
-   * @param outbox a unique name for the output of the sink whose store refused the records
-   * @param number a positive number that increases within that output
+   * @param outbox the outbox to which the refused records belong
+   * @param number the batch's number, which is positive and increases within the outbox
    * @param refused the refused records as text
-   * @param problem describes the first record without its values, for the message of a failure
+   * @param problem a description of the first record for an error message; it must not contain the
+   *     record's values
    * @throws IOException if the dead-letter sink's store is unavailable
-   * @throws IllegalStateException if the sink cannot take these dead letters
+   * @throws IllegalStateException if the dead-letter sink cannot take these dead letters
    */
   public void write(String outbox, long number, List<RefusedRecord<String>> refused, String problem)
       throws Exception {

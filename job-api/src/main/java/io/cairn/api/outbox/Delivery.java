@@ -12,13 +12,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes staged blocks to the store, in transactions that are short enough not to block the store's
- * other users. One background thread does the writing. Any thread may read the marks.
+ * Writes the checkpointed output of an {@link Outbox} sink to the external store. The transactions
+ * are kept short, so that they do not hold up the store's other users. One background thread does
+ * the writing. Any thread may read the marks.
+ *
+ * <p>An <em>outbox</em> is the uniquely named output of one attempt, that is, of one run of a task
+ * between two restarts. It consists of numbered <em>blocks</em> of records. The store keeps a
+ * {@link Mark} for each outbox, which tells how far the outbox has been delivered. To <em>take
+ * over</em> an outbox means to fence off its other writers and to read its mark.
  */
 final class Delivery<R> {
   /**
-   * The flag that seals an outbox. It is added to the mark to show that no more blocks of the
-   * outbox may be delivered.
+   * The flag that seals an outbox. It is added to the mark to show that further blocks of the
+   * outbox must not be delivered.
    */
   static final long SEALED = 1L << 62;
 
@@ -53,7 +59,7 @@ final class Delivery<R> {
   /** The present target size of a transaction. */
   private int bytes = FIRST_BYTES;
 
-  /** The number of bad records in the confirmed part of a block that is only partly delivered. */
+  /** If a block is only partly delivered, the number of bad records in the delivered part. */
   private long badInOpenBlock;
 
   Delivery(
@@ -126,11 +132,12 @@ final class Delivery<R> {
   }
 
   /**
-   * Returns whether the store has the given blocks of other instances' outboxes.
+   * Returns whether the store has the given blocks, which belong to the outboxes of other tasks.
    *
-   * @param outbox an outbox of this instance. It is taken over first, because that opens the
-   *     connection to the store.
-   * @param mayBeFine whether the other outboxes may have {@linkplain Mark#fine fine} marks
+   * @param outbox an outbox of this task. It is taken over first, because that opens the connection
+   *     to the store.
+   * @param mayBeFine whether the other outboxes may have {@linkplain Mark#fine fine} marks, which
+   *     can point into the middle of a block
    */
   boolean storeHas(String outbox, Map<String, Long> blocksOfOthers, boolean mayBeFine)
       throws Exception {
@@ -144,8 +151,9 @@ final class Delivery<R> {
   }
 
   /**
-   * Repeats the check for outboxes that have fine marks. A fine mark is greater than every plain
-   * block number, so it must be compared with another fine mark.
+   * Repeats the check for outboxes that have fine marks. The stored value of a fine mark is greater
+   * than every plain block number, so the first check always passes for it. Here it is compared
+   * with another fine mark.
    */
   private boolean hasByFineMarks(Map<String, Long> lastBlocks) throws Exception {
     for (Map.Entry<String, Long> last : lastBlocks.entrySet()) {
@@ -158,7 +166,10 @@ final class Delivery<R> {
     return true;
   }
 
-  /** Delivers the blocks of an outbox up to the given one, as far as the store lacks them. */
+  /**
+   * Delivers the blocks of an outbox up to the given one, skipping those that the store already
+   * has.
+   */
   void upTo(String outbox, long last) throws Exception {
     try {
       do {
@@ -196,8 +207,8 @@ final class Delivery<R> {
       sent = transaction.end();
       if (store.keepsMarks()) {
         confirm(outbox, sent);
-        // Flush first, because a dead letter's number implies that the store has all earlier
-        // records.
+        // A dead letter is written next, and its number implies that the store has all earlier
+        // records. So flush those records first.
       } else if (sent.owed() > 0) {
         flush(outbox, sent);
       }
@@ -243,10 +254,12 @@ final class Delivery<R> {
   }
 
   /**
-   * Seals an outbox of an older attempt after its restored blocks are delivered, so that it accepts
-   * no more blocks. A savepoint may hold later blocks of that outbox. This job has rolled those
-   * blocks back and produces their records again. Without the seal, a job that starts from that
-   * savepoint would deliver the same records a second time.
+   * Seals an outbox of an older attempt, so that the store accepts no more of its blocks. This is
+   * done once the outbox's blocks from the restored checkpoint have been delivered.
+   *
+   * <p>A savepoint that is newer than that checkpoint may hold later blocks of the outbox. This job
+   * has rolled those blocks back, and produces their records again. Without the seal, a job that
+   * starts from the savepoint would deliver the same records a second time.
    */
   void seal(String outbox) throws Exception {
     try {

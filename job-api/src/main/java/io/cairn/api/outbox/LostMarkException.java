@@ -3,8 +3,10 @@ package io.cairn.api.outbox;
 import java.util.OptionalLong;
 
 /**
- * Thrown when a store has lost the mark of an outbox, or has gone back to an older mark. The outbox
- * can then no longer tell which records the store lacks.
+ * Thrown when an external store no longer knows how much of a sink's output it has received. The
+ * output of one run of a sink's task is called an <em>outbox</em>, and the store keeps the delivery
+ * position of each outbox as a <em>mark</em>. If the mark is missing, or is older than it was
+ * before, the sink cannot tell which records the store lacks.
  */
 public final class LostMarkException extends Exception {
   private static final long serialVersionUID = 1L;

@@ -1,24 +1,30 @@
 package io.cairn.api.outbox;
 
 /**
- * How far an outbox has been delivered. The store keeps the mark as one number, which only
- * increases.
+ * The position up to which an outbox has been delivered to an external store. An <em>outbox</em> is
+ * the output of one run of a sink's task, and consists of numbered <em>blocks</em> of records. The
+ * store keeps the mark as one number, which only increases.
  *
- * <p>Normally the mark is the number of the last delivered block. When a refused record goes to the
- * job's dead-letter sink, a transaction ends in the middle of a block (see {@link Refusals}). From
- * then on the outbox writes <em>fine</em> marks, which can point into a block. In a fine mark, bit
- * 61 is set, bits 25 to 60 hold {@link #blocks}, bits 8 to 24 hold {@link #records}, and bits 0 to
- * 7 hold {@link #owed}. The 17 bits for the record count are enough, because a block ends at 256
- * KiB and a record takes at least 4 bytes.
+ * <p>Normally the mark is the number of the last delivered block. However, when the store refuses a
+ * record that then goes to the job's dead-letter sink, a transaction ends in the middle of a block
+ * (see {@link Refusals}). From then on, the outbox uses <em>fine</em> marks, which can point into a
+ * block.
+ *
+ * <p>In a fine mark, bit 61 is set. Bits 25 to 60 hold {@link #blocks}, bits 8 to 24 hold {@link
+ * #records}, and bits 0 to 7 hold {@link #owed}. The 17 bits for the record count are enough,
+ * because a block ends at 256 KiB and a record takes at least 4 bytes.
  *
  * @param blocks the number of the last block that has been delivered completely
  * @param records how many records of the next block have been delivered or permanently refused
- * @param owed how many of those records, at their end, were refused and may still need to be
+ * @param owed the number of refused records just before this position that may still need to be
  *     written as dead letters
  * @param fine whether the mark is stored as a fine mark
  */
 record Mark(long blocks, int records, int owed, boolean fine) {
-  /** The smallest fine mark. It is greater than any block number and less than a sealed mark. */
+  /**
+   * The smallest fine mark. It is greater than any block number. It is less than {@link
+   * Delivery#SEALED}, the flag that closes an outbox for good.
+   */
   static final long FINE = 1L << 61;
 
   static final int MAX_OWED = 0xff;
@@ -30,7 +36,7 @@ record Mark(long blocks, int records, int owed, boolean fine) {
     return new Mark(blocks, 0, 0, false);
   }
 
-  /** Reads a stored mark that is not sealed. */
+  /** Reads a stored mark, which must not have the flag {@link Delivery#SEALED}. */
   static Mark decode(long stored) {
     if (stored < FINE) {
       return ofBlocks(stored);
@@ -48,7 +54,10 @@ record Mark(long blocks, int records, int owed, boolean fine) {
     return blocks + 1;
   }
 
-  /** Returns the index of the first record in {@link #nextBlock} that still needs any work. */
+  /**
+   * Returns the index of the first record in {@link #nextBlock} that may still have to be written,
+   * either to the store or as a dead letter.
+   */
   int firstOpenRecord() {
     return records - owed;
   }

@@ -8,14 +8,18 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link IdempotentWriter} for an {@link OutboxStore}. It treats each series as an outbox, so
- * the store's mark shows which batches have been written.
+ * The {@link IdempotentWriter} for an {@link OutboxStore}. The writer receives numbered batches,
+ * which form named <em>series</em>. For each series, the store keeps the number of the last written
+ * batch, called the <em>mark</em>. A batch whose number is not above the mark is skipped.
  */
 final class MarkedWriter<T, R> implements IdempotentWriter<T> {
   private final Outbox.Staging<? super T, ? extends R> staging;
   private final OutboxStore<R> store;
 
-  /** The series that this writer has taken over, or null if it must take one over again. */
+  /**
+   * The series for which this writer has fenced off other writers and read the mark, or null if it
+   * must do so again.
+   */
   private @Nullable String owned;
 
   private long mark;

@@ -31,22 +31,25 @@ import org.jspecify.annotations.Nullable;
  * only while its records are being written. To write such a sink for a new store, implement {@link
  * OutboxStore}.
  *
- * <p>The sink stages records in the task's state, grouped into blocks, so they are part of each
- * checkpoint. When a checkpoint is complete, a background thread writes its blocks to the store in
- * short transactions. Each transaction also writes a <em>mark</em>, which is the number of its last
- * block. After a failure, the checkpoint contains all blocks that the store may lack, and the mark
- * says which of them the store has. As a result, a delayed checkpoint cannot make a transaction
- * time out or block readers. The task and its checkpoints also continue while the store is
+ * <p>The sink first <em>stages</em> its records: it groups them into numbered <em>blocks</em> and
+ * keeps these in the task's state, so they are part of each checkpoint. When a checkpoint is
+ * complete, a background thread writes its blocks to the store in short transactions. Each
+ * transaction also writes a <em>mark</em>, which is the number of its last block. After a failure,
+ * the checkpoint contains all blocks that the store may lack, and the mark says which of them the
+ * store has. No transaction waits for a checkpoint, so a delayed checkpoint cannot cause a timeout
+ * or hold up the store's readers. The task and its checkpoints also continue while the store is
  * unavailable.
  *
- * <p>An <em>outbox</em> is the output of one attempt of one instance. Its name is never used again.
- * A task that restores a checkpoint first delivers the rest of each older outbox, under that
- * outbox's name. So the output of an older attempt arrives before that of a newer one.
+ * <p>An <em>attempt</em> is one run of a task between two restarts, and an <em>outbox</em> is the
+ * output of one attempt. Each outbox has a name that is never used again. A task that restores a
+ * checkpoint first delivers the rest of each older outbox, under that outbox's name. So the output
+ * of an older attempt arrives before that of a newer one. If the older outbox belongs to the same
+ * job, the task then <em>seals</em> it, which means that the store accepts no further blocks of it.
  *
  * <p>A record that the store refuses is already in a checkpoint, so deploying new code cannot
  * correct it. The record goes to the job's {@linkplain io.cairn.api.JobBuilder#deadLetters
- * dead-letter sink}, or fails the task if the job has none. A {@link io.cairn.api.BadRecordPolicy}
- * overrides this default.
+ * dead-letter sink}. If the job has no such sink, the task fails. A {@link
+ * io.cairn.api.BadRecordPolicy} overrides this default.
  *
  * @param <T> the record type
  * @param <R> the type in which a record is staged
@@ -59,30 +62,36 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   private static final String ORDER = "outbox-order";
 
   /**
-   * The placeholder for a mark that is not known yet. With it, the stored list of marks is never
-   * empty, so an empty list can only mean that the state was dropped.
+   * The placeholder for a mark that is not known yet. The placeholder ensures that the stored list
+   * of marks is never empty. An empty list can then only mean that a user has dropped the sink's
+   * state.
    */
   private static final long NO_MARK = -1;
 
   /**
-   * The prefix of an extra entry in the list of marks, followed by the instance number. The entry
-   * holds the number of consecutive bad records at the end of the delivered output, so that a
-   * restart does not reset the limit of bad records.
+   * The name of an extra entry in the list of marks is this prefix plus the task's index. The entry
+   * holds the number of consecutive bad records at the end of the delivered output. It keeps a
+   * restart from resetting that count, which the policy for bad records limits.
    */
   private static final String BAD_IN_A_ROW = "bad-records/";
 
   /**
-   * The name of an extra entry in the list of marks. It shows that the job has, or once had, a
-   * dead-letter sink, so that its outboxes may have {@linkplain Mark fine marks}.
+   * The name of an extra entry in the list of marks. The entry shows that the job has, or once had,
+   * a dead-letter sink. The job's outboxes may then have {@linkplain Mark fine marks}, which can
+   * point into the middle of a block.
    */
   private static final String FINE_MARKS = "fine-marks/";
 
-  /** The format level from which marks are sealed and runs of bad records are stored. */
+  /**
+   * The lowest storage format level of the cluster at which this sink seals outboxes and stores the
+   * count of consecutive bad records.
+   */
   private static final int SEAL_LEVEL = 7;
 
   /**
-   * An outbox without output delivers an empty block at this interval. So a mark that has not
-   * changed for a day belongs to no running job, and an administrator may delete it.
+   * An outbox without output delivers an empty block at this interval, so that its mark keeps
+   * changing. A mark that has not changed for a day therefore belongs to no running job, and an
+   * administrator may delete it.
    */
   private static final long REFRESH_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -90,8 +99,8 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   private static final int BLOCK_BYTES = 256 << 10;
 
   /**
-   * The task blocks when this many blocks (4 GiB) from complete checkpoints are waiting for the
-   * store. Blocks from incomplete checkpoints do not count, because a blocked task could not
+   * The task pauses when this many blocks (4 GiB) from complete checkpoints are waiting for the
+   * store. Blocks from incomplete checkpoints do not count, because a paused task could not
    * complete those checkpoints.
    */
   private static final long MOST_WAITING = 16_384;
@@ -107,7 +116,10 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   /** Outboxes of older attempts that are still to be sealed. Only {@code restore} changes it. */
   private final Set<String> unsealed = new TreeSet<>();
 
-  /** The first block number of each older outbox whose blocks are not yet counted as waiting. */
+  /**
+   * The older outboxes whose blocks are not yet included in the metrics of waiting output, each
+   * with the number of its first block.
+   */
   private final Map<String, Long> uncounted = new TreeMap<>();
 
   /** Outboxes that have been delivered completely. */
@@ -117,7 +129,9 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   private Optional<DeadLetterWriter> deadLetters = Optional.empty();
   private boolean mayHaveFineMarks;
 
-  /** The number of the newest block now, and at the last barrier. */
+  /**
+   * The number of the newest block. The next field holds what this number was at the last barrier.
+   */
   private long newest;
 
   private long prepared;
@@ -269,9 +283,10 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   }
 
   /**
-   * Returns the outboxes that this instance seals: those whose blocks it holds, and those of its
-   * predecessors that have no blocks left. An outbox of another job is never sealed, because that
-   * job may still be running.
+   * Returns the outboxes that this task must seal. These are the outboxes whose blocks it holds.
+   * They also include outboxes without any remaining blocks, if this task has replaced the task
+   * that wrote them. An outbox of another job is never sealed, because that job may still be
+   * running.
    */
   private static Set<String> toSeal(
       TaskContext context, List<Succession.Entry> restored, Set<String> withBlocks) {
@@ -374,8 +389,9 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
     Opened open = opened();
     long waiting = newest > open.removed().getOrDefault(open.name(), 0L) ? newest : 0;
     open.order().set(open.succession().entries(waiting));
-    // While an instance waits for other instances, it asks for a commit even if it has no output.
-    // The commit reads their marks, which an administrator may delete later.
+    // While this task waits for other tasks to deliver older outboxes, it asks for a commit even if
+    // it has no output. The commit checks the marks of those outboxes. That must happen soon,
+    // because an administrator may later delete those marks.
     if (newest == prepared && !open.succession().waitsForOthers()) {
       return Optional.empty();
     }
@@ -421,8 +437,9 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   }
 
   /**
-   * Delivers the transaction, together with those of later complete checkpoints. Otherwise a store
-   * whose transactions take longer than the checkpoint interval would never catch up.
+   * Delivers the blocks of this checkpoint, together with those of later checkpoints that are
+   * already complete. Otherwise a store whose transactions take longer than the checkpoint interval
+   * would never catch up.
    */
   @Override
   public void commit(byte[] transaction) throws Exception {

@@ -6,12 +6,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Creates and parses the names of outboxes: {@code CLUSTER.JOB.OPERATOR.INSTANCE.ATTEMPT.RANDOM}.
- * Release 0.3.0 wrote them without the random suffix.
+ * Creates and parses the names of outboxes. An <em>outbox</em> is the output of one attempt, that
+ * is, of one run of a sink's task between two restarts. Its name is {@code
+ * CLUSTER.JOB.OPERATOR.INSTANCE.ATTEMPT.RANDOM}. Release 0.3.0 wrote names without the random
+ * suffix.
  *
- * <p>The numbers alone can repeat, for example in two runs of a test, or after the disks of the
- * coordinators were restored from a backup. Without the suffix, a new outbox could find the mark of
- * an old outbox with the same name. It would then skip its own blocks up to that mark.
+ * <p>The suffix is needed because the other parts can repeat. That happens, for example, in two
+ * runs of a test, or after the coordinators were restored from a backup. The external store keeps a
+ * delivery position under each outbox name. Without the suffix, a new outbox could find the
+ * position of an old one with the same name, and would skip its own output up to that position.
  */
 final class OutboxName {
   private static final int RANDOM_DIGITS = 8;
@@ -31,8 +34,8 @@ final class OutboxName {
   }
 
   /**
-   * Returns whether the outbox belongs to this job, and to an older instance for which this
-   * instance is {@linkplain TaskContext#standsFor responsible}.
+   * Returns whether the outbox was written by an earlier task of this job for which this task is
+   * now {@linkplain TaskContext#standsFor responsible}.
    */
   static boolean isOfPredecessor(String outbox, TaskContext context) {
     if (!isOfJob(outbox, context)) {

@@ -11,18 +11,19 @@ import java.util.OptionalLong;
  * An external store that accepts records in transactions. Implement this interface and wrap it in
  * an {@link Outbox} to get an exactly-once sink.
  *
- * <p>Records arrive in <em>batches</em> from <em>outboxes</em>. The name of an outbox is never used
- * again. Its batch numbers increase, possibly by large steps, so store them in 64 bits. The store
- * keeps a <em>mark</em> for each outbox, which is the number of the newest batch that it has. It
- * writes the mark in the same transaction as the batch. So the outbox can read the mark to find out
+ * <p>An <em>outbox</em> is the output of one run of a sink's task between two restarts. It has a
+ * name that is never used again, and its records arrive in numbered <em>batches</em>. The batch
+ * numbers increase, possibly by large steps, so store them in 64 bits. The store keeps a
+ * <em>mark</em> for each outbox, which is the number of the newest batch that the store has. The
+ * mark is written in the same transaction as the batch. So the sink can read the mark to find out
  * whether a transaction was committed.
  *
- * <p>An {@link IOException} means that the store is unavailable or busy. The outbox then tries
- * again without a limit, beginning with {@link #takeOver}. Any other exception, except a {@link
- * RefusedRecordsException}, fails the task. Only one thread calls the store at a time, with one
- * exception: {@link #close} may be called during another call, and may abort that call.
+ * <p>An {@link IOException} means that the store is unavailable or busy. The sink then retries for
+ * as long as it takes, each time beginning with {@link #takeOver}. Any other exception, except a
+ * {@link RefusedRecordsException}, fails the task. Only one thread calls the store at a time.
+ * However, {@link #close} may be called during another call, and may abort that call.
  *
- * @param <R> the type of the staged records
+ * @param <R> the type in which the sink keeps records until they are written
  */
 public interface OutboxStore<R> {
 
@@ -40,11 +41,12 @@ public interface OutboxStore<R> {
   OptionalLong takeOver(String outbox) throws Exception;
 
   /**
-   * Writes a batch of records and the mark of their outbox in one transaction. The last call of
-   * {@link #takeOver} was for this outbox.
+   * Writes a batch of records and the mark of their outbox in one transaction. The caller
+   * guarantees that its last call of {@link #takeOver} was for this outbox.
    *
-   * @param batch the new mark, which is greater than the present one. If the outbox has no mark
-   *     yet, it is 0 and there are no records. Later batches may be empty too.
+   * @param batch the batch's number, which becomes the new mark and is greater than the present
+   *     one. If the outbox has no mark yet, the number is 0 and the batch has no records. Later
+   *     batches may be empty too.
    * @throws RefusedRecordsException if the store refuses certain records and would accept the
    *     others
    */
@@ -72,9 +74,10 @@ public interface OutboxStore<R> {
   }
 
   /**
-   * Returns whether the job has chosen {@link #badRecordPolicy} itself. If it has not, refused
-   * records go to the job's dead-letter sink, if there is one. By default {@link
-   * BadRecordPolicy#fail} counts as not chosen, so override this method if a job can choose it.
+   * Returns whether {@link #badRecordPolicy} is the job's explicit choice, and not just a default.
+   * Without an explicit choice, refused records go to the job's dead-letter sink, if there is one.
+   * The default implementation assumes that {@link BadRecordPolicy#fail} is never an explicit
+   * choice. Override this method if a job can choose that policy.
    */
   default boolean hasChosenPolicy() {
     return !badRecordPolicy().equals(BadRecordPolicy.fail());
@@ -94,12 +97,12 @@ public interface OutboxStore<R> {
   }
 
   /**
-   * Returns whether the marks of the given outboxes have reached the given numbers. Other instances
+   * Returns whether the marks of the given outboxes have reached the given numbers. Other tasks
    * deliver these outboxes, so the store only reads their marks and does not take them over.
    *
-   * <p>The outbox calls this method after a rescale, and only after {@link #takeOver}. It holds
-   * newer records back until the answer is true. A store that does not implement this method may
-   * receive newer records of a key before older ones after a rescale.
+   * <p>The sink calls this method after a rescale, and only after {@link #takeOver}. It holds newer
+   * records back until the answer is true. If a store does not implement this method, the records
+   * of a key may arrive out of order after a rescale.
    *
    * @param batches the minimum mark for each outbox
    */

@@ -16,29 +16,33 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers which records of the current outbox the store has refused, and plans the next
- * transaction without them, as far as the policy for bad records allows. Only the delivering thread
- * may use this class, except for {@link #inARow}.
+ * Remembers which records an external store has refused, and plans the next transaction without
+ * them, as far as the policy for bad records allows. Only the delivering thread may use this class,
+ * except for {@link #inARow}.
+ *
+ * <p>The records belong to an <em>outbox</em>, which is the output of one run of a sink's task. An
+ * outbox consists of numbered <em>blocks</em> of records. With each transaction, the store also
+ * writes a {@link Mark}, which tells how far the outbox has been delivered.
  *
  * <p>Refused records may be skipped, or go to the store's own dead-letter table or topic. Either
  * happens in the same transaction that moves the mark past their block, so nothing in this class
  * needs to survive a failure.
  *
- * <p>The job's dead-letter sink cannot take part in that transaction. Writing the dead letters
- * first would be wrong, because after a crash the store may accept a record that it refused before.
- * Instead, the store's {@link Mark} records the decision:
+ * <p>Refused records may also go to the job's dead-letter sink, which cannot take part in that
+ * transaction. Writing the dead letters first would be wrong, because after a crash the store may
+ * accept a record that it refused before. Instead, the mark records the decision:
  *
  * <ol>
  *   <li>One transaction writes the good records up to the first refused one. Its mark points just
  *       past that record, and says that a dead letter is <em>owed</em> for it. The record is never
  *       offered to the store again. Consecutive refused records share one such transaction.
- *   <li>The dead letter is written under the number of that mark. This step is idempotent (see
- *       {@link DeadLetterWriter}).
+ *   <li>The dead letter is written as a batch whose number is the value of that mark. This step is
+ *       idempotent (see {@link DeadLetterWriter}).
  *   <li>Only then does the next transaction advance the mark.
  * </ol>
  *
- * <p>Any attempt that finds a mark with owed dead letters continues at step 2. So each record ends
- * up either in the store or in the dead-letter sink, exactly once, and no later checkpoint is
+ * <p>A restarted task that finds a mark with owed dead letters continues at step 2. So each record
+ * ends up either in the store or in the dead-letter sink, exactly once, and no later checkpoint is
  * needed. A crash between steps 1 and 2 loses only the store's error message.
  */
 final class Refusals<R> {
@@ -85,10 +89,11 @@ final class Refusals<R> {
   }
 
   /**
-   * Creates the instance for one attempt.
+   * Creates the instance when a task starts.
    *
    * @param text turns a record into the text of its dead letter
-   * @param inARow the number of consecutive bad records with which the restored checkpoint ends
+   * @param inARow the number of consecutive bad records at the end of the delivered output,
+   *     according to the restored checkpoint
    */
   Refusals(
       Serializer<R> form,
@@ -118,9 +123,10 @@ final class Refusals<R> {
   }
 
   /**
-   * Writes the dead letters that a committed mark owes, and returns where delivery continues. If
-   * refused records no longer go to the job's dead-letter sink, the next transaction handles the
-   * owed records according to the present policy.
+   * Writes the dead letters that a committed mark owes, and returns the mark from which delivery
+   * continues. The policy may have changed, so that refused records no longer go to the job's
+   * dead-letter sink. In that case nothing is written here, and the next transaction applies the
+   * new policy to the owed records.
    *
    * @param block the block into which the mark points
    */
@@ -213,7 +219,10 @@ final class Refusals<R> {
         open.size(), end, records, written ? letters : List.of(), letters.size(), run);
   }
 
-  /** Plans step 1 of the class comment for the first run of refused records in a block. */
+  /**
+   * Plans the transaction of step 1 in the class comment. It ends just after the first group of
+   * consecutive refused records in a block.
+   */
   private Transaction<R> throughFirstRefusals(
       String outbox, Mark from, byte[] block, NavigableMap<Integer, Refusal> here)
       throws Exception {

@@ -4,12 +4,12 @@ import java.util.List;
 
 /**
  * Thrown by {@link OutboxStore#write} when the store refuses certain records because of their
- * content, and would accept the others. Nothing of the transaction may be committed. The outbox
- * then calls {@link OutboxStore#takeOver} and writes the other records again, if the job's {@link
- * io.cairn.api.BadRecordPolicy} allows that.
+ * content, and would accept the others. The store must not commit any part of the transaction. If
+ * the job's {@link io.cairn.api.BadRecordPolicy} allows it, the sink then calls {@link
+ * OutboxStore#takeOver} and writes the other records again.
  *
- * <p>The store names at least one record. It should name all that it can find cheaply, because each
- * round sends the other records again.
+ * <p>The exception must name at least one refused record. It should name all that the store can
+ * find cheaply, because each further exception makes the sink send the other records once more.
  */
 public final class RefusedRecordsException extends Exception {
   private static final long serialVersionUID = 1L;

@@ -10,9 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides the order in which outboxes are delivered. The outboxes of older attempts come first, so
- * that the records of a key stay in order and an old value does not overwrite a new one. After a
- * rescale, the older records of a key may be held by another instance. This class is thread-safe.
+ * Decides the order in which outboxes are delivered to the external store. An <em>outbox</em> is
+ * the output of one <em>attempt</em>, that is, of one run of a sink's task between two restarts. It
+ * consists of numbered <em>blocks</em> of records, which stay in the task's state until the store
+ * has them. This class is thread-safe.
+ *
+ * <p>The outboxes of older attempts come first, so that the records of a key stay in order and an
+ * old value does not overwrite a new one. After a rescale, the older records of a key may be held
+ * by another parallel instance of the sink.
  *
  * <p>The names of outboxes do not show their order, because a savepoint can carry outboxes from one
  * job to another. Instead, each attempt takes a generation number that is greater than all
@@ -22,7 +27,8 @@ final class Succession {
   /**
    * Describes an outbox in a checkpoint.
    *
-   * @param waiting the number of the outbox's newest block if the store may lack it, or else 0
+   * @param waiting the number of the outbox's newest block, or 0 if the store is known to have all
+   *     its blocks
    */
   record Entry(String outbox, long generation, long waiting) {}
 

@@ -9,8 +9,11 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Counts the blocks that wait for the store and the records that have been delivered. The counts
- * are used only for metrics and alarms. This class is thread-safe.
+ * Counts how much of a sink's output is waiting for the external store, and how much has been
+ * delivered. The counts are used only for metrics and alarms. This class is thread-safe.
+ *
+ * <p>An <em>outbox</em> is the output of one <em>attempt</em>, that is, of one run of the sink's
+ * task between two restarts. It consists of numbered <em>blocks</em> of records.
  */
 final class WaitingOutput {
   private record Block(long number, int bytes, int records, long sinceNanos) {}
@@ -31,7 +34,7 @@ final class WaitingOutput {
     this.nanoClock = nanoClock;
   }
 
-  /** Records a newly staged block. It counts as waiting only once its checkpoint is complete. */
+  /** Records a new block. It counts as waiting only once its checkpoint is complete. */
   synchronized void staged(long number, int bytes, int records) {
     staged.add(new Block(number, bytes, records, 0));
   }
@@ -53,7 +56,7 @@ final class WaitingOutput {
   }
 
   /**
-   * Records that the store has the blocks of an outbox up to a mark.
+   * Records that the store has the blocks of an outbox up to the given block number.
    *
    * @param ours whether this attempt has delivered them, rather than an earlier one
    * @param bad how many of their records were skipped or written as dead letters

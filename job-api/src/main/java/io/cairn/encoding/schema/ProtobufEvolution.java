@@ -74,8 +74,8 @@ final class ProtobufEvolution {
   }
 
   /**
-   * Returns whether a field now shares a oneof with another field, although old values may have
-   * both fields set. Reading such a value would lose one of the two.
+   * Returns whether a field has moved into the same {@code oneof} as another field, although an old
+   * message may have both fields set. Reading such a message would lose one of the two.
    */
   private static boolean joinsOthers(
       int number, Field was, SortedMap<Integer, Field> before, SortedMap<Integer, Field> after) {

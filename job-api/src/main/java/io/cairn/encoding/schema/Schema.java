@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public sealed interface Schema {
 
-  /** The maximum length of a stored text. It is enough for a few thousand protobuf fields. */
+  /** The maximum length of a schema's text. It is enough for a few thousand protobuf fields. */
   int MAX_CHARS = 64 << 10;
 
   /** Returns the schema as text, in the syntax that docs/formats.md describes. */
@@ -88,7 +88,7 @@ public sealed interface Schema {
     }
   }
 
-  /** A component of a record. */
+  /** A component of a Java record class, that is, one of its fields. */
   record Component(String name, Schema type) {
 
     /**
@@ -148,10 +148,11 @@ public sealed interface Schema {
    * A field of a protobuf message.
    *
    * @param label {@code optional}, {@code required}, {@code repeated} or {@code map}
-   * @param kind a scalar type as in a .proto file, such as {@code sint32}, or else {@code message},
-   *     {@code group} or {@code enum}
+   * @param kind for a scalar field, its type as in a .proto file, such as {@code sint32}. For other
+   *     fields it is {@code message}, {@code group} or {@code enum}.
    * @param message the full name of the message or group type, or an empty string for other kinds
-   * @param oneof the oneof that contains the field, or an empty string if there is none
+   * @param oneof the name of the protobuf oneof that contains the field, or an empty string if
+   *     there is none
    */
   record Field(String label, String kind, String message, String oneof) {
 

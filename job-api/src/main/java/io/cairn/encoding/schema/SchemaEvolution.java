@@ -15,10 +15,10 @@ import java.util.Optional;
  * Decides whether bytes that were written with one schema can be read correctly with another. This
  * class has no side effects.
  *
- * <p>A record may gain {@code Optional} components at its end, an enum may gain constants at its
- * end, and a protobuf message may gain and lose fields. All other changes are refused. So is any
- * change to a key, because the same key must always have the same bytes. The reasons are in
- * docs/decisions/0016-recorded-schemas.md.
+ * <p>Three kinds of change are allowed. A Java record class may gain {@code Optional} fields at its
+ * end. An enum may gain constants at its end. A protobuf message may gain and lose fields. All
+ * other changes are refused. The schema of a key must not change at all, because the same key must
+ * always have the same bytes. The reasons are in docs/decisions/0016-recorded-schemas.md.
  */
 @Internal
 public final class SchemaEvolution {
@@ -61,9 +61,10 @@ public final class SchemaEvolution {
   }
 
   /**
-   * Returns the schema to store once the state contains values of both schemas. For protobuf, it
-   * keeps the fields that the requested schema has dropped, because their numbers still occur in
-   * old values. Call it only if {@link #difference} has found no problem.
+   * Returns the schema to store once the state contains values of both schemas. For a protobuf
+   * message, the result keeps the fields that the requested schema has dropped, because their
+   * numbers still occur in old values. Call this method only if {@link #difference} has found no
+   * problem.
    */
   public static Schema merged(Schema stored, Schema requested) {
     if (stored instanceof ProtobufType old && requested instanceof ProtobufType now) {
@@ -116,7 +117,8 @@ public final class SchemaEvolution {
   }
 
   /**
-   * Returns whether this is the schema of a map-like state, whose first argument is its key type.
+   * Returns whether a schema describes a map-like state. The first argument of such a schema is the
+   * type of the map's keys.
    */
   public static boolean hasMapKeys(Plain plain) {
     return plain.brackets() == Brackets.ANGLE

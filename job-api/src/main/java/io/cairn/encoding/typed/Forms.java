@@ -32,18 +32,18 @@ final class Forms {
   /**
    * Makes a builder of formats.
    *
-   * @param own the job's serializers for classes that have no built-in format, or that should use
-   *     another one
+   * @param own the custom serializers that the job supplies, by class. A custom serializer takes
+   *     precedence over the built-in format of its class, if there is one.
    */
   Forms(Map<Class<?>, OwnSerializer> own) {
     this.own = own;
   }
 
   /**
-   * Returns the format of a record class.
+   * Returns the format of a Java record class.
    *
-   * @throws IllegalArgumentException if a component has an unsupported type; the message names the
-   *     component
+   * @throws IllegalArgumentException if one of its fields has an unsupported type; the message
+   *     names the field
    */
   RecordForm record(Class<?> type) {
     if (within.contains(type)) {

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Serializes a subset of the components of a record class, for CDC changes that do not carry the
- * whole row. This class is immutable.
+ * Serializes a subset of the components (the fields) of a Java record class. It is used in change
+ * data capture, for changes that do not carry the whole row. This class is immutable.
  *
- * <p>It writes the number of components (1 byte). For each component it then writes the position in
- * the class (1 byte), and the value in the format of {@link RecordSerializer}. The positions stay
- * valid when components are added at the end of the class.
+ * <p>It first writes the number of components in the subset (1 byte). For each of them, it then
+ * writes the component's position in the class (1 byte), followed by its value in the format of
+ * {@link RecordSerializer}. The positions stay valid when components are added at the end of the
+ * class.
  */
 @Internal
 public final class PartialRecordSerializer {
@@ -33,8 +34,8 @@ public final class PartialRecordSerializer {
   }
 
   /**
-   * Writes values, which are given by the names of their components. Each name must be a component
-   * of the class.
+   * Writes a map from component names to values. Each name must be that of a component of the
+   * class.
    */
   public void write(Map<String, ?> values, DataOutput out) throws IOException {
     out.writeByte(values.size());
@@ -47,7 +48,7 @@ public final class PartialRecordSerializer {
     }
   }
 
-  /** Reads values, and returns them by the names of their components. */
+  /** Reads a map from component names to values. */
   public Map<String, Object> read(DataInput in) throws IOException {
     Map<String, Object> values = new HashMap<>();
     for (int left = in.readUnsignedByte(); left > 0; left--) {

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives access to a generated protobuf class by reflection. A job brings its own version of the
- * protobuf library in its own class loader, so its messages do not implement the interfaces that
- * Cairn has loaded.
+ * Gives access to a generated protobuf class by reflection. Reflection is needed because a job
+ * brings its own version of the protobuf library in its own class loader. The job's messages
+ * therefore do not implement the protobuf interfaces that Cairn has loaded.
  *
- * @param parse a handle of type (byte[])Object that parses a message
- * @param bytes a handle of type (Object)byte[] that serializes a message
+ * @param parse a method handle of type (byte[])Object that parses a message
+ * @param bytes a method handle of type (Object)byte[] that serializes a message
  */
 record ProtobufClass(Class<?> type, Schema schema, MethodHandle parse, MethodHandle bytes) {
 
@@ -77,8 +77,8 @@ record ProtobufClass(Class<?> type, Schema schema, MethodHandle parse, MethodHan
   }
 
   /**
-   * Collects the descriptors of a file and its dependencies. They are copied as bytes from the
-   * job's protobuf library to Cairn's.
+   * Collects the descriptors of a .proto file and of the files that it imports. They are copied as
+   * bytes from the job's protobuf library to Cairn's.
    */
   private static void collect(Object file, Map<String, FileDescriptorProto> files)
       throws ReflectiveOperationException, InvalidProtocolBufferException {

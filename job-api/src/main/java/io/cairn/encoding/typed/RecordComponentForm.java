@@ -3,8 +3,9 @@ package io.cairn.encoding.typed;
 import java.lang.invoke.MethodHandle;
 
 /**
- * One component of a record class: its name, its format, and how to get it from a record.
+ * Describes one component (field) of a Java record class: its name, its binary format, and how to
+ * get its value from an instance.
  *
- * @param accessor a handle that takes the record and returns the component
+ * @param accessor a method handle that takes an instance and returns the component's value
  */
 record RecordComponentForm(String name, ValueForm form, MethodHandle accessor) {}

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the components of the records of one class, and builds such records from their components.
- * This class is immutable.
+ * Gives reflective access to one Java record class. It reads the components (the fields) of an
+ * instance, and builds an instance from the values of its components. This class is immutable.
  */
 @Internal
 public final class RecordComponents {

@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of a Java record: the number of its components in one byte, then the components in
- * their order. A stored value may have fewer components than the class, if it was written before
- * the last components were added.
+ * The binary format of a Java record class. It begins with one byte for the number of components,
+ * which are the record's fields. The components follow in their order. A stored value may have
+ * fewer components than the class, if it was written before the last components were added.
  *
  * <p>A record with a null component begins with the byte 255 instead. That byte is followed by the
  * number of components, a bitmap of the null components, and the components that are not null.

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Builds the method handles that read and write a record as fast as handwritten code. One handle
- * covers all components, so the JIT compiler can inline them together, and the common primitives
- * are not boxed.
+ * Builds method handles that serialize and deserialize a Java record as fast as handwritten code.
+ * One method handle covers all components (fields) of the record, so the JIT compiler can inline
+ * the code for all of them. The common primitive types are not boxed.
  */
 final class RecordHandles {
   private static final MethodHandles.Lookup LOOKUP = MethodHandles.lookup();
@@ -119,8 +119,9 @@ final class RecordHandles {
   }
 
   /**
-   * Rethrows what a handle has thrown if it is an {@code IOException} or unchecked. Otherwise
-   * returns it wrapped in an {@code IOException}, for the caller to throw.
+   * Handles an exception from a method handle. An {@code IOException} or an unchecked exception is
+   * rethrown. Any other exception is wrapped in an {@code IOException}, which is returned for the
+   * caller to throw.
    */
   static IOException thrown(String what, Throwable thrown) throws IOException {
     if (thrown instanceof IOException e) {

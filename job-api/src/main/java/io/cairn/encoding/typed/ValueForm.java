@@ -27,7 +27,8 @@ abstract class ValueForm {
   abstract Object read(DataInput in) throws IOException;
 
   /**
-   * Returns the value of a component in a record that was written before the component was added.
+   * Returns the value to use for a field of this type that is missing from a stored Java record. A
+   * field is missing if it was added to the class after the record was written.
    */
   Object whenAbsent(String component) throws IOException {
     throw new IOException("there is no component " + component + " in the stored record");

@@ -7,8 +7,9 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * Serializes a value of any class that a record's component may have, such as an enum, a {@code
- * LocalDate} or a {@code BigDecimal}, in the same format as that component. Any thread may use it.
+ * Serializes a single value, such as an enum constant, a {@code LocalDate} or a {@code BigDecimal}.
+ * It supports the classes that {@link RecordSerializer} supports for the fields of a Java record,
+ * and uses the same format. Any thread may use it.
  */
 @Internal
 public final class ValueSerializer<T> {
@@ -35,7 +36,7 @@ public final class ValueSerializer<T> {
     return type.cast(form.read(in));
   }
 
-  /** Returns the description of the type that is stored with state. */
+  /** Returns the schema of the type as text. The schema is stored together with the state. */
   public String schema() {
     return form.schema().text();
   }

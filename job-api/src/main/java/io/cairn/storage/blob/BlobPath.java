@@ -36,10 +36,11 @@ public final class BlobPath {
   }
 
   /**
-   * Returns the path if it is valid for reading a file that another program has named. Such a path
-   * may contain any characters except control characters, as long as it stays below the root.
+   * Validates the path of an input file whose name was chosen by another program, and returns the
+   * path. Such a path may contain any characters except control characters, as long as it stays
+   * below the store's root.
    *
-   * @throws IllegalArgumentException if it is not valid
+   * @throws IllegalArgumentException if the path is not valid
    */
   public static String checkForeign(String path) {
     if (path.isEmpty()

@@ -36,8 +36,8 @@ public interface BlobStore extends AutoCloseable {
   BlobInput open(String path) throws IOException;
 
   /**
-   * Opens a file that another program has named. Its path may contain spaces and all other
-   * characters that {@link BlobPath#checkForeign} allows. Keep the file open while any of its
+   * Opens a file whose name was chosen by another program. Its path may contain spaces and all
+   * other characters that {@link BlobPath#checkForeign} allows. Keep the file open while any of its
    * streams is being read.
    *
    * @throws NoSuchFileException if there is no such file
@@ -49,7 +49,8 @@ public interface BlobStore extends AutoCloseable {
   /**
    * Opens a file whose content has its own checksums, which the caller verifies. The store may then
    * skip its own verification. So the bytes may come from a damaged replica even though an intact
-   * one exists. In that case, use {@link #open} to read the intact one.
+   * one exists. If the caller finds damage, it should read the file again with {@link #open}, which
+   * finds an intact replica.
    *
    * @throws NoSuchFileException if there is no such file
    */

@@ -1,10 +1,13 @@
 package io.cairn.examples.flights.verdict;
 
 /**
- * Checksums of the {@code update} lines of one key. Each checksum is the sum of one hash per line,
- * so it does not depend on the order of the lines. The expected checksums can be computed from the
- * input. Wrong lines produce the expected checksums only with a probability of about 1 in 2^64.
- * This class is not thread-safe.
+ * Checksums over the {@code update} lines that the flight example writes for one key, which is an
+ * airport or a route. The job writes one such line for each flight. It holds the flight's sequence
+ * number within the key, its delay, and the key's running totals.
+ *
+ * <p>Each checksum is the sum of one hash per line, so it does not depend on the order of the
+ * lines. The expected checksums can be computed from the input. Wrong lines produce the expected
+ * checksums only with a probability of about 1 in 2^64. This class is not thread-safe.
  */
 final class Checksums {
   private static final int LATE_ABOVE_MINUTES = 15;
@@ -14,7 +17,10 @@ final class Checksums {
   private long links;
   private long delays;
 
-  /** Adds a line, which holds the running totals after a flight with this delay. */
+  /**
+   * Adds the line of one flight. The total delay and the number of late flights include this
+   * flight.
+   */
   void add(long sequence, long delay, long total, long late) {
     lines++;
     sequences += mixed(sequence, 0, 0);

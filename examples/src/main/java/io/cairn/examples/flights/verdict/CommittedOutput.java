@@ -15,9 +15,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The lines that the job's sink has committed, grouped by key. This class keeps only checksums of
- * the lines, so that millions of lines need little memory. It reads the lines of single keys again
- * on demand. It is not thread-safe.
+ * The lines that the flight example's sink has committed, grouped by key. A key is an airport or a
+ * route. The job writes an {@code update} line for each flight of a key, and one {@code final} line
+ * per key at the end.
+ *
+ * <p>This class keeps only checksums of the update lines, so that millions of lines need little
+ * memory. If the lines of certain keys are needed, it reads the files again. It is not thread-safe.
  */
 public final class CommittedOutput {
 
@@ -57,7 +60,8 @@ public final class CommittedOutput {
   }
 
   /**
-   * Reads every line of every file. A malformed line is not an error here; the verdict reports it.
+   * Reads every line of every file. A malformed line causes no exception here. It is reported
+   * later, by {@link OutputVerdict}.
    *
    * @throws IOException if a file cannot be read
    */

@@ -98,7 +98,10 @@ public final class ExpectedResults {
     return new FinalValues(count, total, late, share, worst);
   }
 
-  /** Returns the expected number of {@code update} lines, which is two for each flight. */
+  /**
+   * Returns the expected number of {@code update} lines. Each flight has two: one for its airport
+   * of origin and one for its route.
+   */
   public long updates() {
     return updates;
   }

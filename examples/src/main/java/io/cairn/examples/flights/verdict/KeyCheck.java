@@ -8,9 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares the lines of one key with the expected ones. It first checks that each sequence number
- * from 1 to n appears once. It then checks each running total against the previous one. If both
- * checks pass, it compares the delays with those of the input.
+ * Compares the flight example's output for one key, an airport or a route, with the expected
+ * output. The job writes one line for each of the key's n flights, with a sequence number, the
+ * flight's delay and the running totals.
+ *
+ * <p>This class first checks that each sequence number from 1 to n appears once. It then checks
+ * each running total against the previous one. If both checks pass, it compares the delays with
+ * those of the input.
  */
 final class KeyCheck {
 

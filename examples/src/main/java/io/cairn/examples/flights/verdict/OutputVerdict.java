@@ -8,12 +8,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The result of comparing the job's committed output with the expected output.
+ * The result of comparing the flight example's committed output with the expected output. The job
+ * groups flights by two kinds of key: airports and routes. For each of a key's n flights, it writes
+ * an <em>update line</em> with a sequence number, the delay and the running totals. At the end it
+ * writes one <em>final line</em> per key.
  *
- * <p>For each key, four things are checked. Each sequence number from 1 to n appears once. Each
- * running total and late count follows from the previous one. The delays are exactly those of the
- * input. There is one final line, with the expected values. Only the order of a key's flights may
- * vary, because several source tasks read at once.
+ * <p>For each key, four things are checked. Each sequence number from 1 to n appears once. The
+ * running totals in each line follow from those in the previous line. The delays are exactly those
+ * of the input. There is one final line, with the expected values. Only the order of a key's
+ * flights may vary, because several source tasks read at once.
  *
  * @param exact whether there is no difference at all
  * @param updates the number of committed update lines
