@@ -1,14 +1,16 @@
 package io.cairn.protocol;
 
 /**
- * The format levels of the log, of snapshots, of messages and of channels. Each release may add to
- * these formats. A cluster has one format level, and writes nothing that needs a higher one. So
- * coordinators and agents can be upgraded one at a time, and can be downgraded as long as the level
- * has not been raised.
+ * The format levels. A format level is one version number that covers the Raft log, snapshots,
+ * messages and the data channels between tasks. Each release may extend these formats and so add a
+ * level. A cluster has one current level, and writes nothing that needs a higher one. Coordinators
+ * and agents can therefore be upgraded one at a time. They can also be downgraded, as long as the
+ * cluster's level has not been raised.
  *
- * <p>A new event, a new field that must not be lost, or a new rule of the state machine needs a new
- * level. Raise {@link #NEWEST} for it, and use it only once the cluster has reached that level. Log
- * entries before the one that raises the level are applied by the older rules.
+ * <p>A new level is needed for a new event in the log, for a new field that older releases must not
+ * ignore, and for a new rule of the replicated state machine. To add such a feature, increase
+ * {@link #NEWEST}, and use the feature only once the cluster has reached that level. The cluster's
+ * level is raised by a log entry. All earlier entries are still applied by the older rules.
  */
 public final class FormatLevel {
   /** The level of release 0.1.0 (commit 80786f0). */
@@ -18,18 +20,19 @@ public final class FormatLevel {
    * The newest level that this release knows. The levels added these features:
    *
    * <ul>
-   *   <li>2: The level itself is in the log.
-   *   <li>3: Each job keeps its last ended checkpoints, and a FAILED job can be cancelled.
+   *   <li>2: The cluster's level is itself recorded in the Raft log.
+   *   <li>3: Each job keeps the history of its most recently ended checkpoints. A FAILED job can be
+   *       cancelled.
    *   <li>4: Snapshots may hold the in-flight records of unaligned checkpoints.
-   *   <li>5: Jobs may have goals for their checkpoints, and operators with a fixed parallelism.
-   *       Failover regions restart independently.
-   *   <li>6: A job's new code must declare every restored state, except for states that the user
-   *       drops by name. Timers are stored as rows ordered by time. Streams have watermarks, and a
-   *       record may be sent in pieces.
-   *   <li>7: A user can override an operator's policy for bad records. Sources and sinks store the
-   *       identity of what they read and write.
-   *   <li>8: An operator chain takes one slot. An edge says whether it is unchained, and at which
-   *       side output it begins.
+   *   <li>5: A job may state goals from which its checkpoint interval is derived. An operator may
+   *       have a fixed parallelism. Failover regions restart independently.
+   *   <li>6: When a job is restored with new code, that code must declare every restored state,
+   *       except for the states that the user explicitly drops. Timers are stored as individual
+   *       entries, ordered by time. Streams have watermarks. A record may be sent in pieces.
+   *   <li>7: A user can override how an operator handles records that it fails to process. Sources
+   *       and sinks store which external input or output they use.
+   *   <li>8: A whole operator chain takes one slot. An edge of the job graph says whether it must
+   *       not be chained, and from which side output it starts.
    * </ul>
    */
   public static final int NEWEST = 8;
@@ -37,7 +40,10 @@ public final class FormatLevel {
   /** The level from which snapshots may hold the in-flight records of unaligned checkpoints. */
   public static final int UNALIGNED_CHECKPOINTS = 4;
 
-  /** The level from which timers are stored as rows ordered by time, and may have names. */
+  /**
+   * The level from which timers are stored as individual entries that are ordered by time. From
+   * this level on, timers may also have names.
+   */
   public static final int TIMED_ROWS = 6;
 
   /** The level from which an operator chain takes one slot, instead of one slot for each task. */
@@ -46,8 +52,8 @@ public final class FormatLevel {
   private FormatLevel() {}
 
   /**
-   * Returns the level that a received value stands for. A release from before format levels existed
-   * sends 0, which means the first level.
+   * Interprets the level that another process has announced. A release that predates format levels
+   * announces 0, which means the first level.
    */
   public static int told(int level) {
     return Math.max(FIRST, level);

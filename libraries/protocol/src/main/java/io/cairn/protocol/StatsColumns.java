@@ -12,19 +12,24 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes and reads the statistics columns of an {@link AckRun}. There is one column for each field
+ * Writes and reads the statistics in an {@link AckRun}. An {@code AckRun} is a protobuf message
+ * that holds the checkpoint acks of many tasks in columnar form. There is one column for each field
  * of {@link SnapshotStats}, in field order. The columns are stored as protobuf fields that the
- * message does not declare, so a new statistic needs no change to the message or to this class.
+ * message does not declare. Adding a statistic therefore needs no change to the message or to this
+ * class.
  */
 public final class StatsColumns {
   private static final int FIRST = AckRun.INLINES_FIELD_NUMBER + 1;
 
-  /** The first four columns are always written. Later ones are omitted if they are all zero. */
+  /**
+   * The number of leading columns that are always written. A later column is omitted if all its
+   * values are zero.
+   */
   private static final int ALWAYS = 4;
 
   private StatsColumns() {}
 
-  /** Adds the columns to a run. Each column has one value per ack. */
+  /** Adds the columns to the message. Each column has one value per ack. */
   public static void put(long[][] columns, AckRun.Builder run) {
     UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
     for (int i = 0; i < columns.length; i++) {

@@ -5,9 +5,10 @@
  * the metrics are served.
  *
  * <p>Nothing here runs on the apply thread. A value is either read at the time of a scrape, or
- * recorded where a future completes. Metrics from the replicated state are equal on all replicas
- * and survive a failover. If counters were instead incremented as entries are applied, they would
- * restart at 0, differ between replicas, and slow down the acks.
+ * recorded when a future completes. Metrics that are read from the replicated state are equal on
+ * all replicas and survive a failover. The alternative would be to increment counters whenever a
+ * log entry is applied. Such counters would restart at 0 with each process, would differ between
+ * replicas, and would slow down the handling of checkpoint acks.
  *
  * <p>Begin with {@link io.cairn.coordinator.metrics.ReplicaMeters}.
  */

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The base class of handlers that check a peer's first bytes. If the check passes, the handler
- * removes itself from the pipeline. If the check fails or takes more than {@link
- * #DEADLINE_SECONDS}, the handler logs one line and closes the connection. It runs only on the
- * connection's event loop.
+ * The base class of Netty handlers that check a peer's first bytes. If the check passes, the
+ * handler removes itself from the pipeline. If the check fails or takes more than {@link
+ * #DEADLINE_SECONDS} seconds, the handler logs one line and closes the connection. The handler runs
+ * only on the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 abstract class AdmissionGate extends ByteToMessageDecoder {
@@ -33,13 +33,19 @@ abstract class AdmissionGate extends ByteToMessageDecoder {
   /** A hook that runs before a refused peer's connection is closed. */
   void refusing(ChannelHandlerContext context, String why) {}
 
-  /** Starts the deadline. If it passes, the peer is refused with the given reason. */
+  /**
+   * Starts the timer for the check. If the timer expires, the peer is refused with the given
+   * reason.
+   */
   final void startDeadline(ChannelHandlerContext context, String why) {
     deadline =
         context.executor().schedule(() -> refuse(context, why), DEADLINE_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Returns whether the deadline is running, so the peer is neither admitted nor refused yet. */
+  /**
+   * Returns whether the timer is running, which means that the peer is neither admitted nor refused
+   * yet.
+   */
   final boolean undecided() {
     return deadline != null;
   }

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
  */
 public final class Complaints {
   /**
-   * The maximum number of lines per ten seconds. This is enough to identify the peer, and adds up
-   * to at most 172,800 lines a day.
+   * The maximum number of lines per ten seconds. That is enough to identify a misbehaving peer, and
+   * limits these warnings to 172,800 lines a day.
    */
   public static final int LINES_PER_PERIOD = 20;
 
@@ -61,7 +61,10 @@ public final class Complaints {
     return before == 0 ? "" : " (and " + before + " earlier warnings that were suppressed)";
   }
 
-  /** Returns how many lines were suppressed since the last one, or -1 to suppress this one too. */
+  /**
+   * Decides whether a line may be logged now. Returns -1 if the line must be suppressed. Otherwise
+   * returns how many lines were suppressed since the last one that was logged.
+   */
   private synchronized long admit() {
     long now = nanoClock.getAsLong();
     if (now - periodBegan >= PERIOD_NANOS) {

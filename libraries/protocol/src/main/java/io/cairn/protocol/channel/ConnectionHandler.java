@@ -12,13 +12,19 @@ import com.google.protobuf.MessageLite;
  */
 public interface ConnectionHandler<I extends MessageLite, O extends MessageLite> {
 
-  /** Called once the peer's preamble has been checked. Messages can be sent from now on. */
+  /**
+   * Called once the peer's preamble has been checked. The preamble consists of the first bytes of
+   * the connection, which name the protocol and its version. Messages can be sent from now on.
+   */
   void onOpen(FramedConnection<O> connection);
 
   /** Called for each complete, well-formed message. */
   void onMessage(FramedConnection<O> connection, I message);
 
-  /** Called when the outgoing queue rises above its high-water mark or falls below its low one. */
+  /**
+   * Called when the outgoing queue rises above its high-water mark, and when it falls below its
+   * low-water mark again.
+   */
   default void onWritabilityChanged(FramedConnection<O> connection) {}
 
   /**

@@ -47,8 +47,9 @@ public final class FramedClient implements AutoCloseable {
    *
    * @param connectTimeout the time limit for establishing the TCP connection, at least 1 ms
    * @return a future that completes when the TCP connection and any TLS handshake have succeeded.
-   *     The handler's {@code onOpen} follows when the peer's preamble arrives. If connecting fails,
-   *     the future fails with an IOException and the handler is never called.
+   *     The handler's {@code onOpen} is called later, when the server has announced its protocol
+   *     and version. If connecting fails, the future fails with an IOException and the handler is
+   *     never called.
    */
   public <I extends MessageLite, O extends MessageLite> CompletableFuture<Void> connect(
       InetSocketAddress address,

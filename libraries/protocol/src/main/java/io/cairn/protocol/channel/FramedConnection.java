@@ -34,9 +34,10 @@ public interface FramedConnection<O extends MessageLite> {
   boolean isOpen();
 
   /**
-   * Pauses or resumes reading, which applies backpressure to the peer through TCP. Up to one socket
-   * read (64 KiB) may still be delivered after a pause. A close by the peer is noticed only after
-   * reading resumes. Implementations that do not buffer may ignore this call.
+   * Pauses or resumes reading. Pausing applies backpressure to the peer through TCP. The messages
+   * from one socket read (up to 64 KiB) may still be delivered after the pause has begun. If the
+   * peer closes the connection, that is noticed only after reading resumes. Implementations that do
+   * not buffer may ignore this call.
    */
   default void reading(boolean wanted) {}
 

@@ -20,14 +20,14 @@ final class FramedPipeline<I extends MessageLite, O extends MessageLite>
     extends ChannelInitializer<Channel> {
 
   /**
-   * The maximum size of a message, 4 MiB. For comparison, a Deploy message for 10,000 tasks with
-   * handles of 200 bytes has about 2.5 MB.
+   * The maximum size of a message, 4 MiB. For comparison, the message that deploys 10,000 tasks has
+   * about 2.5 MB, if the reference to each task's stored state takes 200 bytes.
    */
   static final int MAX_FRAME_BYTES = 4 << 20;
 
   /**
    * The size of the outgoing queue at which senders are asked to wait. One more frame of maximum
-   * size may still be queued, so the queue for a peer that does not read grows to at most 5 MiB.
+   * size may still be queued. So if a peer stops reading, its queue grows to at most 5 MiB.
    */
   static final int HIGH_WATER_BYTES = 1 << 20;
 

@@ -84,7 +84,8 @@ public record FramedPreamble(char protocol, int version, @Nullable SecretProof p
   }
 
   /**
-   * Formats an untrusted protocol byte for the log, as a letter if it is one or else as a number.
+   * Formats the protocol byte that an untrusted peer has sent, for the log. An upper-case letter is
+   * shown as it is, and any other byte is shown as a number.
    */
   private static String shown(char protocol) {
     return protocol >= 'A' && protocol <= 'Z' ? "'" + protocol + "'" : "number " + (int) protocol;

@@ -5,8 +5,10 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 
 /**
- * Sends this side's preamble, checks the peer's, and then removes itself from the pipeline. Later
- * handlers receive nothing until then. A peer that sends no preamble in time is disconnected.
+ * Exchanges the preambles of a connection. A preamble is the first eight bytes that each side
+ * sends, and names the protocol and its version. This handler sends the local preamble, checks the
+ * peer's preamble, and then removes itself from the pipeline. Later handlers receive nothing until
+ * then. A peer that sends no preamble in time is disconnected.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 final class PreambleGate extends AdmissionGate {
@@ -43,9 +45,9 @@ final class PreambleGate extends AdmissionGate {
   }
 
   /**
-   * Handles a peer that closes before its preamble is complete. A client that sent nothing is not
-   * logged, because it may be a health check. A partial preamble is logged, and so is a server that
-   * sent nothing.
+   * Handles a peer that closes the connection before its preamble is complete. A warning is logged
+   * if the peer sent a part of the preamble, or if the peer is a server that sent nothing. A client
+   * that sent nothing causes no warning, because it may be a health check.
    */
   @Override
   protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 public final class ProofGate extends AdmissionGate {
-  /** The preamble of this handshake, which precedes the preamble of the actual protocol. */
+  /**
+   * The eight bytes that identify this handshake as protocol A. The actual protocol sends its own
+   * preamble after the handshake.
+   */
   static final FramedPreamble PREAMBLE = new FramedPreamble('A', 1);
 
   private final SecretProof secret;
@@ -115,7 +118,10 @@ public final class ProofGate extends AdmissionGate {
     return used;
   }
 
-  /** Returns this side's first key if the accepting side answered with it, otherwise null. */
+  /**
+   * Checks the accepting side's proof, which must be made with this side's first key. Returns that
+   * key, or null if the proof is wrong.
+   */
   private @Nullable SecretKeySpec answeredBy(byte[] theirs, byte[] proof) {
     byte[] expected = secret.proof(keys.get(0), SecretProof.Side.ACCEPTING, own, theirs);
     return SecretProof.same(expected, proof) ? keys.get(0) : null;
@@ -128,14 +134,15 @@ public final class ProofGate extends AdmissionGate {
   }
 
   /**
-   * Discards the remaining bytes of a closed connection. The close is logged if this side opened
-   * the connection or the peer had begun the handshake.
+   * Discards the remaining bytes of a connection that has closed during the handshake. A warning is
+   * logged if this side opened the connection, or if the peer had already begun the handshake.
    */
   @Override
   protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     decode(context, in, out);
     in.skipBytes(in.readableBytes());
-    // If TLS failed first, the deadline was never started and nothing is logged here.
+    // If the TLS handshake failed before this handshake could begin, undecided() is false and
+    // nothing is logged here.
     if (undecided() && (!accepting || peers != null)) {
       refuse(
           context,

@@ -3,8 +3,9 @@ package io.cairn.protocol.channel;
 import java.util.List;
 
 /**
- * Supplies the currently valid shared secrets, each at least 16 bytes long. It is called for every
- * new connection, from any thread.
+ * Supplies the shared secrets with which the two sides of a connection authenticate each other.
+ * Each side sends a <em>proof</em> that it knows a secret. Every secret must be at least 16 bytes
+ * long. The supplier is called for every new connection, from any thread.
  */
 @FunctionalInterface
 public interface ProofKeys {

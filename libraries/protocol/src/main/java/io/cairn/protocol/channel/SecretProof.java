@@ -11,14 +11,16 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Mutual challenge-response authentication with a shared secret, which is never sent. Each side
- * sends a random number, and then the HMAC-SHA256 (RFC 2104) of both numbers under the secret. The
- * HMAC also covers whether the sender is the connecting or the accepting side, so a proof cannot be
- * reflected to its sender. It covers the protocol's letter too, so a proof cannot be reused on
- * another port.
+ * Mutual challenge-response authentication with a shared secret. The secret itself is never sent.
+ * Each side first sends a random number. It then sends its <em>proof</em>, which is the HMAC-SHA256
+ * (RFC 2104) of both numbers with the secret as the key.
  *
- * <p>This authenticates the peers when the connection is opened. It does not protect the data that
- * follows, which requires TLS. This class is thread-safe.
+ * <p>The HMAC also covers whether the sender is the connecting or the accepting side, so a proof
+ * cannot be reflected to its sender. It covers the letter that identifies the port's protocol too,
+ * so a proof cannot be reused on another port.
+ *
+ * <p>The handshake authenticates the peers when the connection is opened. It does not protect the
+ * data that follows. That protection requires TLS. This class is thread-safe.
  */
 public final class SecretProof {
   /** The length of a random number and of a proof. */
@@ -46,7 +48,7 @@ public final class SecretProof {
    * Creates an instance and checks the length of the secrets.
    *
    * @param keys the secrets. The accepting side must know the connecting side's first secret.
-   * @param protocol the letter of the protocol that follows the handshake
+   * @param protocol the letter that identifies the protocol which is spoken after the handshake
    */
   public SecretProof(ProofKeys keys, char protocol) {
     this.keys = keys;

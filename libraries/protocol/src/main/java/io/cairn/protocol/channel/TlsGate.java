@@ -30,7 +30,10 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 public final class TlsGate extends ChannelInboundHandlerAdapter {
-  /** The time limit for the handshake, which is the same as for a preamble. */
+  /**
+   * The time limit for the TLS handshake. The other checks at the start of a connection have the
+   * same limit.
+   */
   static final int HANDSHAKE_SECONDS = 5;
 
   /** The time limit for sending TLS's close_notify message when a connection is closed. */
@@ -55,7 +58,8 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Returns the first handler of an outgoing connection. It sets up TLS once it sees the address.
+   * Returns the first handler of an outgoing connection. That handler sets up TLS when the
+   * connection is made, because only then is the server's address known.
    */
   public static ChannelHandler connecting(TlsEngines engines, Complaints complaints) {
     return new Connecting(engines, complaints);
@@ -66,7 +70,10 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
     return Boolean.TRUE.equals(channel.attr(PASSED).get());
   }
 
-  /** Returns the peer's certificate, or empty without TLS or before the handshake has succeeded. */
+  /**
+   * Returns the peer's certificate. The result is empty if TLS is not used, or if the handshake has
+   * not succeeded yet.
+   */
   public static Optional<X509Certificate> peerCertificate(Channel channel) {
     SslHandler tls = channel.pipeline().get(SslHandler.class);
     if (tls == null || !passed(channel)) {
@@ -109,7 +116,7 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
 
   private void fail(ChannelHandlerContext context, Throwable cause) {
     if (failed) {
-      return; // A failed handshake arrives twice, as an event and as an exception.
+      return; // Netty reports a failed handshake twice, as an event and as an exception.
     }
     failed = true;
     String reason = TlsFailures.of(cause);

@@ -3,10 +3,9 @@ package com.alipay.sofa.jraft.core;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 
 /**
- * Exposes a jraft node's current term and its voters, including those of a change in progress.
- * jraft makes them visible only within its own package, which is why this class is in that package.
- * Each method takes the node's lock. Any thread may call them, even one that already holds the
- * lock.
+ * Exposes a jraft node's current term and its voters. The node's own methods for these values are
+ * package-private, which is why this class is in jraft's package. Each method here takes the node's
+ * lock. Any thread may call the methods, even one that already holds that lock.
  */
 public final class NodeFacts {
   private NodeFacts() {}

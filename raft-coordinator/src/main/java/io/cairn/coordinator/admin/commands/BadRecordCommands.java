@@ -10,7 +10,10 @@ import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Reply;
 import java.util.concurrent.CompletableFuture;
 
-/** The HTTP command that overrides what an operator does with bad records. */
+/**
+ * The HTTP command that overrides how one of a job's operators handles bad records, which are
+ * records that it fails to process.
+ */
 public final class BadRecordCommands {
   private BadRecordCommands() {}
 
@@ -18,8 +21,9 @@ public final class BadRecordCommands {
       String operator, BadRecordOverride.Action action, @OptionalField long limit) {}
 
   /**
-   * Proposes the override and then restarts the job, because tasks read the policy only when they
-   * open. A cancelled job is not restarted. Both steps can be repeated with the same request id.
+   * Proposes the override to the Raft log, and then restarts the job, because tasks read the policy
+   * for bad records only when they start. A cancelled job is not restarted. Both steps can safely
+   * be repeated with the same request id.
    */
   public static CompletableFuture<Reply> override(Command command) {
     Body body = command.body();

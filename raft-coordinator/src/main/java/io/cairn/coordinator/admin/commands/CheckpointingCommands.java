@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointingCommands {
   private CheckpointingCommands() {}
 
-  /** Whether a checkpoint uploads only the files that its base checkpoint lacks, or all files. */
+  /**
+   * Whether a checkpoint uploads only the files that are new since an earlier checkpoint, or all
+   * files.
+   */
   private enum Mode {
     INCREMENTAL,
     FULL
@@ -63,7 +66,10 @@ public final class CheckpointingCommands {
 
   private record Change(@JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> settings) {}
 
-  /** Changes settings. The state machine validates them together with the job's other settings. */
+  /**
+   * Changes some of a job's checkpoint settings. The replicated state machine validates the new
+   * values together with the job's other settings.
+   */
   public static CompletableFuture<Reply> change(Command command) {
     Map<String, Long> named = command.body().as(Change.class).settings();
     if (named.isEmpty()) {
@@ -86,8 +92,8 @@ public final class CheckpointingCommands {
   }
 
   /**
-   * Converts the settings in a field of a request. PAUSED is not accepted, because it has its own
-   * commands.
+   * Parses the map of settings that a request has in the given field. The setting PAUSED is not
+   * accepted, because pausing and resuming have their own commands.
    */
   static Map<Setting, Long> settings(String field, Map<String, Long> named) {
     Map<String, Setting> known = new TreeMap<>();

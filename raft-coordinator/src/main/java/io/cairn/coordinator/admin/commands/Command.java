@@ -16,12 +16,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A user's command that has reached the leader through {@link LeaderRoute}. The leader turns it
- * into an event. A ready leader has applied all earlier commands, so the command can rely on the
- * local state.
+ * A user's command that has reached the leader through {@link LeaderRoute}. The leader turns the
+ * command into an event, and proposes that event to the Raft log. The leader accepts commands only
+ * after it has applied all entries of earlier terms, so a command can rely on the leader's local
+ * state.
  */
 public record Command(Call call, Body body, Term term, ReplicatedState replica) {
-  /** Returns the job that the request's path names. */
+  /** Returns the job that the request refers to in its path. */
   JobState job() {
     return JobLookup.find(replica.state(), call.segment(1));
   }
@@ -32,8 +33,8 @@ public record Command(Call call, Body body, Term term, ReplicatedState replica) 
   }
 
   /**
-   * Proposes the event. The reply holds the id that the state machine allocated, in the field
-   * {@code idField}.
+   * Proposes the event. The state machine allocates an id for it, such as that of a new job. The
+   * reply holds this id in the field that {@code idField} names.
    */
   CompletableFuture<Reply> propose(Event event, String idField) {
     return FormatGate.open(replica, event)

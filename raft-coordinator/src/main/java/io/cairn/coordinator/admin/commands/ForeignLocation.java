@@ -8,11 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The location that a user gave for a restore. It is the directory of a checkpoint, of a savepoint
- * or of a whole job, in any blob store.
+ * The location from which a user wants to restore a job. It is the directory of a checkpoint, of a
+ * savepoint or of a whole job, and may be in the blob store of another cluster.
  *
  * @param root the root of the blob store
- * @param job the job's directory below the root; empty for a savepoint that was copied elsewhere
+ * @param job the job's directory below the root; empty for a savepoint that was copied out of its
+ *     job's directory
  * @param checkpoint the checkpoint's directory below the root; empty if only the job was given
  */
 record ForeignLocation(URI root, String job, String checkpoint) {

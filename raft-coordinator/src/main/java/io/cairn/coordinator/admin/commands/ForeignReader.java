@@ -20,20 +20,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a checkpoint of another cluster, using only its files. This class only reads. Its methods
- * block, and only one thread may use it.
+ * Finds a checkpoint of another cluster, using only the files in that cluster's blob store. A
+ * checkpoint consists of a metadata file and of data files called <em>segments</em>. The metadata
+ * has one <em>handle</em> per task, which lists the segments that hold the task's state. This class
+ * only reads. Its methods block, and only one thread may use it.
  *
- * <p>A checkpoint whose metadata is still pending is treated like one whose metadata is published.
- * Pending metadata is written once every snapshot is durable, and the sinks may commit that
- * checkpoint's output before the metadata is published. Restoring the newest checkpoint, pending or
- * published, therefore commits nothing twice, whether or not the other cluster completed that
- * checkpoint.
+ * <p>A cluster first writes the metadata under a <em>pending</em> name, once the snapshots of all
+ * tasks are durable. It later <em>publishes</em> the file under its final name. The sinks may
+ * commit the checkpoint's output between these two steps, so this class treats pending metadata
+ * like published metadata. Restoring the newest checkpoint of either kind commits no output twice,
+ * whether or not the other cluster completed that checkpoint.
  */
 final class ForeignReader {
 
   /**
-   * The maximum number of directories of a job that are examined. This is many times more than a
-   * job can retain.
+   * The maximum number of checkpoint and savepoint directories that are examined for one job. This
+   * is many times more than a job can retain.
    */
   private static final int MAX_DIRECTORIES = 10_000;
 
@@ -54,8 +56,8 @@ final class ForeignReader {
    */
   record Found(String directory, StoredMetadata metadata) {
     /**
-     * Returns the directory, below the store's root, to which the paths in the handles are
-     * relative.
+     * Returns the directory against which the segment paths in the handles are resolved. The
+     * directory itself is relative to the store's root.
      */
     String handlesRoot() {
       return metadata.savepoint().isEmpty()
@@ -97,7 +99,8 @@ final class ForeignReader {
   }
 
   /**
-   * Returns the newest checkpoint up to which sinks may have committed, or null if there is none.
+   * Returns the newest checkpoint whose output the sinks may have committed, or null if there is
+   * none.
    */
   private @Nullable Found newest() throws IOException {
     for (String directory : newestFirst()) {
@@ -160,8 +163,9 @@ final class ForeignReader {
   }
 
   /**
-   * Checks that all segments exist, so that a missing segment fails this request instead of failing
-   * the restore on the agents later. The blocks are verified during the restore.
+   * Checks that all segments exist. A missing segment then fails this request, instead of failing
+   * the restore on the agents later. The content of the segments is verified only during the
+   * restore.
    */
   private Found whole(Found found) throws IOException {
     TreeSet<SegmentPath> segments = new TreeSet<>();

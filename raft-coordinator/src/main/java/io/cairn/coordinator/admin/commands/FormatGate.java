@@ -15,10 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds a command back until the cluster has the {@link FormatLevel} that the command needs. An
- * older coordinator would not understand the event, and its state would diverge. A new cluster
- * starts at the first level and raises it at once, so an early command waits briefly instead of
- * failing.
+ * Holds a command back until the cluster has reached the {@link FormatLevel} that the command
+ * needs. The format level is the version of the data formats that all processes of the cluster
+ * understand. Each command becomes an event in the Raft log. A coordinator of an older release
+ * would not understand an event of a higher level, and its state would diverge.
+ *
+ * <p>A new cluster starts at the first level, and its leader raises the level right away. A command
+ * that arrives before then waits briefly instead of failing.
  */
 final class FormatGate {
   /**
@@ -40,9 +43,10 @@ final class FormatGate {
   }
 
   /**
-   * Returns the level that an event needs. The fields of an event declare their levels. One case is
-   * checked here instead, because an old field got a new meaning: from a later level on, the list
-   * of dropped operators may also name single states.
+   * Returns the level that an event needs. Normally, each field of the event declares its level.
+   * One case is checked here instead, because an existing field got a wider meaning. A submission
+   * lists the operators whose state is dropped during the restore. From a later level on, that list
+   * may also name individual states of an operator.
    */
   static RequiredLevel required(Event event) {
     RequiredLevel declared = RequiredLevel.of(event);
@@ -55,10 +59,10 @@ final class FormatGate {
   }
 
   /**
-   * Adapts the edges of a submitted job to the cluster's format level. Below format level 8, an
-   * edge cannot say that it is unchained or name its side output. A job can run without that
-   * information, so the submission is not refused. If the level is not raised in time, the
-   * information is dropped.
+   * Adapts the edges in a submitted job's graph to the cluster's format level. Two details of an
+   * edge need format level 8: that it must not be chained, and the side output from which it
+   * starts. A job can run without these details. So if the level is not raised in time, they are
+   * dropped and the submission is still accepted.
    */
   static CompletableFuture<Event> fitted(ReplicatedState replica, Event.SubmitJob submit) {
     JobGraph graph = submit.spec().graph();
@@ -72,8 +76,8 @@ final class FormatGate {
     JobSpec older =
         submit.spec().withGraph(new JobGraph(graph.operators(), plain, graph.keyGroups()));
     Event withoutDetails = new Event.SubmitJob(submit.requestId(), older, submit.restore());
-    // If the job needs a higher level even without that information, the proposal will wait for the
-    // level later. Waiting here too would use up the request's time limit.
+    // If the job needs a higher level even without the details of its edges, the command will wait
+    // for that level when it is proposed. Waiting here too would use up the request's time limit.
     if (required(withoutDetails).level() > replica.state().members().format()) {
       return CompletableFuture.completedFuture(submit);
     }

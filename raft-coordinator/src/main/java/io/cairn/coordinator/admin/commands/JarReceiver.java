@@ -16,9 +16,9 @@ import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the jars that users upload. Each jar is written to the blob store as it arrives, and
- * holds a thread only while there is data to write. A slow client therefore delays no other upload.
- * This class is thread-safe and does not block.
+ * Receives the jars that users upload. Each jar is written to the blob store as it arrives. An
+ * upload occupies a thread only while there is data to write, so a slow client delays no other
+ * upload. This class is thread-safe and does not block.
  */
 public final class JarReceiver {
   /** After this many bytes, an upload gives its thread to the next upload. */
@@ -32,8 +32,8 @@ public final class JarReceiver {
   /**
    * Creates a receiver.
    *
-   * @param threads runs the uploads; it may block on the blob store, and must accept {@link
-   *     Limits#JARS_COMING} tasks at once
+   * @param threads the executor for the uploads. Its threads may be blocked by the blob store, and
+   *     it must accept {@link Limits#JARS_COMING} tasks at once
    */
   public JarReceiver(BlobStore blobs, Executor threads, LongSupplier nanoClock) {
     this.blobs = blobs;
@@ -138,9 +138,9 @@ public final class JarReceiver {
   }
 
   /**
-   * Ends an upload that is too slow ever to finish. Jetty ends only connections that send nothing
-   * at all. Only the time spent waiting for the client counts, because the blob store may be slow
-   * too.
+   * Ends an upload that is so slow that it would never finish. Jetty's idle timeout ends only
+   * connections that send nothing at all. The speed is measured only over the time spent waiting
+   * for the client, so that a slow blob store is not blamed on the client.
    */
   static final class LeastSpeed {
     private long nanos;

@@ -12,13 +12,14 @@ import java.util.HexFormat;
 import java.util.UUID;
 
 /**
- * Writes a job's jar to the blob store. The file is named by the hash of its content, so equal jars
- * are stored once and no file is ever seen half written. Any coordinator can do this, because the
- * blob store is shared. The methods block, and only one thread at a time may call them.
+ * Writes a job's jar to the blob store. The jar is written under a temporary name, and is then
+ * renamed after the hash of its content. Equal jars are thus stored only once, and no jar is ever
+ * seen half written. Any coordinator can write a jar, because the blob store is shared. The methods
+ * block, and only one thread at a time may call them.
  *
  * <p>Jars are not stored in the job's directory. That directory is named after the job's id, which
- * is assigned only when the job is written to the Raft log, and the jar must be durable before
- * that. Several jobs may share a jar, so a jar is not deleted with its job.
+ * is assigned only when the job is written to the Raft log. The jar must already be durable by
+ * then. Several jobs may share a jar, so a jar is not deleted with its job.
  */
 final class JarUpload {
   private static final int BUFFER_BYTES = 1 << 16;

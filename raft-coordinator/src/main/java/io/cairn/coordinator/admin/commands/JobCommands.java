@@ -38,8 +38,8 @@ public final class JobCommands {
   }
 
   /**
-   * Builds a part of a job's specification. If a constructor rejects a value, the error code is
-   * {@code invalid-job} instead of {@code invalid-field}.
+   * Runs a function that builds a part of a job's specification. If a constructor rejects a value,
+   * the reply gets the error code {@code invalid-job} instead of the usual {@code invalid-field}.
    */
   static <T> T checked(Supplier<T> job) {
     try {

@@ -30,7 +30,10 @@ import java.util.regex.Pattern;
  * They run on the leader. Each is idempotent, so a {@code requestId} is accepted but not required.
  */
 public final class MemberCommands {
-  /** The longest wait for a change. A slower change continues, and the caller asks again. */
+  /**
+   * How long a request waits for a membership change to finish. If the change takes longer, it
+   * continues in the background, and the client has to repeat the request to learn the result.
+   */
   private static final long WAIT_MILLIS = 2_000;
 
   /** The name that is recorded for a caller who gives none. */
@@ -81,8 +84,8 @@ public final class MemberCommands {
   }
 
   /**
-   * Checks that the new member answers at its addresses, unless it already votes under these
-   * addresses.
+   * Checks that the new member answers at its addresses. The check is skipped if the member is
+   * already a voter with these addresses.
    */
   private CompletableFuture<Void> mayJoin(ClusterMember member) {
     if (cluster.group().status().voters().contains(member.raft())
@@ -95,8 +98,8 @@ public final class MemberCommands {
         .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
         .handle(
             (view, failure) -> {
-              // Check this after the new member has answered, because an earlier request may have
-              // begun the change in the meantime.
+              // Find out only now whether the member is already joining. An earlier request may
+              // have begun the change while this one waited for the member's answer.
               boolean joining = changes.described(member);
               String silence = failure == null ? "" : Failures.summary(failure);
               return NewMemberCheck.refusal(member, ours, joining, view, silence);

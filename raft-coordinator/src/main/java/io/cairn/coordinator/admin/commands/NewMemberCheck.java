@@ -8,9 +8,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from a coordinator's status whether it may be added or given other addresses. Raft itself
- * makes no such check: it would send its log to a replica of another cluster, and so destroy that
- * replica's log. This class has no side effects.
+ * Decides whether a coordinator may join the cluster, or whether an existing member may get new
+ * addresses. The decision is based on the status that this coordinator reports. Raft itself makes
+ * no such check. The leader would send its log even to a replica of another cluster, and so destroy
+ * that replica's log. This class has no side effects.
  */
 final class NewMemberCheck {
   private NewMemberCheck() {}
@@ -18,11 +19,13 @@ final class NewMemberCheck {
   /**
    * Returns why the member is refused, or an empty result if it is accepted.
    *
-   * @param ours the id of the cluster that it is to join
-   * @param joining whether this cluster's log already records the member. The member may then have
-   *     received entries, but it reports no cluster id until it has applied the first of them
-   * @param view its answer from {@link ReplicaRoute}, or null if it did not answer
-   * @param silence why it did not answer
+   * @param ours the id of the cluster that the member is to join
+   * @param joining whether this cluster's log already lists the member. The member may then have
+   *     received entries from this cluster, although it reports no cluster id until it has applied
+   *     the first of them
+   * @param view the status that the member has reported through {@link ReplicaRoute}, or null if it
+   *     did not answer
+   * @param silence why the member did not answer
    */
   static Optional<GroupChangeException> refusal(
       ClusterMember member, String ours, boolean joining, @Nullable JsonNode view, String silence) {

@@ -20,24 +20,28 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Refuses a job whose arguments contain a secret in plain text instead of a reference to the
- * secret. The secret would otherwise stay in the Raft log permanently. {@code cairn job submit}
- * makes the same check before it sends anything, so this class protects other clients.
+ * Refuses a job if one of its arguments is a secret in plain text. Such an argument must instead be
+ * a reference, which tells the agents where to find the secret. Otherwise the secret would stay in
+ * the Raft log permanently. The command {@code cairn job submit} makes the same check before it
+ * sends anything, so this class matters only for other clients.
  *
- * <p>The job's jar says which arguments are secrets. If the jar cannot be read quickly, the job is
- * accepted. The agents then refuse the job if it has a plain-text secret.
+ * <p>The job's jar says which arguments are secrets. If the jar cannot be read quickly, this class
+ * accepts the job. The agents will still refuse to run a job that has a plain-text secret.
  */
 public final class PlainSecretCheck {
   /**
-   * The longest wait for the jar, while a user waits for the answer. A jar of 10 MB takes a tenth
-   * of this time.
+   * The time limit for reading the jar. It is short, because a user is waiting for the answer.
+   * Reading a jar of 10 MB takes a tenth of this time.
    */
   private static final Duration READING = Duration.ofSeconds(1);
 
   private final BlobStore blobs;
   private final Executor threads;
 
-  /** Creates the check. It runs on {@code threads}, which may block on the blob store. */
+  /**
+   * Creates the check. It reads jars on the given executor, whose threads may be blocked by the
+   * blob store.
+   */
   public PlainSecretCheck(BlobStore blobs, Executor threads) {
     this.blobs = blobs;
     this.threads = threads;
@@ -88,7 +92,8 @@ public final class PlainSecretCheck {
         InputStream bytes = new Hurried(jar.stream(0), untilNanos)) {
       suspects.retainAll(SecretArguments.in(bytes));
       return suspects;
-    } catch (IOException unreadable) { // the job will not start either
+      // Let the job pass. If its jar is really unreadable, the job will not start anyway.
+    } catch (IOException unreadable) {
       return List.of();
     }
   }

@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The HTTP route that returns the job graph of an uploaded jar. It serves clients that cannot run
- * the job's code themselves, such as the dashboard and scripts. See {@link JobPlans}.
+ * The HTTP route that returns the job graph of an uploaded jar. Building the graph means running
+ * the job's code, which the leader asks an agent to do (see {@link JobPlans}). The route is for
+ * clients that cannot run that code themselves, such as the dashboard and scripts.
  */
 public final class PlanCommands {
   /** The longest wait for an answer. It leaves time to ask three agents in turn. */

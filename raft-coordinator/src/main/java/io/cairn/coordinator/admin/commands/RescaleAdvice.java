@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Explains a refused rescale that would give different parallelisms to operators connected by a
- * forward edge. The job's author may not know of that edge, because it is created implicitly
- * between operators of equal parallelism.
+ * Explains why a rescale was refused, if the reason is a forward edge. Operators that a forward
+ * edge connects must keep the same parallelism. The job's author may not know of that edge, because
+ * it is created implicitly between operators of equal parallelism.
  *
- * <p>The state machine's own message names only the edge. That message cannot be changed, because
- * it is part of the replicated state and must be equal in all releases.
+ * <p>The error message from the replicated state machine names only the edge. That message cannot
+ * be improved, because it is part of the replicated state and must be the same in all releases.
  */
 final class RescaleAdvice {
   private RescaleAdvice() {}

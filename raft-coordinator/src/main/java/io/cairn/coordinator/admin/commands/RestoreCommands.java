@@ -26,13 +26,14 @@ import java.util.concurrent.Executor;
 
 /**
  * The HTTP command that continues a job from a checkpoint of another cluster. The coordinator that
- * receives the request reads the checkpoint and copies the job's jar. The leader then proposes the
- * event. The other cluster's files are only read.
+ * receives the request reads the checkpoint's metadata and copies the job's jar. The leader then
+ * proposes an event to the Raft log that creates the job. The other cluster's files are never
+ * changed.
  */
 public final class RestoreCommands {
   /**
-   * The size limit of the event, which must fit into one log entry. A handle takes about 100 bytes,
-   * plus the names of its segments.
+   * The size limit of the event, which must fit into one log entry. The event describes the stored
+   * state of every task. Each task needs about 100 bytes, plus the names of its state files.
    */
   private static final int MAX_EVENT_BYTES = 4 << 20;
 
@@ -126,9 +127,9 @@ public final class RestoreCommands {
   }
 
   /**
-   * Returns the highest job id among the directories in this cluster's store. If this cluster took
-   * the store over from another cluster, the store has directories whose job ids this cluster did
-   * not assign.
+   * Returns the highest job id that has a directory in this cluster's store. This cluster may have
+   * taken the store over from another cluster. The store then has directories for job ids that this
+   * cluster never assigned, and those ids must not be reused.
    */
   private long newestDirectory() throws IOException {
     long newest = 0;

@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The field {@code restore} of a submission, which says where the job starts from. By default, the
- * job continues from the last job with the same name.
+ * The field {@code restore} in a request to submit a job. It says which state the job starts with.
+ * By default, the job continues from the last job with the same name.
  *
  * @param fresh whether the job starts without state
- * @param savepoint a savepoint as {@code JOB/NAME}, or as its directory below the blob store's
- *     root; empty if none was given
- * @param dropState the state to discard; each element is an operator, or a single state as {@code
- *     OPERATOR/STATE}
+ * @param savepoint the savepoint to start from, or empty if none was given. It is given either as
+ *     {@code JOB/NAME} or as the savepoint's directory below the blob store's root
+ * @param dropState the state to discard. Each element names either a whole operator, or one of its
+ *     states as {@code OPERATOR/STATE}
  */
 record RestoreRequest(
     boolean fresh, @OptionalField String savepoint, @OptionalField List<String> dropState) {
@@ -61,8 +61,9 @@ record RestoreRequest(
   }
 
   /**
-   * Returns the job that has the savepoint. If a newer job has taken over the name and lacks the
-   * savepoint, the newest older job that has it is returned.
+   * Returns the job that has the savepoint. Several jobs may have had the same name one after
+   * another. If the user typed a name and the current job of that name lacks the savepoint, the
+   * result is the newest earlier job that has both that name and the savepoint.
    */
   private static JobState withSavepoint(ClusterState state, String typed, String savepoint) {
     JobState found = JobLookup.find(state, typed);

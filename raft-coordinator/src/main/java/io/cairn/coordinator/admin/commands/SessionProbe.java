@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Checks that a new coordinator accepts connections at its session address, where agents will
- * connect.
+ * Checks that a new coordinator accepts connections at its session address, which is the address
+ * that agents will connect to.
  */
 final class SessionProbe {
   /** The same connect timeout that agents use. */

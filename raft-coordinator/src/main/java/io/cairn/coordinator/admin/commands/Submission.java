@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** The body of {@code POST /jobs}. The constructors that {@link #spec} calls validate the job. */
+/**
+ * The body of {@code POST /jobs}, the request that submits a job. The values are validated when
+ * {@link #spec} builds the job's specification from them.
+ */
 record Submission(
     String name,
     Graph graph,
@@ -27,13 +30,16 @@ record Submission(
   private static final int DEFAULT_KEY_GROUPS = 128;
 
   /**
-   * The defaults: a checkpoint every ten seconds, a timeout of ten minutes, three retained
-   * checkpoints, and ten restarts without progress.
+   * The default policy. It takes a checkpoint every ten seconds, aborts a checkpoint after ten
+   * minutes, and retains three checkpoints. It allows ten restarts in a row without progress.
    */
   private static final CheckpointPolicy DEFAULT_POLICY =
       new CheckpointPolicy(10_000, 600_000, 0, 3, 10, 1_000);
 
-  /** An edge in a request. Clients of older releases send neither of the last two fields. */
+  /**
+   * An edge of the job graph, as it appears in a request. Clients of older releases send neither
+   * {@code unchained} nor {@code side}.
+   */
   record GraphEdge(
       String from,
       String to,
@@ -57,7 +63,10 @@ record Submission(
     }
   }
 
-  /** Returns the job's specification. The jitter defaults to one checkpoint interval. */
+  /**
+   * Returns the job's specification. If the request does not set the jitter of periodic
+   * checkpoints, the jitter equals the checkpoint interval.
+   */
   JobSpec spec() {
     Map<Setting, Long> values = DEFAULT_POLICY.all();
     Map<Setting, Long> given = CheckpointingCommands.settings("policy", policy);

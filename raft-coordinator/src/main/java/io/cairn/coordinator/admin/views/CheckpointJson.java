@@ -21,30 +21,36 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint as the HTTP API shows it.
+ * A checkpoint as the HTTP API shows it. An <em>attempt</em> is one run of a job, and each restart
+ * begins a new attempt.
  *
- * @param base the checkpoint that it builds on, or 0 for a full checkpoint
+ * @param base the earlier checkpoint that this incremental checkpoint builds on, or 0 for a full
+ *     checkpoint
  * @param requestedAt the time of the request, in milliseconds since 1970 by the leader's clock
- * @param durationMillis the time from the request to the end of the checkpoint, or until now if it
- *     is unfinished, as measured by the leaders
+ * @param durationMillis the time from the request to the end of the checkpoint. For an unfinished
+ *     checkpoint, it is the time so far
  * @param acks the number of tasks that have acknowledged
  * @param local the number of tasks whose snapshot is on their agent's disk
  * @param taskCount the number of tasks of the job
- * @param uploadedBytes the bytes of acknowledged uploads; the leader adds those of running uploads
+ * @param uploadedBytes the bytes that were uploaded by the tasks that have acknowledged. If the
+ *     leader answers, the bytes of running uploads are included too
  * @param maxAlignMillis the longest barrier alignment among the tasks that have acknowledged
- * @param maxLocalMillis the longest local snapshot among those tasks, counted from the barrier
+ * @param maxLocalMillis the longest time that one of those tasks needed from the barrier until its
+ *     snapshot was on the local disk
  * @param maxUploadMillis the longest upload among those tasks
  * @param overtakenBytes the size of the in-flight records that an unaligned checkpoint stores with
  *     the state
- * @param reason why it was aborted, as text; empty if it was not aborted
- * @param cause why it was aborted, as fields; absent if it was not aborted
- * @param savepoint the savepoint's name; absent if it is not a savepoint
- * @param salvage why its attempt ended before all acks had arrived; absent if that did not happen
+ * @param reason why the checkpoint was aborted, as text; empty if it was not aborted
+ * @param cause why the checkpoint was aborted, as separate fields; absent if it was not aborted
+ * @param savepoint the savepoint's name; absent if the checkpoint is not a savepoint
+ * @param salvage why the job's attempt ended before all acks had arrived; absent if that did not
+ *     happen. The cluster then tries to finish the checkpoint from the snapshots that the tasks had
+ *     already taken
  * @param slowest the task that the checkpoint is waiting for, or waited for longest; absent if
  *     unknown
  * @param flink the same values under Flink's field names
- * @param tasks in a list of checkpoints, the number of tasks; in the answer about one checkpoint,
- *     one row per task
+ * @param tasks the number of tasks, if this checkpoint is part of a list. In the answer about a
+ *     single checkpoint, it is a list with one {@link TaskJson} per task
  */
 public record CheckpointJson(
     long id,
@@ -74,8 +80,8 @@ public record CheckpointJson(
   /**
    * The cause of an abort.
    *
-   * @param task the task that caused it, or null if no single task did
-   * @param who the person who aborted it; empty if no person did
+   * @param task the task that caused the abort, or null if no single task did
+   * @param who the person who aborted the checkpoint; empty if no person did
    */
   record CauseJson(
       String reason,
@@ -99,10 +105,9 @@ public record CheckpointJson(
   /**
    * One task's progress in the checkpoint.
    *
-   * @param since when the task entered its phase, in milliseconds since 1970 by the leader's clock;
-   *     null once it has acknowledged
-   * @param aligning the barriers that the task reports it is waiting for; only the leader knows
-   *     them
+   * @param since when the task entered its current phase, in milliseconds since 1970 by the
+   *     leader's clock; null once the task has acknowledged
+   * @param aligning which barriers the task is still waiting for. Only the leader knows this
    */
   public record TaskJson(
       int task,
@@ -132,7 +137,8 @@ public record CheckpointJson(
   /**
    * The answer of {@code GET /jobs/{job}/checkpoints}.
    *
-   * @param checkpoints the checkpoints, newest first; each is a view or its cached JSON
+   * @param checkpoints the checkpoints, newest first. Each element is either a {@link
+   *     CheckpointJson} or its serialized form from the cache
    */
   record CheckpointListJson(
       CountsJson counts, CheckpointSummary summary, List<Object> checkpoints) {
@@ -154,8 +160,8 @@ public record CheckpointJson(
   }
 
   /**
-   * Returns whether the checkpoint's view depends only on the replicated state, and not on the
-   * clock or on heartbeats. Such a view can be cached.
+   * Returns whether the checkpoint's JSON depends only on the replicated state, and not on the
+   * clock or on heartbeats. Such JSON can be cached.
    */
   static boolean isSettled(CheckpointState checkpoint) {
     return !checkpoint.status().isUnfinished() && checkpoint.acks() == checkpoint.taskCount();
@@ -163,17 +169,17 @@ public record CheckpointJson(
 
   private static final LiveProgress NOTHING_LIVE = new LiveProgress();
 
-  /** The cacheable view of a checkpoint for which {@link #isSettled} is true. */
+  /** Builds the cacheable JSON of a checkpoint for which {@link #isSettled} is true. */
   static final JsonCache.View<Inputs> SETTLED =
       new JsonCache.View<>(inputs -> of(inputs, 0, NOTHING_LIVE));
 
   /**
-   * The objects of the replicated state that the view is made from.
+   * The objects of the replicated state from which a checkpoint's JSON is built.
    *
    * @param now the job's current graph
-   * @param placement the placement of the attempt that took the checkpoint, or null if it is no
-   *     longer known
-   * @param detailed whether the tasks are shown
+   * @param placement the agent of each task in the attempt that took the checkpoint, or null if
+   *     that is no longer known
+   * @param detailed whether the tasks are listed individually
    */
   record Inputs(
       JobId job,
@@ -268,7 +274,9 @@ public record CheckpointJson(
       TaskProgress progress = checkpoint.tasks().get(task);
       if (progress != null || checkpoint.status().isUnfinished()) {
         rows.add(row(inputs, graph, task, progress, live));
-      } // otherwise the task never reported, or its row has been dropped from the history
+        // Otherwise the task never reported, or its details have been dropped from the checkpoint
+        // history.
+      }
     }
     return rows;
   }
@@ -308,7 +316,10 @@ public record CheckpointJson(
         .orElse(null);
   }
 
-  /** Returns when the task entered its phase. A task is PENDING from the time of the request. */
+  /**
+   * Returns when the task entered its current phase. The first phase, PENDING, begins when the
+   * checkpoint is requested.
+   */
   private static @Nullable Long since(CheckpointState checkpoint, @Nullable TaskProgress progress) {
     if (progress == null) {
       return checkpoint.requestedWallMillis();

@@ -31,12 +31,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the id of the coordinator that answers
  * @param leader the leader, or null if none is known
- * @param stateHash 16 hexadecimal digits; equal on replicas at the same index
- * @param formatLevel the format level that every coordinator and agent can read
- * @param newestFormatLevel the highest format level that this coordinator can read
- * @param churn a report of too frequent leader changes, or null if there is none
+ * @param stateHash the hash of the replicated state, as 16 hexadecimal digits. All replicas have
+ *     the same hash at the same log index
+ * @param formatLevel the version of the data formats that the cluster uses. Every coordinator and
+ *     agent can read this version
+ * @param newestFormatLevel the highest such version that this coordinator can read
+ * @param churn a report that the leader changes too often, or null if it does not
  * @param blobStore the root of the blob store, from which the CLI reads checkpoints
- * @param agents a list of {@link AgentJson}, or its cached JSON
+ * @param agents a list of {@link AgentJson}, or its serialized form from the cache
  */
 public record ClusterJson(
     String clusterId,
@@ -57,11 +59,14 @@ public record ClusterJson(
   record MemberJson(String id, String raft, String session, String admin, boolean leader) {}
 
   /**
-   * The newest incarnation of an agent.
+   * An agent. Each start of the agent's process is a new <em>incarnation</em>, and only the newest
+   * one is shown.
    *
-   * @param since when it registered or, if it is LOST, when it was lost, in milliseconds since 1970
-   * @param usedSlots the slots that are taken; from format level 8 on, an operator chain takes one
-   * @param tasks the tasks that run on the agent or are being deployed there
+   * @param since when the agent registered, in milliseconds since 1970. For a LOST agent, it is the
+   *     time when the agent was lost
+   * @param usedSlots the number of slots that are taken. From format level 8 on, a whole operator
+   *     chain takes only one slot
+   * @param tasks the number of tasks that run on the agent or are being deployed there
    */
   public record AgentJson(
       String id,
@@ -86,8 +91,8 @@ public record ClusterJson(
    * Returns the cluster as this replica sees it.
    *
    * @param index the log index of the state
-   * @param churn a report of too frequent leader changes, or null if there is none
-   * @param agents see {@link #AGENTS}
+   * @param churn a report that the leader changes too often, or null if it does not
+   * @param agents the agents, as {@link #AGENTS} builds them
    */
   static ClusterJson of(
       ClusterState state, long index, Cluster cluster, @Nullable Churn churn, Object agents) {
@@ -122,10 +127,10 @@ public record ClusterJson(
         agents);
   }
 
-  /** The cacheable view of all agents, with their used slots. */
+  /** Builds the cacheable list of all agents, with their used slots. */
   static final JsonCache.View<AgentInputs> AGENTS = new JsonCache.View<>(ClusterJson::agents);
 
-  /** The objects of the replicated state that {@link #AGENTS} is made from. */
+  /** The objects of the replicated state from which {@link #AGENTS} builds its list. */
   record AgentInputs(
       HashedMap<AgentId, AgentState> agents, List<JobInputs> jobs, Integer formatLevel)
       implements JsonCache.Inputs {

@@ -21,12 +21,13 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends server-sent events about the changes that this replica applies, for the dashboard and for
- * scripts.
+ * Streams server-sent events to the dashboard and to scripts. One thread polls this replica's state
+ * ten times a second, and sends an event whenever the state has changed.
  *
- * <p>Each event describes the current state, not a single change. A slow subscriber skips
- * intermediate states, and a new subscriber first gets the whole state. So nothing is buffered for
- * a subscriber, yet every subscriber eventually receives the newest state.
+ * <p>An event gives the current values of whatever has changed, and not the individual steps that
+ * led there. A slow subscriber skips intermediate states, and a new subscriber first gets the whole
+ * state. So nothing is buffered for a subscriber, yet every subscriber eventually receives the
+ * newest state.
  *
  * <p>The format is defined in the WHATWG HTML standard, section "Server-sent events".
  */
@@ -57,9 +58,11 @@ public final class EventStream implements AutoCloseable {
   }
 
   /**
-   * Takes over the response. The response ends when the client disconnects or the server stops.
+   * Turns the response into an event stream. The stream ends when the client disconnects or the
+   * server stops.
    *
-   * @param mayListen is called every second; the response ends when it returns false
+   * @param mayListen checks the client's credentials every second. If the check returns false, the
+   *     stream ends
    */
   public void open(Response response, Callback callback, BooleanSupplier mayListen) {
     if (subscribers.size() >= MAX_SUBSCRIBERS) {
@@ -103,8 +106,8 @@ public final class EventStream implements AutoCloseable {
    */
   private static final class Subscriber {
     /**
-     * The interval of keep-alive comments. They reveal a client that is gone, and prevent an idle
-     * timeout.
+     * The interval between the empty comment lines that are sent on a quiet stream. They prevent an
+     * idle timeout, and a failed write reveals that the client is gone.
      */
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -249,7 +252,8 @@ public final class EventStream implements AutoCloseable {
       return cluster || !jobs.isEmpty() ? new Change(index, term, leader, cluster, jobs) : null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // at worst, an equal job is sent once more
+    // Comparing by identity is safe. At worst, an unchanged job is sent once more.
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isOther(@Nullable JobState before, JobState now) {
       return before != now;
     }

@@ -31,13 +31,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as the HTTP API shows it.
+ * A job as the HTTP API shows it. An <em>attempt</em> is one run of the job, and each restart
+ * begins a new attempt. The job's <em>placement</em> says which agent runs each task.
  *
- * @param since when its state last changed, in milliseconds since 1970; absent if unknown
+ * @param since when the field {@code state} last changed, in milliseconds since 1970; absent if
+ *     unknown
  * @param attempt the number of the newest attempt, or 0 before the first
  * @param runningTasks the number of tasks that have reported RUNNING
- * @param reason why it last failed, restarted or ended; it stays when the job runs again, and is
- *     empty if none of this has happened
+ * @param reason why the job last failed, restarted or ended; empty if none of this has happened.
+ *     The text is kept when the job runs again
  * @param waitsFor what the next attempt waits for, and the remedy; absent if it waits for nothing
  * @param lastCompleted the newest completed checkpoint, or 0 if there is none
  * @param lastCompletedAt when that checkpoint completed, in milliseconds since 1970; absent if
@@ -45,18 +47,19 @@ import org.jspecify.annotations.Nullable;
  * @param running the ids of the unfinished checkpoints, ascending
  * @param checkpointing whether periodic checkpoints are ON, OFF or PAUSED
  * @param pace how often periodic checkpoints are due, and why; absent if none are taken
- * @param origin the savepoint or checkpoint that the job started from; absent if it started empty.
- *     The origin names a blob store if it belongs to another cluster
+ * @param origin the savepoint or checkpoint that the job started from; absent if the job started
+ *     without state. If that checkpoint belongs to another cluster, the origin also names that
+ *     cluster's blob store
  * @param rescale the pending rescale; absent if there is none
- * @param operators the operators in graph order, with their current parallelism. An operator's
- *     parallelism is also shown as fixed if forward edges connect it to an operator with a fixed
- *     parallelism
- * @param edges the edges of the graph; only in the answer about one job
- * @param placement a list of {@link PlacementJson}, which is empty before the first attempt; only
- *     in the answer about one job
+ * @param operators the operators in graph order, with their current parallelism. An operator can
+ *     have a fixed parallelism, which a rescale does not change. Operators that are connected to
+ *     such an operator by forward edges are shown as fixed too
+ * @param edges the edges of the graph; only in the answer about a single job
+ * @param placement a list of {@link PlacementJson}; only in the answer about a single job. The list
+ *     is empty before the first attempt
  * @param slots the number of slots that the job needs
- * @param reasonAt when the reason arose, in milliseconds since 1970; absent without a reason, or if
- *     an older release recorded it
+ * @param reasonAt when the event in {@code reason} happened, in milliseconds since 1970. It is
+ *     absent if there is no reason, or if an older release recorded the reason without a time
  */
 public record JobJson(
     long id,
@@ -130,10 +133,10 @@ public record JobJson(
   /**
    * How often periodic checkpoints are due, and the consequences of that interval.
    *
-   * @param costPercent the share of the job's time that checkpoints cost; absent until one has
-   *     completed
-   * @param replayMillis the maximum time span of input that is processed again after a failure;
-   *     absent until a checkpoint has completed
+   * @param costPercent the share of the job's time that checkpoints cost; absent until a checkpoint
+   *     has completed
+   * @param replayMillis at most this many milliseconds' worth of input is processed again after a
+   *     failure; absent until a checkpoint has completed
    * @param reason a summary in one line
    */
   record PaceJson(
@@ -155,11 +158,12 @@ public record JobJson(
   }
 
   /**
-   * A rescale that has not finished.
+   * A rescale that has not finished. A rescale first takes a checkpoint, and then deploys the job
+   * from that checkpoint with the new parallelism.
    *
-   * @param phase CUT until the checkpoint for the rescale has completed, and then DEPLOYING
+   * @param phase CUT during the first of these steps, and DEPLOYING during the second
    * @param operators the new parallelism of each operator
-   * @param who the user who asked for it; empty in the phase DEPLOYING
+   * @param who the user who asked for the rescale; empty in the phase DEPLOYING
    */
   record ScaleJson(String phase, SortedMap<String, Integer> operators, String who) {
     static @Nullable ScaleJson of(JobState job) {
@@ -178,19 +182,19 @@ public record JobJson(
 
   record PlacementJson(int task, String operator, int instance, String agent, String phase) {}
 
-  /** The cacheable view of a job. */
+  /** Builds the cacheable JSON of a job. */
   static final JsonCache.View<Inputs> VIEW = new JsonCache.View<>(JobJson::of);
 
   private static final JsonCache.View<PlacementInputs> PLACEMENT =
       new JsonCache.View<>(JobJson::placementOf);
 
   /**
-   * The objects of the replicated state that the view is made from.
+   * The objects of the replicated state from which a job's JSON is built.
    *
-   * @param state the whole cluster state, or null if the view depends only on the job. The cluster
-   *     state is needed if the job waits for slots, or if its checkpoint interval depends on the
+   * @param state the whole cluster state, or null if the JSON depends only on the job. The cluster
+   *     state is needed if the job waits for slots, or if its checkpoint interval is adjusted over
    *     time
-   * @param placement the placement as JSON; only in the answer about one job
+   * @param placement the placement as JSON; only in the answer about a single job
    */
   record Inputs(
       JobState job, Integer formatLevel, @Nullable ClusterState state, @Nullable Json placement)
@@ -202,8 +206,8 @@ public record JobJson(
   }
 
   /**
-   * The inputs of the placement's view. If {@code only} is not null, only that operator's tasks are
-   * shown.
+   * The objects from which the placement's JSON is built. If {@code only} is not null, only that
+   * operator's tasks are shown.
    */
   private record PlacementInputs(
       JobGraph graph,
@@ -213,8 +217,8 @@ public record JobJson(
       implements JsonCache.Inputs {}
 
   /**
-   * Returns the inputs of the answer about one job. The placement is cached separately, because
-   * acks change the job but not its placement.
+   * Returns the inputs for the answer about a single job. The placement is cached separately,
+   * because checkpoint acks change the job frequently but leave its placement unchanged.
    */
   static Inputs detailed(
       ClusterState state, JobState job, Predicate<OperatorNode> shown, JsonCache kept) {
@@ -287,7 +291,9 @@ public record JobJson(
     List<Placement> placement = placed.placement();
     HashedMap<Integer, AttemptTask> tasks = placed.tasks();
     if (placement == null || tasks == null || placement.size() != graph.taskCount()) {
-      return views; // also while a rescaled job waits for its slots
+      // The list is also empty while a rescaled job waits for its slots, because the old placement
+      // does not match the new graph.
+      return views;
     }
     for (int task = 0; task < placement.size(); task++) {
       AttemptTask reported = tasks.get(task);

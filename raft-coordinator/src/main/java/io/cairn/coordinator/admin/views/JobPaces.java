@@ -34,18 +34,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers {@code GET /movement} with the current and recent progress of all running jobs. Many
- * dashboards ask for it every few seconds, so the answer is built at most once a second.
+ * Answers {@code GET /movement} with the progress of all running jobs, such as their throughput and
+ * lag. The answer can include each job's recent history, which has one <em>point</em> for every ten
+ * seconds. Many dashboards ask every few seconds, so the answer is built at most once a second.
  *
- * <p>Only the leader knows the progress. The followers fetch it regularly, so that a new leader
- * still has the recent history. This class is thread-safe.
+ * <p>Only the leader knows the progress. The followers fetch it regularly, so that a follower
+ * already has the recent history when it becomes the leader. This class is thread-safe.
  */
 public final class JobPaces {
   private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The number of points that are merged into one. This leaves 30 points, which is enough for a
-   * small chart.
+   * The number of adjacent points that are merged into one in the answer about all jobs. This
+   * leaves 30 points per job, which is enough for a small chart.
    */
   private static final int TOGETHER = 2;
 
@@ -64,13 +65,17 @@ public final class JobPaces {
    * The progress of one job.
    *
    * @param told the summary in one line, as in {@link ProgressJson}
-   * @param recordsPerSecond the rate at which its sources emit; absent while unknown
+   * @param recordsPerSecond the rate at which the job's sources emit records; absent while unknown
    * @param busiest the task that is busy for the largest share of its time; absent while unknown
-   * @param left the lag of its sources, in their own unit; absent if they do not report it
+   * @param left the lag of the job's sources, in a unit that they choose; absent if they do not
+   *     report it
    * @param fallsBehind whether input arrives faster than the job reads it
-   * @param behindMillis how far its watermark is behind the wall clock; absent without a watermark
-   * @param aheadMillis how far a watermark is ahead of the clock; absent unless one is
-   * @param delayed whether a problem delays its output; {@code told} then describes the problem
+   * @param behindMillis how far the job's watermark is behind the wall clock; absent without a
+   *     watermark
+   * @param aheadMillis how far the highest watermark of any task is ahead of the wall clock; absent
+   *     if no watermark is ahead
+   * @param delayed whether a problem delays the job's output; {@code told} then describes the
+   *     problem
    * @param recent the recent history; only if it was requested
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -110,7 +115,10 @@ public final class JobPaces {
     }
   }
 
-  /** The addresses and the client with which a follower asks the leader. */
+  /**
+   * What a follower needs in order to query the leader: the addresses of the coordinators and an
+   * HTTP client.
+   */
   public record Leading(CurrentMembership members, PeerClient peers) {}
 
   public JobPaces(
@@ -156,8 +164,8 @@ public final class JobPaces {
   }
 
   /**
-   * Fetches the newest points from the leader. A leader of an older release lacks the route, and
-   * then nothing is recorded.
+   * Fetches the newest points from the leader. If the leader runs an older release that lacks this
+   * route, nothing is recorded.
    */
   private void learn(ClusterMember from) {
     var unused =
@@ -184,8 +192,8 @@ public final class JobPaces {
   private RecentPaces.Point point(JobState job) {
     JobProgress progress = progressQueries.of(job);
     TaskCounters.Input input = progress.input();
-    // If a job has not reported, its rate is unknown (-1) while it is RUNNING, and 0 in any other
-    // status.
+    // The rate to use if the job's tasks have not reported one: unknown (-1) while the job is
+    // RUNNING, and 0 in any other status.
     double otherwise = job.status() == JobStatus.RUNNING ? -1 : 0;
     return new RecentPaces.Point(
         progress.recordsPerSecond().orElse(otherwise),

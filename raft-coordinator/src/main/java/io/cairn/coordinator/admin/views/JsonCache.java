@@ -14,23 +14,27 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the JSON that was made from objects of the replicated state. An entry is valid as long as
- * the caller passes the same objects. The state is immutable, and a change replaces every object
- * that it affects. So a cached entry is never older than the caller's state, and entries need no
- * timeout.
+ * Caches the JSON that was built from objects of the replicated state. These objects are called the
+ * <em>inputs</em>, and the function that builds the JSON from them is called a {@link View}. A
+ * cache entry is valid as long as the caller passes the very same inputs. The state is immutable,
+ * and a change replaces every object that it affects. So a cached entry is never older than the
+ * caller's state, and entries need no timeout.
  *
- * <p>A {@link View} is a constant function that gets only these objects. It therefore cannot depend
- * on anything else, such as the clock or heartbeats. Expiring entries after a fixed time would not
- * work, because an answer could then miss a confirmed write. Caching by log index would not help,
- * because the index changes with each batch of acks.
+ * <p>A view is stored in a constant and receives only its inputs. It therefore cannot depend on
+ * anything else, such as the clock or heartbeats.
  *
- * <p>This class is thread-safe. It is bounded, and evicts the least recently used entry first. It
- * holds only weak references to the state.
+ * <p>Two simpler designs would not work. If entries expired after a fixed time, an answer could
+ * miss a write that was already acknowledged. If entries were tied to a log index, they would
+ * hardly ever be reused, because the index changes with each batch of checkpoint acks.
+ *
+ * <p>This class is thread-safe. The cache's size is bounded, and the least recently used entry is
+ * evicted first. The cache holds only weak references to the inputs.
  */
 final class JsonCache {
   /**
-   * The size limit, which is enough for a few answers of 10,000 rows or for hundreds of answers of
-   * 1,000 rows. The memory used is twice as much, because an entry is held as text and as bytes.
+   * The limit for the total size of the cached JSON. It is enough for a few answers that list
+   * 10,000 tasks, or for hundreds of answers that list 1,000 tasks. The cache may use twice this
+   * much memory, because an entry is held both as text and as bytes.
    */
   static final long MAX_BYTES = 8L << 20;
 
@@ -38,12 +42,16 @@ final class JsonCache {
   private static final Object NONE = new Object();
 
   /**
-   * Marks a record that holds the inputs of a view. Its components are compared one by one, and so
-   * are the elements of a list of such records.
+   * Marks a Java record whose fields are the inputs of a view. The cache compares these fields one
+   * by one, by identity. If a field holds a list of such records, the cache compares each element
+   * in the same way.
    */
   interface Inputs {}
 
-  /** The function that builds a view from its inputs. It must be a constant. */
+  /**
+   * The function that turns inputs into the object that is serialized as JSON. It must be stored in
+   * a constant.
+   */
   record View<P extends Inputs>(Function<P, Object> made) {}
 
   private record Key(View<?> view, String of) {}
@@ -83,10 +91,11 @@ final class JsonCache {
   }
 
   /**
-   * Returns a view as JSON, from the cache if possible.
+   * Returns the JSON that a view builds from the inputs, from the cache if possible.
    *
-   * @param what a key that distinguishes this entry from the same view of other objects
-   * @param inputs a record, whose components are compared by identity
+   * @param what a key that distinguishes this entry from other entries of the same view, such as a
+   *     job's id
+   * @param inputs a Java record, whose fields are compared by identity
    */
   <P extends Inputs> Json of(View<P> view, String what, P inputs) {
     List<Object> given = new ArrayList<>();

@@ -15,8 +15,8 @@ record LeadersJson(long changes, List<TermJson> leaders) {
   /**
    * The term of one leader.
    *
-   * @param number the position among all leaders, in the order of the log
-   * @param startedAt the start, in milliseconds since 1970 by that leader's clock
+   * @param number this leader's position in the sequence of all leaders that the log records
+   * @param startedAt when this leader started, in milliseconds since 1970 by its own clock
    * @param endedAt when the next leader started, or null for the newest leader
    */
   record TermJson(long number, long term, String id, long startedAt, @Nullable Long endedAt) {}

@@ -25,18 +25,20 @@ import org.jspecify.annotations.Nullable;
  * @param told one line that names the bottleneck, the lag and the time to catch up; empty while
  *     these are unknown
  * @param slowest the task that causes backpressure; absent if the job keeps up
- * @param input the progress of all sources together; absent if no source reports it
+ * @param input how much input all sources together have read and how much is left; absent if no
+ *     source reports this
  * @param caughtUpInMillis the time until the job has caught up; absent if it is unknown or the job
  *     will never catch up
  * @param time one line that gives the watermark and the task that holds it back; absent without
  *     event time
- * @param recordsPerSecond the rate at which its sources emit; absent while unknown
+ * @param recordsPerSecond the rate at which the job's sources emit records; absent while unknown
  * @param flow the rates of each operator and each edge
- * @param health the delivery to its stores, and the records that it drops
- * @param troubles the problems that keep its output from arriving or from being complete; each is
- *     also an alarm
+ * @param health how well the sinks deliver their output, and how many records the job drops
+ * @param troubles the problems that delay the job's output or make it incomplete; each is also an
+ *     alarm
  * @param recent the recent history, for charts
- * @param tasks the tasks of the requested operators that have reported recently, in task order
+ * @param tasks the tasks that have reported recently, in task order. The request may restrict the
+ *     list to one operator
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ProgressJson(
@@ -53,14 +55,15 @@ record ProgressJson(
     List<TaskJson> tasks) {
 
   /**
-   * The progress of one task. The busy, blocked and idle percentages are shares of its time.
+   * The progress of one task. The busy, blocked and idle percentages are shares of the task's time.
+   * All rates and shares cover about the last ten seconds.
    *
-   * @param readPerSecond the records read per second; this and the following rates cover about the
-   *     last ten seconds
-   * @param stillMillis how long its thread has neither read nor emitted a record
-   * @param input the progress of a source that reports it; absent for other tasks
-   * @param timeMillis its watermark, in milliseconds since 1970; absent if it has none
-   * @param queuePercent how full its input buffers are
+   * @param readPerSecond the records read per second
+   * @param stillMillis how long the task's thread has neither read nor emitted a record
+   * @param input how much input the task has read and how much is left; absent unless the task is a
+   *     source that reports this
+   * @param timeMillis the task's watermark, in milliseconds since 1970; absent if it has none
+   * @param queuePercent how full the task's input buffers are
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record TaskJson(

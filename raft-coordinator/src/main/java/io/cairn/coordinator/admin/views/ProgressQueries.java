@@ -33,12 +33,15 @@ import java.util.function.Predicate;
  */
 public final class ProgressQueries implements HealthMeters.Reports {
   /**
-   * The maximum number of stalled jobs that are reported. If more jobs stall, they have a common
-   * cause, and their alarms are merged into one anyway.
+   * The maximum number of stalled jobs that are reported. If even more jobs stall, the stalls have
+   * a common cause, and their alarms are merged into one anyway.
    */
   private static final int MOST = 100;
 
-  /** How long a result is reused. Many clients ask, and agents report only every two seconds. */
+  /**
+   * How long the result of checking all jobs for problems is reused. Many clients ask for it, and
+   * agents report only every two seconds.
+   */
   private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final ReplicatedState replica;
@@ -86,7 +89,8 @@ public final class ProgressQueries implements HealthMeters.Reports {
   public JobProgress of(JobState job) {
     JobGraph graph = job.spec().graph();
     SortedMap<Integer, TaskPace> tasks = live.of(job.id());
-    tasks.keySet().removeIf(task -> !graph.hasTask(task)); // left over from before a rescale
+    // Drop the reports of tasks that no longer exist after a rescale.
+    tasks.keySet().removeIf(task -> !graph.hasTask(task));
     return new JobProgress(graph, tasks);
   }
 
@@ -100,8 +104,8 @@ public final class ProgressQueries implements HealthMeters.Reports {
   }
 
   /**
-   * Returns the problems that delay the output of all jobs. The list is empty unless this
-   * coordinator is the leader.
+   * Returns the problems of all jobs whose output is delayed or incomplete. The list is empty
+   * unless this coordinator is the leader.
    */
   public synchronized List<JobTroubles.TroubleJson> allTroubles() {
     judge();

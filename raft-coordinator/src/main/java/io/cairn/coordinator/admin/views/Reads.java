@@ -37,8 +37,8 @@ public final class Reads {
   private final JsonCache kept = new JsonCache();
 
   /**
-   * Creates the queries. Answers are built on the executor, so that they do not delay the threads
-   * that complete the log's futures.
+   * Creates an instance. Answers are built on the given executor, so that building them does not
+   * delay the replica's own threads.
    */
   public Reads(Cluster cluster, LiveProgress live, Executor readers) {
     this.replica = cluster.replica();
@@ -101,8 +101,8 @@ public final class Reads {
   }
 
   /**
-   * Returns a job's newest log lines. It must run on the leader, which alone receives them from the
-   * agents.
+   * Returns a job's newest log lines. This method must run on the leader, because only the leader
+   * receives these lines from the agents.
    */
   public CompletableFuture<Reply> logs(Call call) {
     int limit = limit(call);
@@ -156,8 +156,9 @@ public final class Reads {
   }
 
   /**
-   * Returns the cluster's view. The log index matches the state exactly, so that replicas can be
-   * compared.
+   * Returns the answer of {@code GET /cluster}. The log index in the answer must match the state
+   * exactly, so that users can compare replicas. The loop therefore tries again if the index
+   * changed while the state was read.
    */
   private ClusterJson clusterView() {
     while (true) {

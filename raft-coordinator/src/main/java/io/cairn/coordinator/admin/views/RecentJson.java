@@ -6,14 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent progress of a job for a chart, with the oldest point first. It uses three lists of
- * numbers instead of a list of objects, because one answer may cover hundreds of jobs.
+ * The recent progress of a job, as the points of a chart with the oldest point first. The points
+ * are stored as three parallel lists of numbers. That is more compact than a list of objects, and
+ * one answer may cover hundreds of jobs.
  *
  * @param everyMillis the time between two points
  * @param newestAgoMillis the age of the last point
- * @param recordsPerSecond the rate at which its sources emitted; an element is null if the rate is
- *     unknown
- * @param left the lag of its sources in their own unit; an element is null if they do not report it
+ * @param recordsPerSecond the rate at which the job's sources emitted records; an element is null
+ *     if the rate is unknown
+ * @param left the lag of the job's sources, in a unit that they choose; an element is null if they
+ *     do not report it
  */
 public record RecentJson(
     long everyMillis,
@@ -23,8 +25,8 @@ public record RecentJson(
     List<Integer> busyPercent) {
 
   /**
-   * Merges every {@code together} points into one. The oldest points are dropped if they do not
-   * fill a group.
+   * Creates the chart by merging groups of adjacent points. {@code together} is the size of a
+   * group. The oldest points are dropped if they do not fill a group.
    */
   static RecentJson of(List<RecentPaces.Point> points, int together, long newestAgoMillis) {
     List<@Nullable Long> rates = new ArrayList<>();

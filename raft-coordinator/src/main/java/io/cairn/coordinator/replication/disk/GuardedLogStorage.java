@@ -14,10 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Extends jraft's RocksDB log storage so that it refuses to open if any entry has been lost.
+ * Extends jraft's RocksDB log storage so that it refuses to open if any entry has been lost. To
+ * notice a loss at the end of the log, it records the log's last index in a separate file, the
+ * {@link LogWatermark}. The comments below call that index the <em>recorded end</em>.
  *
  * <p>jraft's log thread writes the log, and the node's thread opens and closes it. jraft makes sure
- * that these do not overlap. Other threads may read entries at any time.
+ * that these operations do not overlap. Other threads may read entries at any time.
  */
 public final class GuardedLogStorage extends RocksDBLogStorage {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedLogStorage.class);
@@ -83,19 +85,25 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
     return false;
   }
 
-  /** Returns the log's first index when it was opened, which is 1 if it was never compacted. */
+  /**
+   * Returns the first index that the log had when it was opened. That index is 1 if the log was
+   * never compacted.
+   */
   public long firstAtOpen() {
     return firstAtOpen;
   }
 
-  /** Returns the term of the log's last entry when it was opened, or 0 if it was empty. */
+  /**
+   * Returns the term of the entry that was last in the log when the log was opened, or 0 if the log
+   * was empty.
+   */
   public long lastTermAtOpen() {
     return lastAtOpen.getTerm();
   }
 
   /**
-   * Appends entries and records the new end of the log. jraft's log manager appends only through
-   * this method, except for the one entry that {@link #reset} writes.
+   * Appends entries and updates the recorded end. jraft appends all entries through this method,
+   * except for the placeholder entry that {@link #reset} writes.
    */
   @Override
   public int appendEntries(@Nullable List<LogEntry> entries) {
@@ -118,8 +126,9 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
   }
 
   /**
-   * Empties the log. The recorded end stays at 0 until the next append, because jraft may write a
-   * placeholder entry of term 0 here and later overwrite it without truncating.
+   * Empties the log, and sets the recorded end to 0 until the next append. jraft may write a
+   * placeholder entry of term 0 here. That entry must not become the recorded end, because jraft
+   * later overwrites it without truncating the log first.
    */
   @Override
   public boolean reset(long nextLogIndex) {

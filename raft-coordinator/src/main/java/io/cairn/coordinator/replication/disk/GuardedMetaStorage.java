@@ -16,9 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the replica's term and vote in a {@link VoteFile}, and syncs each change before jraft acts
- * on it. The storage refuses to open if the file is missing or its term is lower than the log's.
- * {@link ReplicaFiles#prepare} creates the file for a new replica.
+ * Stores the replica's term and vote in a {@link VoteFile}, and syncs each change to disk before
+ * jraft acts on it. The storage refuses to open if the file is missing, or if the stored term is
+ * lower than the term of the last log entry. For a new replica, {@link ReplicaFiles#prepare}
+ * creates the file.
  *
  * <p>jraft calls this class only while it holds the node's lock.
  */
@@ -36,7 +37,8 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
   /**
    * Creates the storage. If opening it fails later, the reason is added to {@code refusals}.
    *
-   * @param rebuilding the mark that forbids voting as long as it exists
+   * @param rebuilding the marker file of a replica that started with an empty disk and has not
+   *     caught up yet. The replica must not vote as long as this file exists.
    * @param lastLogTerm supplies the term of the last log entry. The log is opened before this
    *     storage.
    */
@@ -105,8 +107,8 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
   public boolean setTermAndVotedFor(long newTerm, PeerId peer) {
     if (!peer.isEmpty() && rebuilding.isHere()) {
       // This replica may have lost entries that it had acknowledged, so its vote could elect a
-      // leader that lacks them. jraft casts a vote only after storing it, so refusing to store the
-      // vote prevents it.
+      // leader that lacks those entries. jraft casts a vote only after storing it, so refusing to
+      // store the vote keeps the replica from voting.
       LOG.atInfo()
           .addKeyValue(LogFields.TERM, newTerm)
           .log("no vote in term {} for {}: this replica has not caught up yet", newTerm, peer);

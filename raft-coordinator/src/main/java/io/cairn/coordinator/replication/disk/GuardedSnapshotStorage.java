@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Extends jraft's snapshot storage so that it refuses to open if a snapshot is damaged or missing.
- * jraft itself would ignore a snapshot whose table of files it cannot read. A snapshot counts as
- * missing if there is a gap between the latest snapshot and the start of the log.
+ * Each snapshot has a <em>table</em> that lists its files. If that table cannot be read, jraft by
+ * itself would just ignore the snapshot. A snapshot counts as missing if there is a gap between the
+ * latest snapshot and the start of the log.
  */
 public final class GuardedSnapshotStorage extends LocalSnapshotStorage {
   private final ReplicaFiles files;

@@ -8,12 +8,13 @@ import java.nio.file.Path;
 
 /**
  * Verifies the Raft log when it is opened. Every entry must be present and readable, terms must
- * never decrease, and jraft must have loaded every configuration entry. The log must also reach the
- * end that {@link LogWatermark} has recorded.
+ * never decrease, and jraft must have loaded every configuration entry. The log must also extend to
+ * the <em>mark</em>, which is the last written index as {@link LogWatermark} has recorded it in a
+ * separate file.
  *
- * <p>The check is needed because RocksDB verifies a block's checksum only when the block is read,
- * and jraft silently skips a configuration that it cannot decode. Reading the whole log takes 0.23
- * s per 100,000 entries.
+ * <p>The check is needed for two reasons. RocksDB verifies a block's checksum only when the block
+ * is read, and jraft silently skips a configuration that it cannot decode. Reading the whole log
+ * takes 0.23 s per 100,000 entries.
  */
 final class LogCheck {
   private final Path log;
@@ -36,15 +37,16 @@ final class LogCheck {
   }
 
   /**
-   * Checks the entries from {@code first} to {@code last}. The log is empty if first is greater.
+   * Checks the entries from {@code first} to {@code last}. The log is empty if {@code first} is
+   * greater than {@code last}.
    *
    * @param configurations the configuration entries that jraft has loaded from the log
    * @return the id of the last entry, or index 0 and term 0 if the log is empty
    */
   LogId check(long first, long last, LogWatermark.Mark mark, ConfigurationManager configurations)
       throws DamageException {
-    // After a snapshot from the leader, the log may begin after the recorded end. The snapshot then
-    // covers those entries, and the mark does not apply.
+    // If the leader has sent a snapshot, the log may begin at an index beyond the mark. The
+    // snapshot then covers the marked entry, so the mark is ignored.
     boolean markCounts = first <= mark.index();
     if (markCounts && last < mark.index()) {
       throw new DamageException(

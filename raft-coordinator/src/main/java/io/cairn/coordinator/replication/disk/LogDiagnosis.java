@@ -45,7 +45,8 @@ final class LogDiagnosis {
   private static Refusal of(String where, RocksDBException why) {
     Status status = why.getStatus();
     String reason = String.valueOf(why.getMessage()).replace('\n', ' ');
-    // A missing file that RocksDB's manifest lists means damaged data, not a failing disk.
+    // If a file is listed in RocksDB's manifest but does not exist, the data is damaged. That is
+    // not a failure of the disk.
     boolean missing = reason.contains("No such file");
     boolean disk = !missing && status != null && status.getCode() == Status.Code.IOError;
     return disk

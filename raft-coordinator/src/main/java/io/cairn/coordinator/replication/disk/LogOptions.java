@@ -9,8 +9,8 @@ import org.rocksdb.WALRecoveryMode;
 /**
  * Sets the RocksDB options for the Raft log. By default, RocksDB silently drops everything after a
  * corrupt record in its write-ahead log, which would lose committed entries. With these options,
- * RocksDB fails to open instead. An incomplete last record, which a kill can leave, is still
- * tolerated.
+ * RocksDB fails to open instead. An incomplete last record is still tolerated, because that is
+ * normal after the process has been killed.
  */
 public final class LogOptions {
   private static boolean installed;
@@ -25,7 +25,9 @@ public final class LogOptions {
     if (installed) {
       return;
     }
-    RocksLibrary.load(); // Otherwise jraft unpacks its own copy, which a kill leaves behind.
+    // Load RocksDB's native library first. Otherwise jraft unpacks its own temporary copy, which
+    // stays on disk if the process is killed.
+    RocksLibrary.load();
     DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
     options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
     StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);

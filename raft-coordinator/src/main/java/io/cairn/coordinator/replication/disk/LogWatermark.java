@@ -10,24 +10,26 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the last index of the Raft log in a small separate file. A log that has lost its last
- * entries looks like a valid shorter log, so only an outside record can reveal the loss. This has
- * nothing to do with event-time watermarks.
+ * Records the last index of the Raft log in a small separate file. The recorded value is called the
+ * <em>mark</em>, and has nothing to do with event-time watermarks. A log that has lost its last
+ * entries looks like a valid shorter log, so only a value that is stored outside the log can reveal
+ * the loss.
  *
  * <p>The file has two slots in separate disk sectors. They are written alternately, so a torn write
  * leaves one of them intact. A slot holds {@code CRNMARK1}, a sequence number, the index and the
  * term (8 bytes each), and a CRC32C (4 bytes). The valid slot with the higher sequence number is
  * current.
  *
- * <p>The file is not synced after each append, because that would double the cost of appending and
- * the page cache survives a process crash. After a power loss, the mark may therefore lag behind
- * the log and protect less of it. The mark is never ahead of the log, because it is {@linkplain
- * #lower lowered} durably before the log is truncated.
+ * <p>The file is not synced after each append, because that would double the cost of appending. A
+ * process crash does no harm, since the page cache survives it. After a power loss, however, the
+ * mark may lag behind the log, and a loss of the entries beyond the mark would go unnoticed. The
+ * mark is never ahead of the log, because it is {@linkplain #lower lowered} durably before the log
+ * is truncated.
  *
  * <p>Only the thread that writes the log may use this class.
  */
 final class LogWatermark implements AutoCloseable {
-  /** The size of a slot, which is one disk sector and so is written atomically. */
+  /** The size of a slot, which is one disk sector. A slot is therefore written atomically. */
   static final int SLOT_BYTES = 512;
 
   private static final String MAGIC_TEXT = "CRNMARK1";
@@ -94,7 +96,9 @@ final class LogWatermark implements AutoCloseable {
     current = next;
   }
 
-  /** Durably records an earlier end, before the log is truncated. */
+  /**
+   * Durably moves the mark back to an earlier entry. Call this method before the log is truncated.
+   */
   void lower(long index, long term) throws IOException {
     record(index, term);
     file.getFD().sync();
@@ -122,7 +126,10 @@ final class LogWatermark implements AutoCloseable {
     return newest;
   }
 
-  /** Throws if both slots are in a newer format. A single such slot may simply be corrupt. */
+  /**
+   * Throws an exception if both slots are in the format of a newer release. If only one slot looks
+   * newer, that slot may simply be corrupt.
+   */
   private static void refuseNewer(Path path, RandomAccessFile file) throws IOException {
     byte[] second = new byte[MAGIC.length];
     if (file.length() == SLOTS * SLOT_BYTES) {

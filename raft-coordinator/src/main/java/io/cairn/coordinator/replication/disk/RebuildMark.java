@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A marker file that keeps a replica from voting, for others or for itself. It is created when a
- * replica starts with an empty directory, because that replica may have lost earlier votes and
- * acknowledged entries. It is removed when the replica bootstraps a new cluster or has caught up
- * with the leader.
+ * A marker file that keeps a replica from voting, for others or for itself. The marker is created
+ * when a replica starts with an empty directory. Such a replica may have lost its disk, and with it
+ * the votes that it cast and the entries that it acknowledged. The marker is removed when the
+ * replica bootstraps a new cluster or has caught up with the leader.
  *
  * <p>The marker is created before any other file of the replica, so a crash cannot leave those
  * files without it. This class is thread-safe.
@@ -17,7 +17,10 @@ public final class RebuildMark {
   private final Path file;
   private volatile boolean here;
 
-  /** Creates the mark of a replica. It must be {@linkplain #load loaded} before use. */
+  /**
+   * Creates the object that represents a replica's marker. It must be {@linkplain #load loaded}
+   * before use.
+   */
   public RebuildMark(ReplicaFiles files) {
     this.file = files.rebuildMark();
   }
@@ -27,7 +30,7 @@ public final class RebuildMark {
     here = Files.exists(file);
   }
 
-  /** Returns whether the marker exists, so that the replica must not vote. */
+  /** Returns whether the marker exists. If it does, the replica must not vote. */
   public boolean isHere() {
     return here;
   }

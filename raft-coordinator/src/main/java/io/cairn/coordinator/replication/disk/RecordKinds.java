@@ -9,14 +9,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Detects corrupt records that would send RocksDB's log reader into an endless loop. These are
- * records whose type says that the file was recycled. The Raft log never recycles files, but one
- * flipped bit can turn an ordinary type into such a type. RocksDB's own checksums detect all other
- * corruption.
+ * Detects corrupt records in RocksDB's files that would send RocksDB into an endless loop when it
+ * reads them. The loop is triggered by the <em>recyclable</em> record types, which RocksDB writes
+ * only when it is configured to reuse old files. The Raft log never uses that feature, but one
+ * flipped bit can turn an ordinary type into a recyclable one. RocksDB's own checksums detect all
+ * other corruption.
  *
- * <p>Write-ahead logs and manifests consist of blocks of records. Each record's header has a
- * checksum (4 bytes), a length (2 bytes, little-endian) and a type (1 byte). See RocksDB's {@code
- * db/log_format.h}.
+ * <p>RocksDB's write-ahead logs and manifests consist of blocks of records. Each record's header
+ * has a checksum (4 bytes), a length (2 bytes, little-endian) and a type (1 byte). See RocksDB's
+ * {@code db/log_format.h}.
  */
 final class RecordKinds {
   private static final int BLOCK = 32 * 1024;

@@ -4,7 +4,7 @@ import io.cairn.encoding.format.NewerFormatException;
 import java.io.IOException;
 
 /**
- * The reason why one of a replica's storages refused to open.
+ * The reason why a replica refused to open its stored log, vote or snapshot.
  *
  * @param what a one-line description for the user
  */
@@ -12,7 +12,7 @@ public record Refusal(Kind kind, String what) {
 
   /** The kind of problem, which determines the remedy. */
   public enum Kind {
-    /** Stored data is missing or corrupt. The replica must be rebuilt. */
+    /** Stored data is missing or corrupt. The replica must be rebuilt from the other replicas. */
     DAMAGED,
     /** The disk cannot be used at the moment. */
     DISK,

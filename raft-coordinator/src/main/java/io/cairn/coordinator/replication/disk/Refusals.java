@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the first {@link Refusal} of a replica's storages, because jraft reports only that the
- * node failed to start. This class is thread-safe.
+ * Remembers the first reason why a replica's log, vote or snapshot could not be opened. jraft
+ * itself reports only that the node failed to start. This class is thread-safe.
  */
 public final class Refusals {
   private @Nullable Refusal first;
@@ -18,7 +18,10 @@ public final class Refusals {
     return Optional.ofNullable(first);
   }
 
-  /** Records a refusal unless there already is one. Later ones are only its consequences. */
+  /**
+   * Records a refusal, unless one has already been recorded. Later refusals are only consequences
+   * of the first.
+   */
   public synchronized void add(Refusal refusal) {
     if (first == null) {
       first = refusal;

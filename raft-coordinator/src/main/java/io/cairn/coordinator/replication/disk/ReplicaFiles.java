@@ -6,9 +6,17 @@ import java.nio.file.Path;
 
 /**
  * Names the files in a replica's directory, and creates them for a new replica. They are created in
- * a fixed order: the {@linkplain RebuildMark rebuild mark} if needed, the {@linkplain VoteFile
- * vote}, the {@linkplain LogWatermark end of the log}, and then the log. So if the vote file or the
- * end-of-log file is missing although a later file exists, the missing file must have been deleted.
+ * a fixed order:
+ *
+ * <ol>
+ *   <li>the {@linkplain RebuildMark rebuild marker}, if the replica must not vote yet;
+ *   <li>the {@linkplain VoteFile vote file};
+ *   <li>the {@linkplain LogWatermark file that records the end of the log};
+ *   <li>the log itself.
+ * </ol>
+ *
+ * <p>So if the second or third file is missing although a later one exists, the missing file must
+ * have been deleted.
  *
  * @param directory the directory, which belongs to this replica alone
  */
@@ -40,10 +48,10 @@ public record ReplicaFiles(Path directory) {
 
   /**
    * Creates the first files of a new replica, or checks that an existing replica still has all its
-   * files. The holder of the directory's lock must call this before opening anything else.
+   * files. The holder of the directory's lock must call this method before opening anything else.
    *
-   * @param founds whether the replica bootstraps a new cluster. If not, it may be replacing a lost
-   *     replica, so it gets a rebuild mark.
+   * @param founds whether the replica bootstraps a new cluster. If not, a new replica may be
+   *     replacing one that lost its disk, so it gets the marker that forbids voting.
    * @throws DamageException if a required file is missing or the vote is corrupt
    * @throws IOException if the disk cannot be read or written
    */

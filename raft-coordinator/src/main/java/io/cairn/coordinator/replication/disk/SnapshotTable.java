@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Checks the framing of the file in which jraft lists a snapshot's files. The file holds a length
- * (4 bytes), the name of a protobuf message, another length (4 bytes) and the message. jraft trusts
- * these lengths, so one flipped bit could make it allocate two gigabytes. The message's content is
- * protected by separate checksums.
+ * Checks the framing of a snapshot's <em>table</em>, the file in which jraft lists the snapshot's
+ * other files. The table holds a length (4 bytes), the name of a protobuf message, another length
+ * (4 bytes) and the message. jraft trusts these lengths, so one flipped bit could make it allocate
+ * two gigabytes. The message's content is protected by separate checksums.
  */
 final class SnapshotTable {
   private static final byte[] NAME =
