@@ -4,9 +4,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
 /**
- * Configures Java's common thread pool, which the JDK's HTTP client and other asynchronous code
- * use. On a machine with one or two processors, the pool has only one thread by default. {@link
- * CompletableFuture} then bypasses the pool and starts a new thread for every step.
+ * Configures Java's common thread pool, which is used by the JDK's HTTP client and by other
+ * asynchronous code. On a machine with one or two processors, the pool has only one thread by
+ * default. With such a small pool, {@link CompletableFuture} does not use the pool at all and
+ * starts a new thread for every asynchronous step.
  */
 public final class CommonPool {
   private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";

@@ -14,10 +14,13 @@ public final class ExitCode {
   /** The process halted because an invariant was violated ({@code EX_SOFTWARE}). */
   public static final int INTERNAL_FAULT = 70;
 
-  /** A failpoint halted the process to simulate a kill. */
+  /**
+   * A failpoint halted the process to simulate a kill. A failpoint is a place in the code at which
+   * a test injects a fault.
+   */
   public static final int FAILPOINT = 71;
 
-  /** The process was fenced, because a newer incarnation of it has registered. */
+  /** The process was fenced, because a newer process has registered under the same id. */
   public static final int FENCED = 72;
 
   /** The process was configured to watch its parent process, and the parent has ended. */
@@ -26,7 +29,10 @@ public final class ExitCode {
   /** The disk of the Raft log has failed or is full. A restart works once the disk is fixed. */
   public static final int DISK_FAILED = 74;
 
-  /** A replica's stored data is missing or corrupt. The replica must be rebuilt, not restarted. */
+  /**
+   * A Raft replica's stored data is missing or corrupt. Restarting does not help. The replica must
+   * be rebuilt.
+   */
   public static final int DATA_DAMAGED = 75;
 
   /** The coordinator was removed from its cluster. Restarting it does not help. */

@@ -5,9 +5,9 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fault handler of real processes. It prints one line and the cause's stack trace, then halts
- * the JVM. Shutdown hooks do not run, because nothing more may be written after an invariant has
- * been violated.
+ * The fault handler that is used outside tests. It prints one line and the cause's stack trace,
+ * then halts the JVM. Shutdown hooks do not run, because the process must not write any more data
+ * after an invariant has been violated.
  */
 public final class HaltingFaultHandler implements FaultHandler {
   private final String node;

@@ -52,7 +52,10 @@ public record HostPort(String host, int port) {
     }
   }
 
-  /** Returns an exception whose message has any control characters of the input escaped. */
+  /**
+   * Returns an exception with the given message. Control characters are escaped, because the
+   * message quotes the input.
+   */
   private static IllegalArgumentException wrong(String message, @Nullable Exception cause) {
     return new IllegalArgumentException(VisibleText.of(message), cause);
   }

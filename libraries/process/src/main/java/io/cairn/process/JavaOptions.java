@@ -5,14 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The JVM options that every Cairn process needs. The script {@code bin/cairn} passes the same
- * options to the first process, and this class supplies them for child processes.
+ * The JVM options that every Cairn process needs. This class supplies them when one Cairn process
+ * starts another. When a user starts a process, the script {@code bin/cairn} supplies the same
+ * options.
  */
 public final class JavaOptions {
 
   /**
-   * The system property that names the class data sharing archive for this Java version and class
-   * path. {@code bin/cairn} sets it even if the archive does not exist yet.
+   * The system property that names the archive file for the JVM's class data sharing (CDS). An
+   * archive is specific to one Java version and class path. {@code bin/cairn} sets the property
+   * even if the archive does not exist yet.
    */
   public static final String CLASS_ARCHIVE = "cairn.classes";
 
@@ -27,7 +29,8 @@ public final class JavaOptions {
   /** Returns the options for a process with the same Java version and class path as this one. */
   public static List<String> ofEveryProcess() {
     List<String> options = new ArrayList<>();
-    // Some libraries contain classes from an older protobuf compiler. This flag lets them run.
+    // Some libraries contain classes that an older protobuf compiler generated. The protobuf
+    // runtime accepts them only with this flag.
     options.add("-Dcom.google.protobuf.use_unsafe_pre22_gencode=true");
     options.add("-Dsofa.middleware.log.disable=true");
     if (Runtime.version().feature() >= WARNS_OF_NATIVE_CODE) {
@@ -38,8 +41,8 @@ public final class JavaOptions {
     String archive = System.getProperty(CLASS_ARCHIVE, "");
     if (new File(archive).length() > 0) {
       options.add("-XX:SharedArchiveFile=" + archive);
-      // The JVM ignores an archive that does not match its version or class path, but prints a
-      // warning. Turn that warning off, because it would corrupt JSON output.
+      // If the archive was made for another Java version or class path, the JVM ignores it but
+      // prints a warning. Turn that warning off, because it would corrupt a command's JSON output.
       options.add("-Xlog:cds*=off");
     }
     String installation = System.getProperty(INSTALLATION, "");

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * halting process must not wait for a lock. This class is thread-safe.
  */
 public final class LastLine {
-  /** The node name for JSON output, or null while the output is plain text. */
+  /**
+   * The id of this process, which JSON output includes. It is null while the output is plain text.
+   */
   private static volatile @Nullable String jsonNode;
 
   private LastLine() {}

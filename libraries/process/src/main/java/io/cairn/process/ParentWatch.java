@@ -6,10 +6,10 @@ import java.io.InputStream;
 /**
  * Ends this process when its parent process ends, for whatever reason.
  *
- * <p>The parent keeps this process's standard input open. The kernel closes that pipe when the
- * parent dies, even after SIGKILL. The watch must be enabled with {@code
- * -Dcairn.parent-watch=stdin}, so that it does not affect a process started by hand or by an init
- * system.
+ * <p>This process's standard input is a pipe that the parent keeps open. The kernel closes the pipe
+ * when the parent dies, even after SIGKILL, and this class waits for that. It does so only if the
+ * process was started with {@code -Dcairn.parent-watch=stdin}. A process that was started by hand
+ * or by an init system is therefore not affected.
  */
 public final class ParentWatch {
   /** The system property that enables the watch. */

@@ -6,22 +6,29 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * An adaptive timeout that decides how long a process waits for a peer before it considers the peer
- * dead. Election timeouts and agent leases are based on it.
+ * dead. It is the basis of Raft's election timeout, and of the lease after which a silent worker
+ * process counts as lost.
  *
- * <p>Two things lengthen the timeout. The first is repeated message delay. The last minute is
- * divided into time slices, and the longest delay of each slice is recorded. The timeout is at
- * least three times the third-longest of these delays. A busy machine shows such delays before any
- * timeout fires. A single pause, such as a garbage collection or a VM migration, has no effect.
+ * <p>The timeout grows when messages are delayed repeatedly. The last minute is divided into time
+ * slices, and the longest delay in each slice is recorded. The timeout is at least three times the
+ * third-longest of these recorded delays. On a busy machine, such delays occur and lengthen the
+ * timeout before it ever expires. A single pause, such as a garbage collection or a VM migration,
+ * has no effect.
  *
- * <p>The second is a false alarm: the timeout doubles whenever a live leader is wrongly declared
- * dead. Each minute without a false alarm halves the timeout again. The timeout always stays
- * between a lower and an upper bound, so equal bounds make it fixed.
+ * <p>The timeout also doubles after each false alarm, in which a live peer was wrongly declared
+ * dead. Each minute without a false alarm undoes one doubling.
  *
- * <p>This class is thread-safe and does not read a clock itself. All times are nanoseconds of one
- * monotonic clock.
+ * <p>The timeout always stays between a lower and an upper bound. If the two bounds are equal, the
+ * timeout is fixed.
+ *
+ * <p>This class is thread-safe. It does not read a clock, so callers pass the current time. All
+ * times are nanoseconds of one monotonic clock.
  */
 public final class Patience {
-  /** The usual upper bound. However slow the cluster is, a dead machine must be replaced. */
+  /**
+   * The usual upper bound of the timeout. A bound is needed because a dead machine must be
+   * replaced, however slow the cluster is.
+   */
   public static final Duration LONGEST = Duration.ofSeconds(10);
 
   private static final int DELAY_FACTOR = 3;
@@ -52,9 +59,9 @@ public final class Patience {
   }
 
   /**
-   * Reports that this process started slower than it would on an idle machine, by the factor {@code
-   * times}. No message delays have been measured at that point, so the timeout is lengthened on the
-   * assumption that messages are slower by the same factor.
+   * Reports that this process took {@code times} times as long to start as it would on an idle
+   * machine. No message delays have been measured that early. This method therefore assumes that
+   * messages are slower by the same factor, and lengthens the timeout accordingly.
    */
   public synchronized void startedSlower(double times, long now) {
     for (double left = times; left >= 2; left /= 2) {
@@ -91,7 +98,10 @@ public final class Patience {
     return latest(now, 1);
   }
 
-  /** Returns the longest delay reached in at least {@code moments} slices of the last minute. */
+  /**
+   * Returns the n-th longest of the delays recorded for the slices of the last minute, where n is
+   * {@code moments}.
+   */
   private long latest(long now, int moments) {
     long slice = Math.floorDiv(now, SLICE_NANOS);
     long[] recent = new long[SLICES];

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Wraps periodic work so that an exception is logged and the next run still happens. A plain
  * scheduled executor would silently stop the schedule at the first exception.
  *
- * <p>Do not use this for work that the process cannot live without. Report such failures to a
+ * <p>Do not use this class for work whose failure must stop the process. Report such a failure to a
  * {@link FaultHandler} instead.
  */
 public final class Repeated implements Runnable {

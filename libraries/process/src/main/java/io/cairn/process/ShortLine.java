@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
  * Shortens an error message to one line of limited length. This class has no side effects.
  *
  * <p>Error messages usually name the operation first and the actual cause last, as in {@code cannot
- * write /a/long/path: No space left on device}. A line that is too long is therefore cut in the
- * middle, so that it keeps its ending. {@link Advice} at the end is kept intact too.
+ * write /a/long/path: No space left on device}. If a line is too long, text is therefore removed
+ * from its middle, so that it keeps its ending. Some messages end with {@link Advice}, which
+ * suggests a command to fix the problem. That advice is kept intact too.
  */
 public final class ShortLine {
   /**
@@ -19,15 +20,16 @@ public final class ShortLine {
   private static final int MAX_ENDING = 40;
 
   /**
-   * Matches a cause at the end of a line, either after a colon or in parentheses as in a {@link
-   * java.io.FileNotFoundException}.
+   * Matches a cause at the end of a line. The cause either follows a colon or is in parentheses.
+   * The message of a {@link java.io.FileNotFoundException} uses parentheses, for example.
    */
   private static final Pattern ENDING = Pattern.compile("(?:: [^:]+| \\([^()]+\\))$");
 
   private ShortLine() {}
 
   /**
-   * Returns the first non-blank line of a text, trimmed and followed by the text's advice, if any.
+   * Returns the first non-blank line of a text, trimmed. If the text ends with advice, that advice
+   * is appended to the line.
    */
   public static String first(String text) {
     return Advice.in(text)

@@ -3,8 +3,8 @@ package io.cairn.process;
 import java.lang.management.ManagementFactory;
 
 /**
- * Estimates how busy the machine is from how long this process took to start. {@link Patience} uses
- * the estimate until it has measured the delays of real messages.
+ * Estimates how busy the machine is, based on how long this process took to start. The adaptive
+ * timeout {@link Patience} uses this estimate until it has measured the delays of real messages.
  */
 public final class StartPace {
   /** The usual ratio of elapsed time to processor time during a start on an idle machine. */
@@ -18,7 +18,7 @@ public final class StartPace {
     if (self.totalCpuDuration().isEmpty()) {
       return 1;
     }
-    // Use the uptime, because the wall clock can jump.
+    // Use the JVM's uptime instead of its start time, because the wall clock can jump.
     long ran = ManagementFactory.getRuntimeMXBean().getUptime();
     return (double) ran / Math.max(1, self.totalCpuDuration().get().toMillis()) / IDLE_RATIO;
   }

@@ -19,14 +19,15 @@ import java.util.regex.Pattern;
  */
 public final class VisibleText {
   /**
-   * The zero-width joiner and non-joiner. Persian and Indic scripts need them between letters.
-   * Anywhere else they are escaped.
+   * The two <i>joiners</i>: the zero-width joiner and the zero-width non-joiner. Persian and Indic
+   * scripts need them between letters. Anywhere else they are escaped.
    */
   private static final String JOINERS = "\\x{200c}\\x{200d}";
 
   /**
-   * Matches letters that a joiner may connect. It includes surrogates, because a lookbehind in the
-   * JDK sees only the second half of a surrogate pair.
+   * Matches letters that a joiner may connect. The pattern also matches surrogates. For a letter
+   * that is encoded as a surrogate pair, a lookbehind in the JDK's regular expressions sees only
+   * the second surrogate.
    */
   private static final String JOINED = "[\\p{L}\\p{M}\\p{Cs}&&[^\\x00-\\x{5ff}]]";
 
@@ -34,7 +35,10 @@ public final class VisibleText {
   private static final String SEEN =
       "\\x{600}-\\x{605}\\x{6dd}\\x{70f}\\x{8e2}\\x{110bd}\\x{110cd}";
 
-  /** Letters and marks that are displayed as blanks, and Unicode noncharacters. */
+  /**
+   * Letters and combining marks that are displayed as blanks. The Unicode noncharacters are
+   * included too.
+   */
   private static final String BLANK =
       "\\x{34f}\\x{115f}\\x{1160}\\x{17b4}\\x{17b5}\\x{180b}-\\x{180f}\\x{3164}\\x{ffa0}"
           + "\\x{fdd0}-\\x{fdef}\\x{fffe}\\x{ffff}";
@@ -42,8 +46,8 @@ public final class VisibleText {
   private static final String VARIANTS = "\\x{fe00}-\\x{fe0f}\\x{e0100}-\\x{e01ef}";
 
   /**
-   * Matches the sixth and later combining marks on one letter. No script needs that many, and they
-   * would pile up over adjacent lines.
+   * Matches the sixth and later combining marks on one letter. No writing system needs that many,
+   * and a terminal would draw them over the adjacent lines.
    */
   private static final String PILED = "(?<=\\p{M}{5})\\p{M}";
 
@@ -87,7 +91,7 @@ public final class VisibleText {
 
   /**
    * Returns an equivalent JSON document in which all unsafe characters inside strings are written
-   * as JSON escapes. JSON itself requires that for only some of them.
+   * as JSON escapes. The JSON standard requires escapes for only some of these characters.
    */
   public static String json(String json) {
     return isPlain(json, "\r\n\t")
@@ -143,8 +147,8 @@ public final class VisibleText {
   }
 
   /**
-   * Returns whether the text has only printable ASCII and the allowed breaks. Most texts do, and
-   * this check is much cheaper than the regular expression.
+   * Returns whether the text consists only of printable ASCII and the characters in {@code breaks}.
+   * Most texts do, and this check is much cheaper than the regular expression.
    */
   private static boolean isPlain(String text, String breaks) {
     for (int i = 0; i < text.length(); i++) {

@@ -1,11 +1,11 @@
 /**
  * Code that every Cairn process needs: exit codes, the handling of violated invariants, and
- * watching the parent process. Subpackages cover configuration files, logging, security, failpoints
- * and the event history.
+ * watching the parent process. Subpackages cover configuration files, logging, security, fault
+ * injection for tests, and the log of a process's events.
  *
- * <p>This is not a place for miscellaneous utilities. It must not know about coordinators, agents,
- * jobs or their protocol. Begin reading at {@link io.cairn.process.config.ConfigFile} and {@link
- * io.cairn.process.FaultHandler}.
+ * <p>This package is not a place for miscellaneous utilities. It must not depend on coordinators,
+ * agents, jobs or the protocol between them. Begin reading at {@link
+ * io.cairn.process.config.ConfigFile} and {@link io.cairn.process.FaultHandler}.
  */
 @NullMarked
 package io.cairn.process;

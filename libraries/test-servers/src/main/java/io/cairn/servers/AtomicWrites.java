@@ -9,9 +9,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 
 /**
- * A servlet filter that makes conditional writes atomic in the S3 test server. Real S3 lets only
- * one of several concurrent conditional writes succeed. The test server checks the condition and
- * writes in separate steps, so this filter runs such requests one at a time.
+ * A servlet filter that makes conditional writes atomic in the S3 test server. A conditional write
+ * creates an object only if its name is free. In real S3, only one of several concurrent
+ * conditional writes to the same name succeeds. The test server first checks the name and then
+ * writes in a separate step, so several could succeed. This filter therefore runs such requests one
+ * at a time.
  */
 public final class AtomicWrites implements Filter {
   private final Object one = new Object();

@@ -19,7 +19,10 @@ import java.util.Map;
  * and restart it with the same data. This class is not thread-safe.
  */
 public final class KafkaServer implements Closeable {
-  /** The password of the user {@code cairn} at {@link #securedAddress}, and of {@link #keys}. */
+  /**
+   * The password with which the user {@code cairn} logs in at {@link #securedAddress}. It is also
+   * the password of the key store that {@link #keys} returns.
+   */
   public static final String PASSWORD = "for-tests";
 
   private static final int HEAP_MIB = 400;
@@ -60,7 +63,8 @@ public final class KafkaServer implements Closeable {
   }
 
   /**
-   * Starts another broker in the same cluster. This broker remains the only controller.
+   * Starts another broker in the same cluster. The new broker is not a controller, so the first
+   * broker remains the only one.
    *
    * @param directory an existing directory for the new broker's data and log
    * @param nodeId the new broker's id, which must be 2 or more

@@ -10,9 +10,11 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 
 /**
- * The main class of the process that {@link KafkaServer} starts. It runs a Kafka broker, and on
- * node 1 also the controller. The arguments are the data directory, three ports, the key store, and
- * any further settings as {@code name=value}.
+ * The main class of the process that {@link KafkaServer} starts. It runs a Kafka broker. If the
+ * broker's node id is 1, it also runs the cluster's controller.
+ *
+ * <p>The arguments are the data directory, the plain-text port, the controller's port, the TLS port
+ * and the key store. Any further arguments are Kafka settings in the form {@code name=value}.
  */
 final class KafkaServerMain {
   private static final String CLUSTER = "cairnTestsCairnTests00";

@@ -28,7 +28,10 @@ final class MemoryBucket {
     return List.copyOf(objects.keySet());
   }
 
-  /** Stores an object. Returns false instead if {@code onlyIfFree} is set and the key exists. */
+  /**
+   * Stores an object. If {@code onlyIfFree} is set and the key already exists, it stores nothing
+   * and returns false.
+   */
   synchronized boolean put(String key, byte[] content, boolean onlyIfFree) {
     if (onlyIfFree && objects.containsKey(key)) {
       return false;

@@ -40,8 +40,8 @@ public final class MemoryS3 implements Closeable {
   private static final Pattern RANGE = Pattern.compile("bytes=(\\d+)-(\\d*)");
 
   static {
-    // Without this, each response with a body waits 40 ms for a delayed TCP ACK. The JDK reads the
-    // property only once.
+    // Without this property, each response with a body waits 40 ms for a delayed TCP ACK. It must
+    // be set before the first server starts, because the JDK reads it only once.
     System.setProperty("sun.net.httpserver.nodelay", "true");
   }
 
@@ -279,8 +279,8 @@ public final class MemoryS3 implements Closeable {
   }
 
   /**
-   * Returns the request body. Without HTTPS, clients send it in signed chunks, each preceded by its
-   * length in hexadecimal, and this method decodes them.
+   * Returns the request body. Without HTTPS, S3 clients send the body in signed chunks, and each
+   * chunk is preceded by its length in hexadecimal. This method joins the contents of those chunks.
    */
   private static byte[] body(HttpExchange exchange) throws IOException {
     byte[] raw = exchange.getRequestBody().readAllBytes();

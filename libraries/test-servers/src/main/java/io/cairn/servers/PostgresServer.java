@@ -88,7 +88,7 @@ public final class PostgresServer implements Closeable {
             "-c",
             "listen_addresses=127.0.0.1",
             "-c",
-            "wal_level=logical"); // CDC connectors need this.
+            "wal_level=logical"); // Connectors for change data capture need this.
     launch.endingWithParent(Signal.QUIT).errorsAsOutput().readyWhen(line -> line.contains(READY));
     return ServerProcess.start(asUser(launch), "postgres", parent);
   }

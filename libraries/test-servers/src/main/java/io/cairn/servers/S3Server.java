@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Runs an S3 server with one bucket for tests. Clients connect to a loopback port on which this
- * class acts as a proxy, so a test can cut their connections. The server runs in its own network
- * namespace, so this class works only on Linux.
+ * Runs an S3 server with one bucket for tests. Clients reach the server through a proxy, which this
+ * class runs on a loopback port. The proxy lets a test cut the clients' connections. The server
+ * runs in its own network namespace, so this class works only on Linux.
  *
  * <p>This class is thread-safe. Closing it stops the server and discards its data.
  */
@@ -51,8 +51,9 @@ public final class S3Server implements Closeable {
   /**
    * Starts the server and waits until it is ready.
    *
-   * @param directory an existing directory for the log and the Unix socket. Its path should be
-   *     short.
+   * @param directory an existing directory for the log and for the Unix socket through which the
+   *     proxy reaches the server. The directory's path should be short, because the length of a
+   *     socket's path is limited.
    */
   public static S3Server start(Path directory) throws IOException {
     Path socket = directory.resolve("s3.socket");

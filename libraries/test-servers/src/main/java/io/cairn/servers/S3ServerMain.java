@@ -12,9 +12,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /**
- * The main class of the process that {@link S3Server} starts. It runs Adobe's S3Mock, which listens
- * on all addresses and is therefore confined to a network namespace with only a loopback device.
- * Connections from outside arrive through a Unix socket, whose path is the only argument.
+ * The main class of the process that {@link S3Server} starts. It runs Adobe's S3Mock. Because
+ * S3Mock listens on all addresses, the process is confined to a network namespace that has only a
+ * loopback device. Connections from outside the namespace arrive through a Unix socket, whose path
+ * is the only argument.
  */
 final class S3ServerMain {
   /** S3Mock's default HTTP port. */

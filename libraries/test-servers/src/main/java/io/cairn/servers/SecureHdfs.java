@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs an HDFS cluster that requires Kerberos, and its KDC, for tests. Each runs in its own process
- * on the loopback address. This class is not thread-safe.
+ * Runs an HDFS cluster with Kerberos authentication for tests, together with a Kerberos key
+ * distribution center (KDC). HDFS and the KDC each run in their own process and listen on the
+ * loopback address. This class is not thread-safe.
  */
 public final class SecureHdfs implements Closeable {
   /** The principal of clients. */

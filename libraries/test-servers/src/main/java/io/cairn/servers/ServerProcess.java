@@ -13,14 +13,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Starts and stops the processes of test servers. It holds their common time limits and builds the
- * class path for the servers that are written in Java.
+ * Starts and stops the processes of test servers. This class holds their common time limits. For
+ * servers that are written in Java, it also builds the class path.
  */
 final class ServerProcess {
-  /** The time limit for a start, which takes seconds normally but far longer on a busy machine. */
+  /**
+   * The time limit for starting a server. A start normally takes seconds, but it takes far longer
+   * on a busy machine.
+   */
   static final Duration START_BOUND = Duration.ofMinutes(8);
 
-  /** A server that has not ended after this time is killed. */
+  /** How long to wait for a server to end after it has been asked to stop. It is then killed. */
   static final Duration STOP_BOUND = Duration.ofSeconds(10);
 
   private static final String READY = "ready ";
@@ -45,7 +48,10 @@ final class ServerProcess {
     return server;
   }
 
-  /** Ends a server that was launched with {@link Launch#endingWithParent}. */
+  /**
+   * Ends a server that was launched with {@link Launch#endingWithParent}. Closing its standard
+   * input has the same effect as the end of this process.
+   */
   static void end(ChildProcess server) {
     server.closeInput();
     if (!server.awaitEnd(START_BOUND)) {
@@ -65,7 +71,10 @@ final class ServerProcess {
     }
   }
 
-  /** Announces that the server is ready, with details for its parent. Main classes call this. */
+  /**
+   * Announces that the server is ready. A server's main class calls this in the server's own
+   * process. The argument holds details for the parent process, such as the server's address.
+   */
   static void ready(String what) {
     System.out.println(READY + what);
   }

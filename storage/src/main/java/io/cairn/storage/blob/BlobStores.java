@@ -35,8 +35,9 @@ public final class BlobStores {
 
   /**
    * The setting that names the directory in which uploads are buffered. Without this setting,
-   * uploads are buffered in the temporary directory, which some machines clean while processes are
-   * running. Cairn reads this setting itself and does not pass it to Hadoop.
+   * uploads are buffered in the system's temporary directory. That is risky, because some machines
+   * delete files from there while processes are still using them. Cairn reads this setting itself
+   * and does not pass it to Hadoop.
    */
   static final String SCRATCH_DIR = "cairn.scratch.dir";
 
@@ -51,9 +52,9 @@ public final class BlobStores {
   private BlobStores() {}
 
   /**
-   * Works like {@link #settings(Map, UnaryOperator, UnaryOperator, Path)}, but uses {@code text}
-   * for all keys, including those that name files. This overload exists for code compiled against
-   * release 0.2.0.
+   * Works like {@link #settings(Map, UnaryOperator, UnaryOperator, Path)}, but looks up all
+   * configuration keys with {@code text}, including those whose values are file names. This
+   * overload exists for code compiled against release 0.2.0.
    */
   public static Map<String, String> settings(
       Map<String, String> hadoop, UnaryOperator<String> text, Path dataDir) {
@@ -65,7 +66,7 @@ public final class BlobStores {
    *
    * @param hadoop the properties in the configuration section {@code hadoop}
    * @param text returns the value of a configuration key, or an empty string if the key is missing
-   * @param path works like {@code text}, for keys that name a file or directory
+   * @param path works like {@code text}, but is used for keys whose value is a file or directory
    * @param dataDir the data directory of the process, in which uploads are buffered
    */
   public static Map<String, String> settings(
@@ -126,8 +127,8 @@ public final class BlobStores {
   }
 
   /**
-   * Deletes the upload buffers that a killed process has left in the data directory. The process
-   * that now owns the directory calls this before it opens a store.
+   * Deletes the files of buffered uploads that a killed process has left in the data directory. The
+   * process that now owns the directory calls this before it opens a store.
    */
   public static void clearUploads(Path dataDir) throws IOException {
     try (DirectoryStream<Path> left = Files.newDirectoryStream(dataDir.resolve(UPLOADS))) {
@@ -141,15 +142,15 @@ public final class BlobStores {
 
   /**
    * Returns the problem with this process's Kerberos login, or an empty string if there is none. A
-   * failed renewal is reported at once, while the old ticket is still valid.
+   * failed renewal is reported at once, even if the old ticket is still valid.
    */
   public static String loginTrouble() {
     return KerberosLogin.trouble();
   }
 
   /**
-   * Opens a store. A {@code file://} store uses the JDK and real fsyncs. Every other scheme uses
-   * Hadoop. The root directory does not have to exist.
+   * Opens a store. A {@code file://} store uses the JDK's file API and syncs its files to disk.
+   * Every other scheme uses Hadoop. The root directory does not have to exist.
    *
    * @param root an absolute URI, such as {@code hdfs://namenode:8020/cairn} or {@code
    *     file:///tmp/x}

@@ -23,10 +23,11 @@ import org.apache.hadoop.fs.s3a.RemoteFileChangedException;
  * An output stream that creates an S3 object only if no object of that name exists. Only one thread
  * at a time may use it.
  *
- * <p>If the response to a successful write is lost, the S3 client retries. The store then answers
- * that the name is taken or that the upload does not exist. This class therefore reads the object
- * back after every rejection. If the object has the content that was written, the write counts as
- * successful, no matter which writer stored it.
+ * <p>If the response to a successful write is lost, the S3 client retries the write. The store
+ * rejects that retry, saying either that the name is taken or that the multipart upload no longer
+ * exists. A rejection therefore does not prove that the write failed, so this class reads the
+ * object back after every rejection. If the object has the content that was written, the write
+ * counts as successful, no matter which writer stored the object.
  */
 final class ConditionalObject extends OutputStream implements Abortable, StreamCapabilities {
 
@@ -95,7 +96,8 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
   /**
    * Stores the object atomically.
    *
-   * @throws FileAlreadyExistsException if an object with different content has the name
+   * @throws FileAlreadyExistsException if an object with the same name but different content
+   *     already exists
    * @throws NotStoredException if the store rejected the write although the name is free
    */
   @Override

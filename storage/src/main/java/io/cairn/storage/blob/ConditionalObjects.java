@@ -11,13 +11,17 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
 /**
- * Creates and publishes files in an S3-compatible object store. Such stores cannot rename, so this
- * class uses conditional writes ({@code If-None-Match}), which succeed only if the name is free. An
- * object appears atomically when its stream is closed. A writer that dies leaves an invisible
- * multipart upload, which a lifecycle rule of the bucket should remove.
+ * Creates and publishes files in an S3-compatible object store. To <i>publish</i> a file is to give
+ * it its final name atomically, unless that name is already taken.
  *
- * <p>Publishing copies the object through this process, so it costs as much as a second upload. A
- * server-side copy would be cheaper, but few stores support conditional copies.
+ * <p>Object stores cannot rename, so this class uses conditional writes ({@code If-None-Match}),
+ * which succeed only if the name is free. An object appears atomically when its stream is closed. A
+ * writer that dies leaves an invisible multipart upload behind. The bucket should have a lifecycle
+ * rule that removes such uploads.
+ *
+ * <p>To publish an object, this process downloads it and writes it again under the new name.
+ * Publishing therefore costs as much as a second upload. A server-side copy would be cheaper, but
+ * few stores support conditional copies.
  */
 final class ConditionalObjects implements FileWriting {
 
@@ -31,7 +35,9 @@ final class ConditionalObjects implements FileWriting {
 
   private final FileSystem fileSystem;
 
-  /** Whether a test write has shown that the store enforces the condition. */
+  /**
+   * Whether a test has shown that the store rejects a conditional write to a name that is taken.
+   */
   private volatile boolean proved;
 
   ConditionalObjects(FileSystem fileSystem) {
@@ -56,8 +62,8 @@ final class ConditionalObjects implements FileWriting {
       proved = true;
     }
     for (int attempt = 1; !copied(status, target, attempt == ATTEMPTS); attempt++) {}
-    // A crash before this line leaves both objects. A repeated call then reports that the target
-    // exists.
+    // A crash before this line leaves both the source and the target. A repeated call then reports
+    // that the target exists.
     fileSystem.delete(source, false);
   }
 
@@ -95,8 +101,9 @@ final class ConditionalObjects implements FileWriting {
   }
 
   /**
-   * Checks that the store enforces conditional writes. If it ignored the condition, two clusters
-   * could claim the same root.
+   * Checks that the store enforces conditional writes. A cluster claims its directory in the store
+   * by publishing a file there. If the store ignored the condition, two clusters could therefore
+   * claim the same directory.
    */
   private void prove(Path probe) throws IOException {
     write(probe, 1);

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs a failure to clean up a file. There is no caller to which such a failure could be thrown, so
- * the file is left behind as an orphan.
+ * Logs a failure to delete a file that is no longer needed. The failure is only logged, because
+ * there is no caller to which it could be thrown. The file is left behind as an orphan.
  */
 final class FailedCleanups {
 

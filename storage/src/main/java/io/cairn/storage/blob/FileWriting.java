@@ -18,6 +18,9 @@ interface FileWriting {
    */
   FSDataOutputStream create(Path file) throws IOException;
 
-  /** Works like {@link BlobStore#publish}, but throws Hadoop's exception types. */
+  /**
+   * Gives a file its final name, unless that name is taken. This works like {@link
+   * BlobStore#publish}, but throws Hadoop's exception types.
+   */
   void publish(Path source, Path target) throws IOException;
 }

@@ -21,11 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists a Hadoop directory to which other programs are writing. This class is thread-safe.
+ * Lists a Hadoop directory whose files are <i>foreign</i>, which means that programs other than
+ * Cairn write them. This class is thread-safe.
  *
- * <p>For a file that is still open, HDFS lists only the length of its complete blocks. This class
- * requests a listing with block locations, which shows which files are open. It then asks for the
- * current length of only those files.
+ * <p>If a file is still open for writing, the length in an HDFS listing counts only its complete
+ * HDFS blocks. This class therefore requests a listing with block locations, which shows which
+ * files are open. It then asks separately for the current length of each open file.
  */
 final class ForeignListing {
   private static final Logger log = LoggerFactory.getLogger(ForeignListing.class);
@@ -43,7 +44,8 @@ final class ForeignListing {
       entries = entries(files, directory, prefix);
     } catch (FileNotFoundException e) {
       if (files.getScheme().equals("s3a")) {
-        return List.of(); // In an object store, an empty directory does not exist.
+        // An object store does not distinguish a missing directory from an empty one.
+        return List.of();
       }
       throw (IOException) new NoSuchFileException(directory.toString()).initCause(e);
     }

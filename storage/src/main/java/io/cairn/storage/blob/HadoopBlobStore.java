@@ -28,9 +28,11 @@ import org.apache.hadoop.util.functional.FutureIO;
 /**
  * A blob store on any Hadoop file system, such as HDFS or S3. This class is thread-safe.
  *
- * <p>{@link #DEFAULT_SETTINGS} shortens the client's timeouts. With Hadoop's defaults, the client
- * stalls for a minute when a DataNode dies and forever when a NameNode hangs. When a NameNode dies,
- * all files that are being written fail, and their writers start again under new paths.
+ * <p>{@link #DEFAULT_SETTINGS} shortens the timeouts of Hadoop's client. With Hadoop's defaults,
+ * the client stalls for a minute when a DataNode dies, and it stalls forever when a NameNode hangs.
+ *
+ * <p>When a NameNode dies, all writes in progress fail. The callers then have to write those files
+ * again under new paths.
  */
 final class HadoopBlobStore implements BlobStore {
 
@@ -44,9 +46,9 @@ final class HadoopBlobStore implements BlobStore {
   private static final int MAX_PACKETS = 32;
 
   /**
-   * The number of bytes per HDFS checksum. With the default of 512, checksums take half the
-   * processor time of a transfer. The drawback is that every read starts at a multiple of this
-   * size.
+   * The number of bytes that each HDFS checksum covers. With Hadoop's default of 512, checksums
+   * take half the processor time of a transfer. The drawback of this larger size is that a read may
+   * transfer more than it needs, because HDFS has to start it at a multiple of the size.
    */
   private static final int CHECKSUM_BYTES = 16 << 10;
 
@@ -54,7 +56,7 @@ final class HadoopBlobStore implements BlobStore {
 
   /**
    * The client's timeouts and limits. The write timeout must stay far above the socket timeout. If
-   * both are 4 s, the loss of one DataNode fails the whole stream, although the stream could
+   * both were 4 s, the loss of one DataNode would fail the whole write, although the write could
    * continue with the other DataNodes.
    */
   static final Map<String, String> DEFAULT_SETTINGS =
@@ -70,8 +72,9 @@ final class HadoopBlobStore implements BlobStore {
           Map.entry("dfs.client-write-packet-size", Integer.toString(PACKET_BYTES)),
           Map.entry("dfs.client.write.max-packets-in-flight", Integer.toString(MAX_PACKETS)),
           Map.entry("dfs.client.block.write.replace-datanode-on-failure.best-effort", "true"),
-          // S3: buffer uploads on disk instead of in memory, and skip the requests for Hadoop's
-          // empty-directory markers.
+          // The remaining settings are for S3. They buffer uploads on disk instead of in memory.
+          // They also skip the requests for the marker objects with which Hadoop represents empty
+          // directories.
           Map.entry("fs.s3a.fast.upload.buffer", "disk"),
           Map.entry("fs.s3a.multipart.size", "32M"),
           Map.entry("fs.s3a.performance.flags", "create,delete,mkdir"),
@@ -79,7 +82,7 @@ final class HadoopBlobStore implements BlobStore {
           Map.entry("fs.s3a.connection.timeout", "15s"),
           Map.entry("fs.s3a.connection.establish.timeout", "15s"),
           Map.entry("fs.s3a.connection.maximum", "64"),
-          // S3Clients explains how long these settings keep retrying.
+          // The following settings control retries. S3Clients explains how long the retries last.
           Map.entry("fs.s3a.s3.client.factory.impl", "io.cairn.storage.blob.S3Clients"),
           Map.entry("fs.s3a.attempts.maximum", "8"),
           Map.entry("fs.s3a.retry.limit", "4"),
@@ -91,8 +94,8 @@ final class HadoopBlobStore implements BlobStore {
 
   /**
    * A second client of the same file system, which does not verify HDFS checksums when reading. It
-   * is used for files that carry their own checksums. HDFS checksums are still written, because
-   * DataNodes use them to detect and repair corrupt blocks.
+   * is used to read files that contain their own checksums. HDFS checksums are still written for
+   * those files, because DataNodes use them to detect and repair corrupt blocks.
    */
   private final FileSystem unverified;
 
@@ -113,9 +116,9 @@ final class HadoopBlobStore implements BlobStore {
   }
 
   /**
-   * Opens the store. During this call, the thread's context class loader is set to Cairn's own. The
-   * caller may be a task's thread, which normally has the job's class loader, and that loader
-   * cannot see Hadoop.
+   * Opens the store. During this call, the thread's context class loader is set to Cairn's class
+   * loader. This is needed because the caller may be a task's thread. Such a thread normally has
+   * the job's class loader, which cannot see Hadoop.
    */
   static HadoopBlobStore open(URI root, Map<String, String> settings) throws IOException {
     ClassLoader callers = Thread.currentThread().getContextClassLoader();
@@ -124,7 +127,8 @@ final class HadoopBlobStore implements BlobStore {
       Configuration configuration = HadoopSettings.of(settings, DEFAULT_SETTINGS);
       if (configuration.getLongBytes("dfs.blocksize", CHECKSUM_BYTES) % CHECKSUM_BYTES == 0
           && !settings.containsKey(CHECKSUM_KEY)) {
-        // HDFS requires the block size to be a multiple of this size.
+        // The check above is needed because HDFS requires its block size to be a multiple of the
+        // bytes per checksum.
         configuration.setInt(CHECKSUM_KEY, CHECKSUM_BYTES);
       }
       configuration.set(CommonConfigurationKeysPublic.FS_DEFAULT_NAME_KEY, root.toString());
@@ -134,7 +138,8 @@ final class HadoopBlobStore implements BlobStore {
       if (!root.getScheme().equals("s3a")) {
         KerberosLogin.ensure(configuration);
       }
-      // Bypass Hadoop's cache, so that closing this store does not close another store's client.
+      // Bypass Hadoop's cache of clients, so that closing this store does not close a client that
+      // another store also uses.
       FileSystem fileSystem = FileSystem.newInstance(root, configuration);
       FileSystem unverified = FileSystem.newInstance(root, configuration);
       unverified.setVerifyChecksum(false);
@@ -212,7 +217,9 @@ final class HadoopBlobStore implements BlobStore {
     }
   }
 
-  /** Opens an object for random access, so that the client requests only the bytes being read. */
+  /**
+   * Opens an S3 object for random access, so that the client requests only the bytes being read.
+   */
   private static BlobInput openObject(FileSystem reader, Path file) throws IOException {
     FileStatus status = reader.getFileStatus(file);
     FutureDataInputStreamBuilder builder = reader.openFile(file);
@@ -325,8 +332,9 @@ final class HadoopBlobStore implements BlobStore {
       implements BlobInput {
 
     /**
-     * Reads the bytes, then releases the connection that an object store's client would keep. A
-     * restore has hundreds of files open, but the client has only a few dozen connections.
+     * Reads the bytes and then releases the connection. An object store's client would otherwise
+     * keep the connection until the file is closed. A restore has hundreds of files open, but the
+     * client has only a few dozen connections.
      */
     @Override
     public void readFully(long position, byte[] bytes, int offset, int length) throws IOException {

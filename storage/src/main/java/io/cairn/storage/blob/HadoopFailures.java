@@ -29,7 +29,10 @@ final class HadoopFailures {
     return failure.getClass().getName().equals(type);
   }
 
-  /** Returns the matching exception of {@link BlobStore}, or the original if none matches. */
+  /**
+   * Returns the exception that {@link BlobStore} documents for this failure, or the original
+   * exception if there is none.
+   */
   static IOException translated(IOException failure, String from, String to) {
     IOException cause = failure;
     if (failure instanceof RemoteException remote) {
@@ -55,9 +58,9 @@ final class HadoopFailures {
   }
 
   /**
-   * Returns whether HDFS reports the file as still being created. HDFS keeps reporting this for a
-   * minute after the writer was killed or the create call timed out. Such a file exists and can be
-   * deleted like any other leftover file.
+   * Returns whether HDFS reports that the file is still being created. If the file's writer was
+   * killed or its call to create the file timed out, HDFS keeps reporting this for a minute. Such a
+   * file exists and can be deleted like any other leftover file.
    */
   private static boolean isBeingWritten(IOException failure) {
     return failure instanceof AlreadyBeingCreatedException

@@ -41,8 +41,8 @@ final class HadoopOutput extends BlobOutput {
     if (!closed) {
       closed = true;
       try {
-        // HDFS needs no hsync, because SYNC_BLOCK syncs every block. An S3 object is durable once
-        // it is closed.
+        // Neither HDFS nor S3 needs an hsync. HDFS files are created with the flag SYNC_BLOCK,
+        // which syncs every block. An S3 object is durable once it is closed.
         if (!(out instanceof HdfsDataOutputStream) && out.hasCapability(StreamCapabilities.HSYNC)) {
           out.hsync();
         }
@@ -59,8 +59,9 @@ final class HadoopOutput extends BlobOutput {
   }
 
   /**
-   * Closes the stream after a failure. Try-with-resources would not work here, because a broken
-   * stream throws the same exception object again, and an exception cannot suppress itself.
+   * Closes the stream after a failure. Try-with-resources would not work here. Closing a broken
+   * stream throws the same exception object as the original failure, and an exception cannot be
+   * added to itself as a suppressed exception.
    */
   private void closeAfter(IOException failure) {
     try {
@@ -79,11 +80,12 @@ final class HadoopOutput extends BlobOutput {
     }
     closed = true;
     if (out.hasCapability(StreamCapabilities.ABORTABLE_STREAM)) {
-      out.abort(); // Closing the stream would store the incomplete object.
+      out.abort(); // Abort instead of closing, because closing would store the incomplete object.
       return;
     }
     try {
-      // Delete the file first, so that closing does not wait for its blocks to be completed.
+      // Delete the file first, so that closing the stream does not wait for HDFS to complete the
+      // file's blocks.
       fileSystem.delete(file, false);
     } catch (IOException e) {
       FailedCleanups.log("remove", file.toString(), e);

@@ -10,9 +10,15 @@ import org.apache.hadoop.conf.Configuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the Hadoop configuration of a store. From highest to lowest priority, the sources are
- * Cairn's configuration, the files in the Hadoop configuration directory, Cairn's defaults and
- * Hadoop's defaults.
+ * Builds the Hadoop configuration of a blob store. It combines these sources, from highest to
+ * lowest priority:
+ *
+ * <ol>
+ *   <li>the Hadoop properties in Cairn's configuration
+ *   <li>the files in the Hadoop configuration directory
+ *   <li>Cairn's defaults
+ *   <li>Hadoop's defaults
+ * </ol>
  */
 final class HadoopSettings {
 

@@ -18,12 +18,12 @@ import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 
 /**
- * The Kerberos identity of a process. It can obtain a ticket without changing Hadoop's login. This
- * class is thread-safe.
+ * The Kerberos identity of a process. This class can obtain a ticket for the identity without
+ * affecting the login that Hadoop currently uses. It is thread-safe.
  *
- * @param principal the principal, or empty to use the one in the ticket cache
- * @param keytab the keytab file, or empty to use the ticket cache, which a tool such as {@code
- *     kinit} must fill
+ * @param principal the principal, or empty to use the principal in the ticket cache
+ * @param keytab the keytab file, or empty to use the ticket cache instead. In that case, a tool
+ *     such as {@code kinit} must fill the cache.
  */
 record KerberosIdentity(String principal, String keytab) {
 
@@ -44,7 +44,10 @@ record KerberosIdentity(String principal, String keytab) {
     }
   }
 
-  /** Creates the identity from the two settings, which must both be set or both be empty. */
+  /**
+   * Creates the identity from the configured principal and keytab. Either both must be set or both
+   * must be empty.
+   */
   static KerberosIdentity of(String principal, String keytab) throws IOException {
     if (principal.isEmpty() != keytab.isEmpty()) {
       throw new IOException(
@@ -110,7 +113,10 @@ record KerberosIdentity(String principal, String keytab) {
     };
   }
 
-  /** Explains a failed login. Java gives the same error for a missing keytab and a missing key. */
+  /**
+   * Explains a failed login. This method inspects the keytab itself, because Java reports the same
+   * error whether the keytab is missing or only lacks the principal's key.
+   */
   private String why(LoginException failure) {
     if (keytab.isEmpty()) {
       return "there is no ticket; run kinit, or set kerberosPrincipal and kerberosKeytab";

@@ -13,15 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the process in to Hadoop with Kerberos and keeps the login renewed. A process has only one
- * login. After a second login, the Hadoop clients that use the first login would fail permanently
- * once their ticket expired. This class is thread-safe.
+ * Logs the process in to Hadoop with Kerberos and keeps the login renewed. This class is
+ * thread-safe.
+ *
+ * <p>A process logs in only once. A second login would replace the first, which would then no
+ * longer be renewed. The Hadoop clients that use the first login would fail permanently once their
+ * ticket expired.
  *
  * <p>A background thread renews the login after four fifths of the ticket's lifetime, and retries
  * until it succeeds. Hadoop's own renewal is not good enough. It runs only after the ticket has
- * expired, on the thread of the next caller. It also drops the old ticket before it has a new one,
- * and does not retry. This class therefore first checks through {@link KerberosIdentity} that a
- * ticket is available, and only then lets Hadoop log in.
+ * expired, on whichever thread calls Hadoop next. It also drops the old ticket before it has a new
+ * one, and does not retry. This class therefore first checks through {@link KerberosIdentity} that
+ * a new ticket is available, and only then lets Hadoop log in.
  */
 final class KerberosLogin {
 
@@ -30,8 +33,8 @@ final class KerberosLogin {
   private static final String AUTHENTICATION = "hadoop.security.authentication";
 
   /**
-   * How long opening a store waits for the first login. Java waits 90 s for a KDC that does not
-   * answer, which would delay the start of the process too much.
+   * How long {@link #ensure} waits for the first login when a blob store is opened. Java itself
+   * waits 90 s for a KDC that does not answer, which would delay the start of the process too much.
    */
   private static final long FIRST_SECONDS = 10;
 
@@ -141,7 +144,8 @@ final class KerberosLogin {
       trouble = "";
       return ticket.renewal().isBefore(soon) ? soon : ticket.renewal();
     } catch (IOException | RuntimeException e) {
-      // Java throws either kind of exception for a bad principal or a bad krb5.conf.
+      // For a bad principal or a bad krb5.conf, Java may throw either an IOException or a
+      // RuntimeException.
       String why = e instanceof IOException ? String.valueOf(e.getMessage()) : who + ": " + e;
       if (!why.equals(trouble)) {
         LOG.warn("{}; the login is retried every {} s", why, RETRY.toSeconds());

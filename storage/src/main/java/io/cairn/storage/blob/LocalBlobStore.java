@@ -25,10 +25,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A blob store in a local directory. This class is thread-safe.
  *
- * <p>It does not use Hadoop's local file system, which adds {@code .crc} files, does not sync
- * directories and overwrites the target of a rename. This class syncs each file and then its
- * directory. To publish a file, it creates a hard link and removes the old name. The kernel rejects
- * the link if the new name exists.
+ * <p>It does not use Hadoop's local file system, because that adds {@code .crc} files, does not
+ * sync directories and overwrites the target of a rename. This class syncs each file and then its
+ * directory.
+ *
+ * <p>To <i>publish</i> a file is to give it its final name, unless that name is taken. This class
+ * publishes a file by creating a hard link with the new name and then removing the old name. The
+ * kernel rejects the link if the new name exists.
  */
 final class LocalBlobStore implements BlobStore {
 
@@ -80,7 +83,8 @@ final class LocalBlobStore implements BlobStore {
     createParents(target);
     Files.createLink(target, source);
     syncDirectory(parentOf(target));
-    // A crash can leave both names. A repeated call then reports that the target exists.
+    // A crash before this line leaves the file under both names. A repeated call then reports that
+    // the target exists.
     Files.deleteIfExists(source);
   }
 

@@ -11,7 +11,10 @@ import org.apache.hadoop.fs.Options.CreateOpts;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 
-/** Creates and publishes files on a file system with atomic renames, such as HDFS. */
+/**
+ * Creates and publishes files on a file system that has atomic renames, such as HDFS. To
+ * <i>publish</i> a file is to give it its final name, unless that name is taken.
+ */
 final class RenamedFiles implements FileWriting {
 
   private static final int BUFFER_BYTES = 64 << 10;
@@ -28,8 +31,8 @@ final class RenamedFiles implements FileWriting {
   private final FsPermission permission;
 
   /**
-   * Whether the file system is a ViewFs mount table. Its {@code FileSystem} ignores SYNC_BLOCK, so
-   * files are created through its {@code FileContext}.
+   * Whether the file system is a ViewFs mount table. The {@code FileSystem} API of ViewFs ignores
+   * SYNC_BLOCK, so files are then created through Hadoop's other API, {@code FileContext}.
    */
   private final boolean mounted;
 

@@ -32,20 +32,21 @@ import software.amazon.awssdk.services.s3.S3Client;
  * <ul>
  *   <li>The pause between retries has an upper limit, so work resumes soon after even a long
  *       outage. Hadoop doubles the pause without a limit.
- *   <li>Conditional uploads get the upload timeout. Hadoop gives them only the much shorter timeout
- *       of an ordinary request.
- *   <li>If the server has no DNS name for the bucket, requests use the path style {@code
- *       HOST/BUCKET}, unless a setting says otherwise. AWS and some other providers have such DNS
- *       names and expect clients to use them.
+ *   <li>Conditional uploads ({@code If-None-Match}) get the same long timeout as other uploads.
+ *       Hadoop gives them only the much shorter timeout of an ordinary request.
+ *   <li>The way to address a bucket is chosen automatically, unless it is configured. If the DNS
+ *       name {@code BUCKET.HOST} exists, requests use it, as AWS and some other providers expect.
+ *       Otherwise, they use the path style {@code HOST/BUCKET}.
  * </ul>
  */
 final class S3Clients extends DefaultS3ClientFactory {
 
   /**
-   * The pauses between the retries of a request. Eight retries take 9 to 18 s. Hadoop then repeats
-   * the whole series four times, after pauses of about 0.5, 1, 2 and 4 s. No call therefore fails
-   * during an outage of up to one minute, and work resumes at most 6 s after the outage ends. After
-   * a longer outage, the caller must retry.
+   * The pauses between the retries of a request. With Cairn's default settings, the AWS SDK retries
+   * eight times, which takes 9 to 18 s. Hadoop then repeats that whole series four times, after
+   * pauses of about 0.5, 1, 2 and 4 s. As a result, calls survive an outage of up to one minute,
+   * and work resumes at most 6 s after the outage ends. In a longer outage, the call fails and the
+   * caller must retry.
    */
   static final BackoffStrategy PAUSES =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofMillis(200), Duration.ofSeconds(4));
@@ -89,8 +90,8 @@ final class S3Clients extends DefaultS3ClientFactory {
       return false;
     }
     String host = URI.create(endpoint.contains("://") ? endpoint : "http://" + endpoint).getHost();
-    // Many systems resolve every name like "bucket.localhost", but local servers do not expect such
-    // names.
+    // Use the path style for localhost. Many systems resolve any name such as "bucket.localhost",
+    // but local S3 servers do not expect such names.
     return host == null || host.equals("localhost") || !known.test(bucket + "." + host);
   }
 
@@ -119,8 +120,8 @@ final class S3Clients extends DefaultS3ClientFactory {
                 .maxAttempts(1 + Math.max(0, further))
                 .backoffStrategy(PAUSES)
                 .throttlingBackoffStrategy(PAUSES)
-                // After many failures, the SDK's circuit breaker would stop all requests from
-                // retrying before they have used up their attempts.
+                // Disable the SDK's circuit breaker. After many failures, it would stop all
+                // retries, even for requests that still have attempts left.
                 .circuitBreakerEnabled(false)
                 .build());
   }

@@ -9,12 +9,14 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /**
- * Loads RocksDB's native library. This class is thread-safe.
+ * Loads RocksDB's native library, which must first be extracted from RocksDB's jar. This class is
+ * thread-safe.
  *
- * <p>If the installation has a writable directory for the purpose, the library is extracted there
- * once and reused. Otherwise it is extracted to a temporary file, which is deleted right after
- * loading. The operating system keeps the loaded code mapped. RocksDB itself would delete the file
- * only at a normal JVM exit, so every killed process would leave a copy behind.
+ * <p>If the Cairn installation has a writable directory for generated files, the library is
+ * extracted there once and reused. Otherwise, it is extracted to a temporary file, which this class
+ * deletes right after loading the library. That is safe, because the operating system keeps the
+ * loaded code mapped in memory. RocksDB's own loader would delete the file only at a normal JVM
+ * exit, so every killed process would leave a copy behind.
  */
 public final class RocksLibrary {
   /** The system property that names the directory for the installation's generated files. */

@@ -20,16 +20,20 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * A copy of RocksDB's native library that all processes of an installation share. Extracting its 15
- * MB at every start would take a third of an agent's start-up time. The name of its directory
- * contains the checksum of the jar entry, so a copy of another version is never used by mistake.
+ * An extracted copy of RocksDB's native library that all processes of a Cairn installation share.
+ * Without this copy, each process would have to extract the library's 15 MB from RocksDB's jar at
+ * every start. That would take a third of the start-up time of an agent, which is a process that
+ * runs tasks.
+ *
+ * <p>The copy is kept in a directory whose name contains the library's checksum from the jar. A
+ * copy of another version is therefore never used by mistake.
  */
 final class UnpackedLibrary {
   private static final String PREFIX = "rocksdb-";
 
   /**
-   * All users may read the library, because the service often runs under a different user than the
-   * one who installed it.
+   * All users may read the library, because Cairn often runs under a different user than the one
+   * who installed it.
    */
   private static final FileAttribute<?> READABLE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r--r--"));
@@ -56,7 +60,8 @@ final class UnpackedLibrary {
   /**
    * Loads the library, after extracting it if necessary.
    *
-   * @return false if that is impossible, for example because the directory belongs to another user
+   * @return false if the library cannot be extracted or loaded, for example because the directory
+   *     belongs to another user
    */
   static boolean load(Path installation) {
     try {

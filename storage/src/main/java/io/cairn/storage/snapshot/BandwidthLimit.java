@@ -12,7 +12,10 @@ import java.util.function.LongSupplier;
  */
 final class BandwidthLimit {
 
-  /** After a pause, at most a quarter of a second of unused bandwidth can be used in a burst. */
+  /**
+   * Limits the burst after an idle period. At most a quarter of a second's worth of unused
+   * bandwidth is saved up.
+   */
   private static final long BURST_NANOS = 250_000_000L;
 
   private static final double NANOS_PER_SECOND = 1e9;

@@ -9,13 +9,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which files an incremental snapshot reuses from its base snapshot instead of uploading
- * them again. This class is thread-safe.
+ * Decides which files an incremental snapshot reuses instead of uploading them again. The files are
+ * reused from the <i>base</i>, which is an earlier snapshot of the same task. This class is
+ * thread-safe.
  *
- * <p>A snapshot's handle must list every segment that the snapshot needs. A file can live for
- * thousands of checkpoints, so that list can grow long. If it has too many segments, the snapshot
- * stops using the segments that hold the least of its data, and uploads that data again. The extra
- * upload is small for each checkpoint, and it allows the old segments to be deleted.
+ * <p>Uploaded data is stored in <i>segments</i>, which are large files in the blob store. Each
+ * snapshot has a <i>handle</i>, which is its entry in the checkpoint's metadata and must list every
+ * segment that the snapshot needs. A file can be reused for thousands of checkpoints, so that list
+ * can grow long. If the list would get too long, the new snapshot stops using the segments that
+ * hold the least of its data, and uploads that data again. The extra upload is small for each
+ * checkpoint, and it allows the old segments to be deleted.
  */
 final class BaseFiles {
 

@@ -13,24 +13,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Downloads the files of a snapshot block by block and verifies each block's checksum. Each thread
- * needs its own instance.
+ * Downloads the files of a snapshot block by block and verifies each block's checksum. A
+ * <i>block</i> is a piece of a snapshot file with its own checksum. Blocks are stored in
+ * <i>segments</i>, which are large files in the blob store. Each thread needs its own instance.
  *
  * <p>Consecutive blocks of a segment are fetched with one positioned read of up to {@link
- * #MAX_READ_BYTES}. A stream would waste bandwidth, because the store sends ahead up to a whole SST
- * file of data that may never be read.
+ * #MAX_READ_BYTES}. Reading from a stream instead would waste bandwidth, because the blob store
+ * sends data in advance. It could send as much as a whole SST file that is never read.
  *
- * <p>Reads normally skip the blob store's own checksums, which would take a fifth of the restore
- * time. If Cairn's checksum does not match, the blocks are read again with the store's checksums
- * enabled. The store then switches to an intact replica, if it has one.
+ * <p>A blob store such as HDFS also has checksums of its own. Reads normally skip those, because
+ * verifying them would take a fifth of the restore time. If a block's checksum does not match, the
+ * blocks of that read are fetched again with the store's checksums enabled. The store then notices
+ * the damage and switches to an intact replica, if it has one.
  */
 final class BlockReader {
   private static final Logger LOG = LoggerFactory.getLogger(BlockReader.class);
 
   /**
-   * The size of the largest read, which is also the memory needed per restore thread. Each read
-   * costs a request and makes a DataNode open a file. In measurements, reads of 1 MiB needed 50 %
-   * more processor time than reads of 16 MiB. Reads of 2 MiB took a sixth longer than reads of 4 or
+   * The size of the largest read, which is also the memory needed per restore thread. Small reads
+   * are expensive, because each read is a separate request and makes an HDFS DataNode open a file.
+   * In measurements, a restore with reads of 1 MiB needed 50 % more processor time than one with
+   * reads of 16 MiB. A restore with reads of 2 MiB took a sixth longer than one with reads of 4 or
    * 8 MiB.
    */
   private static final int MAX_READ_BYTES = (4 << 20) + (64 << 10);
@@ -53,8 +56,9 @@ final class BlockReader {
   }
 
   /**
-   * Downloads a stored file to a new local file. The local file is not synced, because its content
-   * is safe in the blob store and its checksum is verified before any reuse.
+   * Downloads a stored file to a new local file. The local file is not synced to disk. That is
+   * safe, because the blob store still has the content, and the local file's checksum is verified
+   * before any reuse.
    */
   void fetch(SnapshotIndex.StoredFile stored, Path target) throws IOException {
     try (FileChannel channel =
@@ -95,8 +99,8 @@ final class BlockReader {
   }
 
   /**
-   * Reads the blocks again with the store's checksums, and throws if {@code wrong} is still
-   * corrupt.
+   * Fetches the blocks again, this time with the blob store's checksums enabled. Throws if the
+   * block {@code wrong} is still corrupt.
    */
   private void readAgain(List<SnapshotIndex.Block> run, SnapshotIndex.Block wrong)
       throws IOException {

@@ -54,9 +54,12 @@ final class Crc32c {
   }
 
   /**
-   * Returns the checksum of two concatenated byte sequences, given the checksum of each. A CRC is
-   * the remainder of a polynomial division, so the first checksum is multiplied by x once for each
-   * bit of the second sequence.
+   * Returns the checksum of the concatenation of two byte sequences, given the checksum of each
+   * sequence.
+   *
+   * <p>A CRC is the remainder of a polynomial division, and appending one bit to a sequence
+   * multiplies its polynomial by x. The first checksum is therefore multiplied by x once for each
+   * bit of the second sequence, and the second checksum is then added.
    */
   static int joined(int first, int second, long secondLength) {
     int moved = first;

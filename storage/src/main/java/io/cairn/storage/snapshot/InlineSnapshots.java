@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a snapshot is stored inside its handle instead of being uploaded. A snapshot is
- * stored inline if it consists only of a small operator state file.
+ * Decides whether a task's snapshot is stored <i>inline</i> instead of being uploaded. An inline
+ * snapshot is stored inside its <i>handle</i>, which is the {@link StoredSnapshot} that describes
+ * it in the checkpoint's metadata. A snapshot is stored inline if it consists only of a small
+ * operator state file.
  */
 final class InlineSnapshots {
 

@@ -10,9 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot on the local disk, from which a restore can take files instead of downloading them. A
- * local file is used only if the snapshot's file list has an identical entry for it, and its
- * content has the expected length and CRC32C. This class is thread-safe.
+ * A snapshot on the local disk, from which a restore can take files instead of downloading them.
+ * This class is thread-safe.
+ *
+ * <p>A local file is used only if it passes two checks. The local snapshot's list of files must
+ * describe it exactly as the snapshot that is being restored does. Also, the file's content must
+ * have the expected length and CRC32C.
  */
 final class LocalCopy {
 
@@ -43,8 +46,8 @@ final class LocalCopy {
   }
 
   /**
-   * Links or copies the file to the target. Returns false, and creates nothing, if this copy does
-   * not have the file intact.
+   * Creates the target as a hard link to the local file, or as a copy of it. If the local file is
+   * missing or damaged, this method creates nothing and returns false.
    */
   boolean place(SnapshotFile file, Path target) throws IOException {
     if (directory == null || !listed.contains(file)) {

@@ -4,7 +4,8 @@ import java.io.IOException;
 
 /**
  * Thrown during an upload when a local file of a snapshot cannot be read. Retrying would not help,
- * so only that snapshot fails and the rest of its group is uploaded without it.
+ * so the upload of that snapshot fails. Other snapshots that were being uploaded together with it
+ * are uploaded without it.
  */
 final class LocalReadException extends IOException {
 

@@ -12,20 +12,20 @@ import java.util.UUID;
 
 /**
  * A task's snapshot on this machine. It is normally a directory that holds the snapshot's files and
- * a list of them, named {@value #LIST_FILE}. A small snapshot can instead be held in memory, and
- * its owner is then responsible for persisting it.
+ * a file named {@value #LIST_FILE}, which lists them. A small snapshot can instead be held in
+ * memory. The code that took the snapshot is then responsible for persisting it.
  *
- * @param directory the snapshot's directory, absolute or relative to the working directory. It does
- *     not exist for an in-memory snapshot.
- * @param files the snapshot's files in list order, with unique names
+ * @param directory the snapshot's directory, either absolute or relative to the working directory.
+ *     For an in-memory snapshot, this directory does not exist.
+ * @param files the snapshot's files, in the order in which they are listed. Their names are unique.
  * @param content for an in-memory snapshot, the content of its only file, {@value
- *     #TASK_STATE_FILE}. It is empty for a snapshot on disk.
+ *     #TASK_STATE_FILE}. For a snapshot on disk, this is empty.
  */
 public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes content) {
 
   /**
-   * The maximum size of an in-memory snapshot. This is enough for a small state plus the overhead
-   * of its encoding.
+   * The maximum size of an in-memory snapshot. This is enough for any keyed state that is small
+   * enough to be stored without RocksDB files, including the overhead of its encoding.
    */
   public static final int MAX_BYTES_IN_MEMORY = 64 << 10;
 

@@ -9,8 +9,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the files of one snapshot into segments, except for the files that it can reuse from its
- * base snapshot. Only one thread may use an instance.
+ * Uploads the files of one snapshot, which is a <i>member</i> of a group of snapshots that are
+ * uploaded together. Only one thread may use an instance.
+ *
+ * <p>Each file is split into pieces, called <i>blocks</i>. The blocks are appended to
+ * <i>segments</i>, which are large files in the blob store. A file is skipped if it can be reused
+ * from the <i>base</i>, which is an earlier snapshot of the same task.
  */
 final class MemberWriter {
 
@@ -21,7 +25,10 @@ final class MemberWriter {
   private final long totalBytes;
   private long writtenBytes;
 
-  /** Creates a writer. All writers of a series share one block buffer, so they must take turns. */
+  /**
+   * Creates a writer. All writers that use the same {@link SegmentSeries} share one buffer, so they
+   * must not write at the same time.
+   */
   MemberWriter(UploadRequest request, @Nullable SnapshotIndex base, SegmentSeries segments) {
     this.request = request;
     this.segments = segments;
@@ -45,9 +52,11 @@ final class MemberWriter {
   }
 
   /**
-   * Writes the blocks and returns the index of the whole snapshot.
+   * Writes the blocks. Returns the index of the whole snapshot, which tells where the blocks of
+   * each file are stored.
    *
-   * @throws LocalReadException if a local file cannot be read or differs from its entry in the list
+   * @throws LocalReadException if a local file cannot be read, or no longer has the length and
+   *     checksum that the snapshot recorded
    */
   SnapshotIndex writeBlocks() throws IOException {
     List<SnapshotIndex.StoredFile> files = new ArrayList<>();

@@ -7,9 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Holds the open segments of one restore, so that each segment is opened only once. Their number is
- * limited by the number of segments that a snapshot handle can list. An open segment holds a
- * connection only while it is being read. This class is thread-safe.
+ * Keeps the segments of one restore open, so that each segment is opened only once. A
+ * <i>segment</i> is a large file in the blob store that holds snapshot data. This class is
+ * thread-safe.
+ *
+ * <p>The number of open segments is bounded, because a snapshot can refer to only a limited number
+ * of segments. An open segment holds a network connection only while it is being read.
  */
 final class OpenSegments implements AutoCloseable {
 
@@ -28,8 +31,8 @@ final class OpenSegments implements AutoCloseable {
   }
 
   /**
-   * Returns the shared input of a segment, opened with {@link BlobStore#openSealed}. The caller
-   * must not close it.
+   * Returns the shared input of a segment. It is opened with {@link BlobStore#openSealed}, so reads
+   * may skip the blob store's own checksums. The caller must not close the input.
    */
   synchronized BlobInput get(String segment) throws IOException {
     BlobInput input = open.get(segment);

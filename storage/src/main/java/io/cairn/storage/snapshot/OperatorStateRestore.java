@@ -19,9 +19,11 @@ public final class OperatorStateRestore {
   }
 
   /**
-   * Downloads and verifies the file {@link LocalSnapshot#TASK_STATE_FILE}, without syncing it.
+   * Downloads and verifies the operator state file, {@link LocalSnapshot#TASK_STATE_FILE}. The file
+   * is not synced to disk.
    *
-   * @param request what to restore. Its local copy is ignored.
+   * @param request what to restore. The file is downloaded even if the request names a local copy
+   *     of the snapshot.
    * @throws CorruptSnapshotException if the stored snapshot is damaged or incomplete
    * @throws IOException if reading or writing fails
    */

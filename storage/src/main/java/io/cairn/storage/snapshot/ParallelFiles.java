@@ -13,20 +13,22 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Processes the files of a snapshot on a few threads, which exist only during the call. This class
- * is thread-safe.
+ * Processes the files of a snapshot on a few threads, which exist only during a call to {@link
+ * #forEach}. This class is thread-safe.
  */
 final class ParallelFiles {
 
   /**
    * The maximum number of threads, from two to four depending on the machine. Two threads allow one
-   * file to be read while another is written. More than four would not help, because an agent also
-   * restores several tasks at the same time.
+   * file to be read while another is written. More than four would not help, because the process
+   * also restores several tasks at the same time.
    */
   static final int MAX_THREADS =
       Math.max(2, Math.min(4, Runtime.getRuntime().availableProcessors()));
 
-  /** The amount of data that justifies one thread. Small snapshots use the caller's thread. */
+  /**
+   * The minimum amount of data per thread. A small snapshot is processed on the caller's thread.
+   */
   private static final long BYTES_PER_THREAD = 4L << 20;
 
   private ParallelFiles() {}

@@ -13,11 +13,13 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Writes and reads the envelope of all small binary files of this module. To <em>seal</em> a body
- * is to wrap it in this envelope.
+ * Writes and reads the envelope that all small binary files of this module have. The envelope wraps
+ * the actual content, which is called the <em>body</em>. To <em>seal</em> a body is to wrap it in
+ * this envelope.
  *
- * <p>The envelope starts with a magic string of 8 ASCII bytes, which ends in the format version.
- * The body follows. The last 4 bytes are the big-endian CRC32C of the magic string and the body.
+ * <p>The envelope starts with a magic string of 8 ASCII characters, the last of which is the format
+ * version. The body follows. The last 4 bytes are the big-endian CRC32C of the magic string and the
+ * body.
  */
 public final class SealedBytes {
 

@@ -1,23 +1,28 @@
 package io.cairn.storage.snapshot;
 
 /**
- * Defines version 1 of the segment file format. A segment is a file in the blob store that holds
- * blocks and indexes of snapshots. Sizes below are in bytes, and all numbers are big-endian.
+ * Defines version 1 of the segment file format. A <i>segment</i> is a file in the blob store that
+ * holds the data of one or more snapshots. It has two kinds of entries. A <i>block</i> is a piece
+ * of a snapshot's file. An <i>index</i> lists the locations of all blocks of one snapshot.
+ *
+ * <p>The numbers in parentheses below are sizes in bytes. All numbers in the file are big-endian.
  *
  * <pre>
- * "CRNSEG01"                                             8 bytes
- * entry*    kind (1), length (4), CRC32C (4), content    kind 0: a block of a file, 1: an index
- * footer    sealed with "CRNFOOT1": count (4), then kind (1), content offset (8), length (4),
- *           CRC32C (4) of each entry
+ * header    "CRNSEG01" (8)
+ * entry*    kind (1), length (4), CRC32C (4), content    kind 0: a block, kind 1: an index
+ * footer    "CRNFOOT1" (8), number of entries (4),
+ *           for each entry: kind (1), content offset (8), length (4), CRC32C (4),
+ *           CRC32C of the footer up to here (4)
  * trailer   footer offset (8), footer length (4), CRC32C of these 12 bytes (4), "CRNSEGND" (8)
  * </pre>
  *
- * <p>A restore needs only the handles and the indexes. The header, footer and trailer allow a tool
- * to verify a segment on its own.
+ * <p>A restore does not read the header, the footer or the trailer, because the checkpoint's
+ * metadata tells it where each index is. Those three parts allow a tool to verify a segment without
+ * any other information.
  */
 final class SegmentFormat {
 
-  /** The maximum length of a block, 1 MiB. A worker holds a whole block in memory. */
+  /** The maximum length of a block, 1 MiB. An upload thread holds a whole block in memory. */
   static final int MAX_BLOCK_BYTES = 1 << 20;
 
   static final String MAGIC = "CRNSEG01";

@@ -8,9 +8,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A group of snapshots that are uploaded together and share a segment. One worker writes the group,
- * and any thread may cancel it. If both {@link #cancel} and {@link #complete} are called, only the
- * first call takes effect.
+ * A group of snapshots that are uploaded together into the same <i>segment</i>, which is a large
+ * file in the blob store. The snapshots are called the group's <i>members</i>. Each member has a
+ * future for the result of its upload.
+ *
+ * <p>One worker thread writes the group, and any thread may cancel it. If both {@link #cancel} and
+ * {@link #complete} are called, only the first call takes effect.
  */
 final class SegmentGroup {
 
@@ -51,8 +54,8 @@ final class SegmentGroup {
   }
 
   /**
-   * Removes a member. Returns false if the group has been cancelled, in which case the member is
-   * cancelled with it.
+   * Removes a member. If the group has been cancelled, the member is cancelled together with the
+   * group instead, and this method returns false.
    */
   boolean remove(UploadMember member) {
     lock.lock();
@@ -64,8 +67,8 @@ final class SegmentGroup {
   }
 
   /**
-   * Completes each member with the result at the same index. Returns false if the group has already
-   * been cancelled.
+   * Completes the members' futures. The results must be in the same order as the members. Returns
+   * false if the group has already been cancelled.
    */
   boolean complete(List<StoredSnapshot> results) {
     List<UploadMember> winners;

@@ -3,18 +3,22 @@ package io.cairn.storage.snapshot;
 import java.util.UUID;
 
 /**
- * Identifies the snapshots that may share a segment: those of the same job, checkpoint, attempt and
- * agent.
+ * Identifies the snapshots that may be uploaded into the same <i>segment</i>, which is a large file
+ * in the blob store. Such snapshots have the same job, checkpoint, attempt and agent. An
+ * <i>attempt</i> is one run of a job between two restarts. An <i>agent</i> is a process that runs
+ * tasks.
  */
 record SegmentKey(String jobRoot, long checkpointId, long attempt, String agentId) {
 
-  /** Returns the job's number, taken from the path of its root. */
+  /**
+   * Returns the job's number, which is part of the path of the job's directory in the blob store.
+   */
   String job() {
     String[] parts = jobRoot.split("/", -1);
     return parts.length > 1 ? parts[1] : jobRoot;
   }
 
-  /** Returns a new, unique segment path, relative to the job's root. */
+  /** Returns a new, unique segment path, relative to the job's directory. */
   String newSegmentPath() {
     return "segments/"
         + checkpointId

@@ -7,10 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes one segment in the {@link SegmentFormat}. Only one thread at a time may use it. */
+/**
+ * Writes one <i>segment</i>, which is a large file in the blob store that holds snapshot data.
+ * {@link SegmentFormat} describes its layout: a header, a sequence of entries, a footer and a
+ * trailer. Only one thread at a time may use an instance.
+ */
 final class SegmentOutput {
 
-  /** The size of each write to the blob store. Throttling and cancellation act between writes. */
+  /**
+   * The maximum size of each write to the blob store. The upload can be throttled or cancelled only
+   * between two writes.
+   */
   static final int CHUNK_BYTES = 64 << 10;
 
   /** A hook that runs before each write. It may wait to limit the bandwidth, or throw to cancel. */
@@ -25,7 +32,10 @@ final class SegmentOutput {
   private final List<SegmentFormat.Entry> entries = new ArrayList<>();
   private long position;
 
-  /** Starts a segment by writing its header. The path is relative to the job's root. */
+  /**
+   * Starts a segment by writing its header. The path is relative to the job's directory in the blob
+   * store.
+   */
   SegmentOutput(String path, BlobOutput out, Gate gate) throws IOException {
     this.path = path;
     this.out = out;
@@ -33,7 +43,7 @@ final class SegmentOutput {
     write(SegmentFormat.MAGIC.getBytes(StandardCharsets.US_ASCII), SegmentFormat.HEADER_BYTES);
   }
 
-  /** Returns the segment's path, relative to the job's root. */
+  /** Returns the segment's path, relative to the job's directory in the blob store. */
   String path() {
     return path;
   }

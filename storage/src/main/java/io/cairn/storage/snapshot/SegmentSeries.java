@@ -12,11 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a group of snapshots to a sequence of segments. Only one thread may use an instance, and
- * it must finish by calling {@link #close} or {@link #remove}.
+ * Writes a group of snapshots to a sequence of <i>segments</i>, which are large files in the blob
+ * store. The files of each snapshot are written in pieces, called <i>blocks</i>. Each snapshot also
+ * has an <i>index</i>, which lists the locations of its blocks. Only one thread may use an
+ * instance, and that thread must finish by calling {@link #close} or {@link #remove}.
  *
- * <p>A full segment is made durable in the background while the next one is written. One large file
- * would be slower, because HDFS starts a new block only after the previous block is on disk.
+ * <p>A full segment is made durable in the background while the next one is written. Writing a
+ * single large file would be slower. HDFS divides a file into chunks of its own, and starts a new
+ * chunk only after the previous one is on disk.
  */
 final class SegmentSeries {
 
@@ -24,14 +27,15 @@ final class SegmentSeries {
 
   /**
    * The size of every block except the last block of a file. A block of this size stays in the
-   * processor's cache while it is read, checksummed and copied. Restores benefit from the cache in
-   * the same way.
+   * processor's cache while the upload reads, checksums and copies it. The same is true when a
+   * restore downloads it.
    */
   private static final int BLOCK_BYTES = 256 << 10;
 
   /**
-   * The maximum number of segments for one snapshot's upload. It is far below the 512 segments that
-   * a handle can list, because the handle also lists the reused segments of older checkpoints.
+   * The maximum number of new segments for one snapshot. A snapshot may refer to 512 segments in
+   * total. This limit is far lower, because that total also includes the segments that the snapshot
+   * reuses from older checkpoints.
    */
   static final int MAX_SEGMENTS = 64;
 
@@ -83,7 +87,7 @@ final class SegmentSeries {
     return key.jobRoot() + "/" + path;
   }
 
-  /** Returns a buffer for one block, which the writers of this series share. */
+  /** Returns a buffer for one block. All callers get the same buffer. */
   byte[] blockBuffer() {
     return blockBuffer;
   }
@@ -94,8 +98,8 @@ final class SegmentSeries {
   }
 
   /**
-   * Announces the size of the next snapshot. If it would need too many segments, the segments are
-   * made larger.
+   * Announces how many bytes the next snapshot will write. If that snapshot would need more than
+   * {@link #MAX_SEGMENTS} segments, the segments are made larger.
    */
   void expect(long bytes) {
     segmentBytes = Math.max(leastBytes, bytes / MAX_SEGMENTS);
@@ -117,7 +121,10 @@ final class SegmentSeries {
     return current.append(SegmentFormat.Kind.INDEX, content, content.length);
   }
 
-  /** Returns the path of the segment that was written last, relative to the job's root. */
+  /**
+   * Returns the path of the segment that was written last, relative to the job's directory in the
+   * blob store.
+   */
   String lastSegment() {
     return current.path();
   }

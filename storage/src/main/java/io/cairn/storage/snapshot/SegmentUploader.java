@@ -5,23 +5,28 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Uploads the local snapshots of an agent's tasks to the blob store. {@link SegmentWriter} does the
- * actual writing. This class is thread-safe.
+ * Uploads the local snapshots of all tasks in this process to the blob store. The snapshots are
+ * written into large files, called <i>segments</i>. {@link SegmentWriter} does the actual writing.
+ * This class is thread-safe.
  *
- * <p>Snapshots of the same job, checkpoint and attempt share a segment. The first snapshot starts
- * the segment. Others that arrive while it is being written join it, up to {@link
- * #MAX_GROUP_BYTES}. Their futures complete together when the segment is durable.
+ * <p>Snapshots share a segment if they belong to the same checkpoint of the same <i>job
+ * attempt</i>, which is one run of a job between two restarts. The first snapshot starts the
+ * segment. Snapshots that arrive while the segment is being written are added to it, until it
+ * reaches {@link #MAX_GROUP_BYTES}. The futures of all these snapshots complete together when the
+ * segment is durable.
  *
  * <p>After a failure, the whole segment is written again under a new name, with exponential
- * backoff. Retries continue until the upload succeeds or is cancelled. The upload fails only if the
- * file system refuses it several times in a row, for example because of a missing permission or a
- * quota. If a snapshot cannot be read from the local disk, only that snapshot fails.
+ * backoff. Retries normally continue until the upload succeeds or is cancelled. They end with a
+ * failure only if the blob store explicitly refuses the write several times in a row, for example
+ * because of a missing permission or a quota. If a snapshot cannot be read from the local disk,
+ * only that snapshot fails.
  */
 public final class SegmentUploader implements AutoCloseable {
 
   /**
    * The size, 32 MiB, at which a segment accepts no more snapshots. A snapshot is complete only
-   * when its segment is closed, so without this limit a small snapshot could wait indefinitely.
+   * when its segment is closed. Without this limit, a small snapshot could wait indefinitely while
+   * others keep being added.
    */
   public static final long MAX_GROUP_BYTES = 32L << 20;
 
@@ -42,8 +47,9 @@ public final class SegmentUploader implements AutoCloseable {
   }
 
   /**
-   * Uploads a snapshot. A snapshot with only a small operator state is stored in its handle, so its
-   * future is already complete.
+   * Uploads a snapshot. A snapshot that consists only of a small operator state needs no upload,
+   * because it is stored inside the resulting {@link StoredSnapshot}. Its future is therefore
+   * already complete.
    *
    * @return a future that completes when the snapshot is durable. It fails with {@link
    *     java.util.concurrent.CancellationException} if the upload is cancelled or this uploader is
@@ -78,14 +84,18 @@ public final class SegmentUploader implements AutoCloseable {
     queue.cancelIf(key -> key.jobRoot().equals(jobRoot) && key.checkpointId() == checkpointId);
   }
 
-  /** Works like {@link #cancel}, for all uploads of a job's attempts up to the given one. */
+  /**
+   * Works like {@link #cancel}, but cancels all uploads of a job whose attempt number is at most
+   * {@code lastAttempt}.
+   */
   public void cancelAttempts(String jobRoot, long lastAttempt) {
     queue.cancelIf(key -> key.jobRoot().equals(jobRoot) && key.attempt() <= lastAttempt);
   }
 
   /**
-   * Changes the bandwidth limit that all uploads share. A value of 0 means unlimited. An upload
-   * that is already waiting finishes the wait for its current chunk of 64 KiB.
+   * Changes the bandwidth limit that all uploads share. A value of 0 means unlimited. Uploads are
+   * throttled in chunks of 64 KiB. If an upload is already waiting to send a chunk, the new limit
+   * does not shorten that wait.
    */
   public void setBytesPerSecond(long bytesPerSecond) {
     workers.setBytesPerSecond(bytesPerSecond);

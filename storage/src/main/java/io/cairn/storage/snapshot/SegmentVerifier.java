@@ -14,8 +14,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Verifies every byte of a segment, without needing the handle of any snapshot. Tools and tests use
- * it. This class is thread-safe.
+ * Verifies every byte of a <i>segment</i>, which is a large file in the blob store that holds
+ * snapshot data. It needs nothing but the segment itself. Tools and tests use it. This class is
+ * thread-safe.
+ *
+ * <p>A segment has two kinds of entries. A <i>block</i> is a piece of a snapshot's file. An
+ * <i>index</i> lists the locations of all blocks of one snapshot.
  */
 public final class SegmentVerifier {
 
@@ -29,7 +33,7 @@ public final class SegmentVerifier {
   /**
    * Reads and verifies a whole segment.
    *
-   * @param path the segment's path in the blob store, including the job's root
+   * @param path the segment's full path in the blob store, including the job's directory
    * @return the number of blocks and indexes in the segment
    * @throws CorruptSnapshotException if the segment is missing, truncated or changed
    */
@@ -41,7 +45,7 @@ public final class SegmentVerifier {
    * Verifies a segment, but skips the content of entries that were already verified.
    *
    * @param task the task to name in an error
-   * @param known the content offsets of the entries to skip
+   * @param known the entries to skip, each given as the offset of its content in the segment
    */
   void verifyRest(String path, String task, Set<Long> known) throws IOException {
     verify(path, task, known);

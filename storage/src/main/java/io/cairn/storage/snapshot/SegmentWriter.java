@@ -14,11 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes one attempt to write the segments of a {@link SegmentGroup}. Several threads may use this
- * class at once, each for a different group.
+ * Makes one attempt to upload a {@link SegmentGroup}. That is a group of snapshots, called
+ * <i>members</i>, which are written together into large files in the blob store, called
+ * <i>segments</i>. Several threads may use this class at once, each for a different group.
  *
- * <p>If the attempt succeeds, the segments are durable and the group is completed. If it fails,
- * this class tries to delete the files that it has written.
+ * <p>If the attempt succeeds, the segments are durable and the members' futures are completed. If
+ * it fails, this class tries to delete the segments that it has written.
  */
 final class SegmentWriter {
 
@@ -50,9 +51,10 @@ final class SegmentWriter {
   record MemberFailure(UploadMember member, IOException cause) {}
 
   /**
-   * Writes the group's segments under new names.
+   * Writes the group's segments. Each call uses new file names.
    *
-   * @return null on success, or the failure of a member whose local files could not be read
+   * @return null on success. If a member's local files could not be read, the result is that
+   *     member's failure.
    * @throws CancellationException if the group was cancelled
    * @throws IOException if the blob store failed
    */
@@ -162,7 +164,11 @@ final class SegmentWriter {
     return new MemberUpload(result, index);
   }
 
-  /** Returns the index of the base snapshot, or null if there is no base or it is damaged. */
+  /**
+   * Returns the index of the <i>base</i>, which is the earlier snapshot whose files this upload may
+   * reuse. The index tells where those files are stored. Returns null if there is no base or its
+   * index is damaged.
+   */
   private @Nullable SnapshotIndex baseIndex(UploadRequest request) throws IOException {
     StoredSnapshot base = request.base();
     if (base == null || base.isInline()) {
@@ -171,7 +177,8 @@ final class SegmentWriter {
     try {
       return indexes.get(request.jobRoot(), base, request.task());
     } catch (CorruptSnapshotException e) {
-      // A full upload is always correct, and does not depend on the damaged file.
+      // Fall back to uploading all files. That is always correct, and does not depend on the
+      // damaged base.
       LOG.atWarn()
           .addKeyValue("task", request.task())
           .log("checkpoint {} is uploaded in full: {}", request.checkpointId(), e.getMessage());

@@ -6,15 +6,16 @@ import java.util.UUID;
 /**
  * Identifies one file of a snapshot.
  *
- * <p>The name alone is not unique. Two state stores that were restored from the same snapshot
- * continue with the same file numbers, so they create different files that have the same name.
+ * <p>The name alone is not unique, because RocksDB names its files by number. Two state stores that
+ * were restored from the same snapshot both continue counting from the same number. They therefore
+ * create different files that have the same name.
  *
  * @param name the path relative to the snapshot's directory, with {@code /} as the separator
  * @param writer the id of the state store instance that wrote the file
  * @param length the length in bytes
  * @param crc32c the checksum of the whole content
- * @param immutable whether this writer and name always refer to the same content. Only immutable
- *     files are shared between snapshots.
+ * @param immutable whether this combination of writer and name always refers to the same content.
+ *     Only immutable files are shared between snapshots.
  */
 public record SnapshotFile(String name, UUID writer, long length, int crc32c, boolean immutable) {
 

@@ -12,12 +12,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The index of a stored snapshot. For each file, it lists the blocks in order. A block may be in
- * the same segment as the index or in an older one.
+ * The index of a stored snapshot, which tells where the content of each of its files is. A file is
+ * stored in pieces, called <i>blocks</i>, and the index lists each file's blocks in order. Blocks
+ * and indexes are stored in <i>segments</i>, which are large files in the blob store. A block may
+ * be in the same segment as the index or in an older one.
  *
- * <p>The serialized form is {@link SealedBytes sealed} with the magic string {@value #MAGIC}. It
- * starts with a table of segment paths, followed by the files. Each block of a file is stored as
- * its segment's position in that table, its offset, its length and its CRC32C.
+ * <p>The serialized form is wrapped in the envelope of {@link SealedBytes}, with the magic string
+ * {@value #MAGIC}. It starts with a table of segment paths, followed by the list of files. Each
+ * block is described by four numbers: the position of its segment in that table, its offset, its
+ * length and its CRC32C.
  */
 record SnapshotIndex(List<StoredFile> files) {
 
@@ -29,7 +32,7 @@ record SnapshotIndex(List<StoredFile> files) {
   /**
    * A contiguous piece of a file, stored in a segment.
    *
-   * @param segment the segment's path, relative to the job's root
+   * @param segment the segment's path, relative to the job's directory in the blob store
    * @param offset the position of the block's content in the segment
    */
   record Block(String segment, long offset, int length, int crc32c) {

@@ -22,11 +22,13 @@ public final class SnapshotRestore {
   }
 
   /**
-   * Restores a snapshot, several files at a time, and verifies every block and every file.
+   * Restores a snapshot, several files at a time. It verifies the checksum of every downloaded
+   * piece and of every whole file.
    *
-   * <p>The file list is written durably, but the files are not synced, because that would make the
-   * restore as slow as the disk. This is safe because the blob store still has the files, and each
-   * file is checked against the list before it is uploaded or reused.
+   * <p>The list of the restored files is written durably. The files themselves are not synced,
+   * because that would make the restore as slow as the disk. This is safe because the blob store
+   * still has the files. Also, each local file is checked against the checksum in the list before
+   * it is uploaded or reused.
    *
    * @throws CorruptSnapshotException if the stored snapshot is damaged or incomplete
    * @throws IOException if reading or writing fails. The target directory must then be discarded.
@@ -81,7 +83,10 @@ public final class SnapshotRestore {
         new LocalSnapshot(request.target(), files), reused.sum(), fetched.sum(), true);
   }
 
-  /** Restores one file from the local copy if possible, and otherwise from the blob store. */
+  /**
+   * Restores one file. It is taken from the snapshot's copy on the local disk if possible, and
+   * otherwise from the blob store.
+   */
   private static void place(
       RestoreRequest request,
       LocalCopy copy,
@@ -101,7 +106,8 @@ public final class SnapshotRestore {
   }
 
   /**
-   * Restores a snapshot from a local copy only. This is used when the blob store has lost it.
+   * Restores a snapshot entirely from a local copy. This is used when the blob store has lost the
+   * snapshot.
    *
    * @param target the directory to restore into, which must be empty or not exist
    * @throws CorruptSnapshotException if the copy is damaged

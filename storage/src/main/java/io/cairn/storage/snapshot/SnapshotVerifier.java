@@ -16,6 +16,11 @@ import java.util.TreeMap;
  * Checks whether stored snapshots could be restored, without writing any files. An instance
  * remembers what it has checked, so use a new one for each checkpoint. Only one thread may use an
  * instance.
+ *
+ * <p>A snapshot's files are stored in pieces, called <i>blocks</i>. The snapshot's <i>index</i>
+ * lists the locations of these blocks. Blocks and indexes are the entries of <i>segments</i>, which
+ * are large files in the blob store. A very small snapshot is instead stored <i>inline</i>, which
+ * means inside its {@link StoredSnapshot}.
  */
 public final class SnapshotVerifier {
 
@@ -34,7 +39,10 @@ public final class SnapshotVerifier {
   private final Depth depth;
   private final Map<String, Seen> seen = new TreeMap<>();
 
-  /** For one segment: a task that uses it, and the offsets of the entries already verified. */
+  /**
+   * What is known about one segment: the name of a task that uses it, and the offsets of its
+   * entries that have already been verified.
+   */
   private record Seen(String task, Set<Long> offsets) {}
 
   /** Creates a verifier that reads from the given store. */
@@ -49,7 +57,8 @@ public final class SnapshotVerifier {
    * @param files the number of files
    * @param blocks the number of blocks, which is 0 for an inline snapshot
    * @param stateBytes the total length of the files
-   * @param storedBytes how many bytes the snapshot uses in each segment, including its index
+   * @param storedBytes for each segment, how many of its bytes belong to the snapshot. Both the
+   *     snapshot's blocks and its index are counted.
    */
   public record Verified(int files, int blocks, long stateBytes, Map<String, Long> storedBytes) {
     /** Copies the map. */
@@ -61,10 +70,10 @@ public final class SnapshotVerifier {
   /**
    * Checks one snapshot.
    *
-   * @param jobRoot the job's root, to which the segment paths are relative
+   * @param jobRoot the job's directory in the blob store. Segment paths are relative to it.
    * @param task the task's name for error messages, such as {@code count/3}
-   * @throws CorruptSnapshotException if the snapshot could not be restored. It names the file, the
-   *     offset and the task.
+   * @throws CorruptSnapshotException if a restore of the snapshot would fail. The exception names
+   *     the file, the offset and the task.
    * @throws IOException if the store cannot be read right now. The snapshot may still be intact.
    */
   public Verified verify(String jobRoot, String task, StoredSnapshot snapshot) throws IOException {
@@ -100,9 +109,9 @@ public final class SnapshotVerifier {
   }
 
   /**
-   * Checks the remaining bytes of all segments that the verified snapshots use: headers, footers
-   * and the data of other snapshots. Damage in those bytes does not prevent restoring the verified
-   * snapshots.
+   * Checks the parts of the segments that {@link #verify} has not read. These are the headers, the
+   * footers and the data of other snapshots. Only the segments that the verified snapshots use are
+   * checked. Damage in these parts does not prevent restoring the verified snapshots.
    *
    * @return one exception per damaged segment, naming the segment and a task that uses it
    */

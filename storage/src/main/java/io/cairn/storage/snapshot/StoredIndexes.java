@@ -10,14 +10,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads snapshot indexes from the blob store and caches the most recently used ones. This class is
- * thread-safe.
+ * Reads snapshot indexes from the blob store and caches the most recently used ones. A snapshot's
+ * <i>index</i> tells where the content of each of its files is stored. This class is thread-safe.
  */
 final class StoredIndexes {
 
   /**
-   * The maximum number of cached indexes. This allows one base snapshot for each task that an agent
-   * can host. An index needs a few KiB.
+   * The maximum number of cached indexes. Each incremental upload needs the index of the task's
+   * previous snapshot, so this allows one index for each task that a process can host. An index
+   * needs a few KiB.
    */
   private static final int MAX_REMEMBERED = 256;
 
@@ -34,7 +35,11 @@ final class StoredIndexes {
     this.store = store;
   }
 
-  /** Returns the verified index of a stored snapshot, which must not be inline. */
+  /**
+   * Returns the index of a stored snapshot, after verifying its checksum. The snapshot must have
+   * been uploaded, because a snapshot that is stored inline in the checkpoint's metadata has no
+   * index.
+   */
   SnapshotIndex get(String jobRoot, StoredSnapshot snapshot, String task) throws IOException {
     SnapshotIndex index = recall(jobRoot, snapshot);
     if (index == null) {

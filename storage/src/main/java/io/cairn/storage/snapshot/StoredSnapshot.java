@@ -4,22 +4,25 @@ import io.cairn.storage.blob.BlobPath;
 import java.util.List;
 
 /**
- * The handle of a task's snapshot. It either points to the snapshot's data in the blob store, or
- * contains a small snapshot inline.
+ * The <i>handle</i> of a task's snapshot, which describes the snapshot in the checkpoint's
+ * metadata. A handle normally points to the snapshot's data in the blob store. A very small
+ * snapshot is instead stored <i>inline</i>, which means inside the handle itself.
  *
- * <p>All paths are relative to the job's root in the blob store.
+ * <p>In the blob store, the data is kept in large files, called <i>segments</i>. The snapshot's
+ * files are stored there in pieces, called <i>blocks</i>. The snapshot's <i>index</i> lists the
+ * locations of these blocks. All paths are relative to the job's directory in the blob store.
  *
  * @param segment the segment that holds the snapshot's index, or empty if the snapshot is inline
  * @param indexOffset the position of the index in that segment, in bytes
  * @param indexLength the length of the index in bytes
  * @param indexCrc32c the CRC32C of the index
- * @param segments the sorted paths of all segments that hold the index or blocks of this snapshot,
- *     or empty if the snapshot is inline
+ * @param segments the sorted paths of all segments that hold this snapshot's index or any of its
+ *     blocks. The list is empty if the snapshot is inline.
  * @param stateBytes the full size of the state in bytes
- * @param uploadedBytes the number of bytes uploaded for this snapshot. The rest was reused from its
- *     base.
- * @param inline the whole state of an inline snapshot, at most {@value #MAX_INLINE_BYTES} bytes, or
- *     empty if the snapshot is in segments
+ * @param uploadedBytes the number of bytes uploaded for this snapshot. The rest of the state was
+ *     reused from earlier snapshots.
+ * @param inline the whole state of an inline snapshot, which has at most {@value #MAX_INLINE_BYTES}
+ *     bytes. It is empty if the snapshot is in segments.
  */
 public record StoredSnapshot(
     String segment,

@@ -11,13 +11,14 @@ public interface UploadListener {
 
   /**
    * Reports how much has been passed to the blob store. The bytes are durable only when the upload
-   * completes. The count restarts at 0 after a failed attempt.
+   * completes. If the upload fails and is retried, the count restarts at 0.
    *
-   * @param uploadedBytes the bytes of this snapshot that the current attempt has written
+   * @param uploadedBytes the bytes of this snapshot that have been written since the upload last
+   *     started or restarted
    * @param totalBytes the bytes that must be uploaded for this snapshot
    */
   void uploaded(long uploadedBytes, long totalBytes);
 
-  /** Reports that an attempt has failed and will be retried. */
+  /** Reports that the upload has failed and will be retried. */
   default void failed(IOException why) {}
 }

@@ -14,8 +14,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the queued upload requests and assigns them to {@link SegmentGroup groups}, which the
- * workers write. This class is thread-safe. It uses one lock, which is never held for long.
+ * Holds the queued requests to upload snapshots, and assigns them to groups. A {@link SegmentGroup
+ * group} is a set of requests, called its <i>members</i>, that one worker thread writes into the
+ * same file in the blob store. Requests can be in the same group only if they have the same {@link
+ * SegmentKey key}, which identifies their job and checkpoint. A group can accept further members
+ * while it is being written.
+ *
+ * <p>This class is thread-safe. It uses one lock, which is never held for long.
  */
 final class UploadQueue {
 
@@ -82,8 +87,8 @@ final class UploadQueue {
   }
 
   /**
-   * Lets a retried group accept members again, unless another group with the same key is already
-   * accepting members.
+   * Lets a group accept members again when its upload is retried. This has no effect if another
+   * group with the same key is already accepting members.
    */
   synchronized void accept(SegmentGroup group) {
     accepting.putIfAbsent(group.key(), group);
@@ -97,8 +102,9 @@ final class UploadQueue {
   }
 
   /**
-   * Adds the oldest queued request with the group's key to the group, and returns it. If there is
-   * none, returns null and stops the group from accepting members.
+   * Takes the oldest queued request that has the same key as the group, adds it to the group, and
+   * returns it. If there is no such request, this method returns null and stops the group from
+   * accepting members.
    */
   synchronized @Nullable UploadMember joinNext(SegmentGroup group) {
     if (accepting.get(group.key()) == group && !group.isCancelled()) {
@@ -148,7 +154,7 @@ final class UploadQueue {
         }
       }
     }
-    // Cancel the futures outside the lock, because their callbacks may run here.
+    // Cancel the futures outside the lock, because their callbacks may run on this thread.
     cancelled.forEach(UploadMember::cancel);
   }
 

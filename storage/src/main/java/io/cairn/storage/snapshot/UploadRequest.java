@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param jobRoot the job's directory in the blob store, such as {@code jobs/7}
  * @param checkpointId the id of the checkpoint, which must be positive
- * @param attempt the job attempt that took the snapshot, which must be positive
- * @param agentId the agent's id, which must match {@code [a-z0-9][a-z0-9-]{0,31}}
+ * @param attempt the number of the job attempt that took the snapshot. An attempt is one run of a
+ *     job between two restarts. The number must be positive.
+ * @param agentId the id of the agent, which is the process that runs the task. The id must match
+ *     {@code [a-z0-9][a-z0-9-]{0,31}}.
  * @param task the task's name for error messages, such as {@code count/3}
  * @param local the snapshot to upload. Its files must not change until the upload ends.
- * @param base an earlier snapshot of the same task whose blocks may be reused, or null for a full
- *     upload. The base must not be deleted while the upload runs.
+ * @param base an earlier snapshot of the same task, whose uploaded data may be reused. If it is
+ *     null, all files are uploaded. The earlier snapshot must not be deleted while the upload runs.
  */
 public record UploadRequest(
     String jobRoot,
@@ -28,7 +30,7 @@ public record UploadRequest(
 
   private static final Pattern AGENT_ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
-  /** Checks the ids, because they become part of the segment's file name. */
+  /** Checks the ids, because they become part of a file name in the blob store. */
   public UploadRequest {
     BlobPath.check(jobRoot);
     if (checkpointId <= 0 || attempt <= 0) {
@@ -40,7 +42,10 @@ public record UploadRequest(
     }
   }
 
-  /** Returns the key that decides which snapshots may share a segment with this one. */
+  /**
+   * Returns the key that decides which snapshots may be uploaded into the same file as this one.
+   * Such a shared file is called a segment.
+   */
   SegmentKey segmentKey() {
     return new SegmentKey(jobRoot, checkpointId, attempt, agentId);
   }

@@ -3,15 +3,18 @@ package io.cairn.storage.snapshot;
 import java.time.Duration;
 
 /**
- * The settings of an agent's snapshot uploads.
+ * The settings for the snapshot uploads of one process. Snapshots are uploaded into
+ * <i>segments</i>, which are large files in the blob store.
  *
- * @param bytesPerSecond the bandwidth limit that all uploads of the agent share, or 0 for no limit
+ * @param bytesPerSecond the bandwidth limit that all uploads of the process share, or 0 for no
+ *     limit
  * @param workers the number of threads that write segments
- * @param segmentBytes the size at which a new segment is started. Segments grow beyond it if a
- *     snapshot would otherwise need more than {@value SegmentSeries#MAX_SEGMENTS} of them.
- * @param firstBackoff the pause after the first failed attempt. It doubles with each further
- *     failure.
- * @param maxBackoff the longest pause between two attempts
+ * @param segmentBytes the size at which a segment is closed and a new one is started. Segments are
+ *     made larger than this if a snapshot would otherwise need more than {@value
+ *     SegmentSeries#MAX_SEGMENTS} of them.
+ * @param firstBackoff the pause before a failed upload is retried for the first time. The pause
+ *     doubles with each further failure.
+ * @param maxBackoff the longest pause before a retry
  */
 public record UploadSettings(
     long bytesPerSecond,
@@ -27,8 +30,8 @@ public record UploadSettings(
   public static final int DEFAULT_WORKERS = 2;
 
   /**
-   * The default segment size, 127 MiB. Such a segment, plus its index and footer, fits into one
-   * HDFS block.
+   * The default segment size, 127 MiB. A segment ends with some metadata, and even with that it
+   * fits into one HDFS block of 128 MiB.
    */
   public static final long DEFAULT_SEGMENT_BYTES = 127L << 20;
 

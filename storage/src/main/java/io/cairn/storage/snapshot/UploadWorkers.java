@@ -19,8 +19,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * The threads that upload snapshots. Each thread takes one group at a time from the {@link
- * UploadQueue} and retries it until it succeeds or is cancelled.
+ * The threads that upload snapshots. Each thread takes one group of snapshots at a time from the
+ * {@link UploadQueue}. It writes the group into <i>segments</i>, which are large files in the blob
+ * store. A failed upload is retried until it succeeds, is cancelled or has been refused too often.
  */
 final class UploadWorkers {
 
@@ -105,7 +106,8 @@ final class UploadWorkers {
   private void run() {
     try {
       for (SegmentGroup group = queue.take(); group != null; group = queue.take()) {
-        // Add the job and checkpoint to every log line of this upload, including Hadoop's.
+        // Add the job and the checkpoint to every log line of this upload, including the lines that
+        // Hadoop logs.
         MDC.put("job", group.key().job());
         MDC.put("checkpoint", Long.toString(group.key().checkpointId()));
         writeUntilDone(group);

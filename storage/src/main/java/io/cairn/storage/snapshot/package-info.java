@@ -1,10 +1,12 @@
 /**
- * Stores and restores the snapshot of one task's state. A snapshot is first a list of files on the
- * local disk, and is then uploaded into segment files in the blob store.
+ * Stores and restores the snapshot of one task's state. A snapshot starts as a set of files on the
+ * local disk. These files are split into pieces, called <i>blocks</i>, and uploaded into large
+ * files in the blob store, called <i>segments</i>.
  *
- * <p>This package knows files, blocks and checksums. It must not know RocksDB, tasks or the states
- * of a checkpoint. It verifies everything that it reads: each file format has a magic string and a
- * CRC32C. Begin reading at {@link io.cairn.storage.snapshot.SegmentUploader}.
+ * <p>This package deals only with files, blocks and checksums. It must not depend on RocksDB, on
+ * the code that runs tasks, or on the life cycle of a checkpoint. It verifies everything that it
+ * reads: each file format has a magic string and a CRC32C. Begin reading at {@link
+ * io.cairn.storage.snapshot.SegmentUploader}.
  */
 @NullMarked
 package io.cairn.storage.snapshot;

@@ -8,14 +8,17 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers the recent appends to the lists of one state, grouped by row. RocksDB stores every append
- * as a separate merge entry, and a read has to visit them all. Combining several appends into one
- * entry therefore makes reads faster. Only the store's owner thread may use this class.
+ * Buffers the elements that were recently appended to the lists of one list state. Each list is one
+ * <i>row</i>, which is a key-value pair in RocksDB, and this class groups the appends by row. Only
+ * the task thread that owns the state store may use this class.
+ *
+ * <p>RocksDB stores every append as a separate merge entry, and a read has to visit all these
+ * entries. Combining several appends into one entry therefore makes reads faster.
  */
 final class Appends {
   /**
-   * The capacity of this buffer, which is four times that of a {@link WriteBuffer}. Flushing a full
-   * buffer delays a checkpoint barrier by 1 to 2 ms.
+   * The capacity of this buffer, which is four times that of a {@link WriteBuffer}. The buffer is
+   * flushed at each checkpoint barrier. If it is full, this delays the barrier by 1 to 2 ms.
    */
   private static final int MAX_BYTES = 4 * WriteBuffer.MAX_BYTES;
 

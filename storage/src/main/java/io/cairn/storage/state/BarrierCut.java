@@ -21,25 +21,29 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * A <i>cut</i> turns the content that a RocksDB database had at a checkpoint barrier into a set of
- * files. At the barrier, the store's owner thread freezes the memtables. Another thread then waits
- * until RocksDB has flushed them, and hard-links the resulting files.
+ * Produces a set of files with exactly the content that a RocksDB database had at a checkpoint
+ * barrier. One such operation is called a <i>cut</i>.
  *
- * <p>The cut is <i>captured</i> once it has recorded RocksDB's live files and the current length of
- * the manifest. Until then, {@link WritePressure} keeps newer writes from being flushed. Flushing
- * them afterwards is safe, because RocksDB only appends to a manifest, and file deletion is
- * disabled until the files are linked.
+ * <p>At the barrier, the task's thread freezes the memtables, so that later writes go to new
+ * memtables. Another thread then waits until RocksDB has flushed the frozen memtables, and
+ * hard-links the database's files into the snapshot directory.
  *
- * <p>RocksDB's own checkpoint feature is not suitable. It flushes first, so it would include writes
- * made after the barrier.
+ * <p>The cut is <i>captured</i> once it has recorded the list of RocksDB's live files and the
+ * current length of RocksDB's manifest file. Until then, {@link WritePressure} prevents RocksDB
+ * from flushing the writes that were made after the barrier. Once the cut is captured, flushing
+ * those writes is safe for two reasons. RocksDB only appends to a manifest, so the recorded part
+ * does not change. Also, file deletion stays disabled until the recorded files have been linked.
+ *
+ * <p>RocksDB's own checkpoint feature is not suitable. It flushes all memtables first, so it would
+ * include writes made after the barrier.
  *
  * <p>{@link #linkInto} may be called only once. The other methods are thread-safe.
  */
 final class BarrierCut {
 
   /**
-   * The interval for polling whether the flush has ended. The alternative would be a callback from
-   * one of RocksDB's native threads.
+   * The interval for polling whether the flush has ended. Polling avoids the need for a callback
+   * from one of RocksDB's native threads.
    */
   private static final long POLL_MILLIS = 1;
 
@@ -72,7 +76,7 @@ final class BarrierCut {
   private volatile long flushNanos;
 
   /**
-   * Starts a cut that includes all writes so far. The owner thread must call this right after it
+   * Starts a cut that includes all writes so far. The task's thread must call this right after it
    * has frozen the memtables.
    *
    * @param directory the database's directory
@@ -131,8 +135,8 @@ final class BarrierCut {
   }
 
   /**
-   * Waits until the cut has been captured, has failed or has been cancelled. Newer writes may be
-   * flushed afterwards.
+   * Waits until the cut has been captured, has failed or has been cancelled. Once this method
+   * returns, the writes that were made after the barrier may be flushed.
    */
   synchronized void awaitCaptured() throws InterruptedException {
     while (!captured) {
@@ -216,7 +220,10 @@ final class BarrierCut {
     checkNotCancelled();
   }
 
-  /** Throws the error that a write would get, without writing anything and without stalling. */
+  /**
+   * Checks whether RocksDB has failed, by writing an empty batch. If a real write would fail, this
+   * method throws the same error. It does not wait if RocksDB is stalling writes.
+   */
   private void probe() throws RocksDBException {
     try (WriteOptions noStall = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
         WriteBatch nothing = new WriteBatch()) {
@@ -229,7 +236,10 @@ final class BarrierCut {
     }
   }
 
-  /** Returns the current live files, after checking that none has writes from after the barrier. */
+  /**
+   * Returns the current live files, after checking that none of them contains a write that was made
+   * after the barrier.
+   */
   private RocksDB.LiveFiles capture() throws IOException, RocksDBException {
     for (int i = 0; i < MAX_CAPTURE_ATTEMPTS; i++) {
       checkNotCancelled();
@@ -268,8 +278,8 @@ final class BarrierCut {
         Files.createLink(target.resolve(name), directory.resolve(name));
       } else if (name.startsWith(MANIFEST_PREFIX)) {
         copy(directory.resolve(name), target.resolve(name), live.manifestFileSize);
-        // Write a new CURRENT file, because the database's CURRENT file may already name a newer
-        // manifest.
+        // A CURRENT file holds the name of the manifest to use. Write a new one instead of copying
+        // the database's file, which may already name a newer manifest.
         byte[] current = (name + "\n").getBytes(StandardCharsets.US_ASCII);
         DurableFiles.writeUnnamed(target.resolve(CURRENT), current);
       }

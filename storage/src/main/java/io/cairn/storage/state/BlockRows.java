@@ -13,12 +13,17 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a task's {@link TaskBlocks} as rows of its database. Each block is stored like a keyed
- * value, whose key is the name of the block's series followed by the block number (8 bytes,
- * big-endian). A new series is placed in the first of the key groups that the task owns. In a
- * rescale, the series moves with that key group.
+ * Implements {@link TaskBlocks} in a task's RocksDB database. A <i>block</i> is an array of bytes
+ * that the task stores independently of any record key. Blocks are numbered within a named
+ * <i>series</i>.
  *
- * <p>Any thread may call {@link #get}. Only the store's owner thread may call the other methods.
+ * <p>Each block is one <i>row</i>, which is a key-value pair in RocksDB. The row has the same
+ * layout as a value of keyed state. In place of the record key, it has the name of the series
+ * followed by the block number (8 bytes, big-endian). A new series is placed in the first of the
+ * key groups that the task owns. In a rescale, the series moves with that key group.
+ *
+ * <p>Any thread may call {@link #get}. Only the task thread that owns the state store may call the
+ * other methods.
  */
 final class BlockRows implements TaskBlocks, AutoCloseable {
   private final StateFamily family;

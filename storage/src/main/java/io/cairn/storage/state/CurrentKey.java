@@ -7,10 +7,13 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the current key, which applies to all keyed states of a store. The key is held as the
- * prefix that all RocksDB rows of this key share: the key group (2 bytes), the key's length (4
- * bytes) and the serialized key. Numbers are big-endian. Only the store's owner thread may use this
- * class.
+ * Holds the current key, which is the record key that all keyed states of a store currently refer
+ * to. Only the task thread that owns the state store may use this class.
+ *
+ * <p>A <i>row</i> is a key-value pair in RocksDB. The RocksDB keys of all rows that belong to one
+ * record key start with the same prefix, and this class holds the current key in the form of that
+ * prefix. The prefix consists of the key group (2 bytes), the length of the serialized key (4
+ * bytes) and the serialized key. Numbers are big-endian.
  */
 final class CurrentKey {
 

@@ -9,8 +9,9 @@ import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDBException;
 
 /**
- * Removes unwanted key groups from the column families of a database during a rescale. Only the
- * database's owner thread may use this class.
+ * Removes unwanted key groups from the column families of a RocksDB database during a rescale. A
+ * <i>row</i> is a key-value pair in RocksDB. Only the thread that opened the database may use this
+ * class.
  */
 final class FamilyCut {
 
@@ -21,9 +22,9 @@ final class FamilyCut {
   }
 
   /**
-   * Deletes all rows outside a range of key groups. Whole files are dropped and the rest is covered
-   * by a range tombstone, so the cost does not depend on the number of rows. Later compactions free
-   * the disk space.
+   * Deletes all rows outside a range of key groups. Files that contain only unwanted rows are
+   * dropped. The remaining unwanted rows are covered by range tombstones, and later compactions
+   * free their disk space. The cost therefore does not depend on the number of rows.
    */
   void keepOnly(KeyGroupRange range) throws RocksDBException {
     byte[] begin = StateFamily.groupPrefix(0);
@@ -48,7 +49,8 @@ final class FamilyCut {
   }
 
   /**
-   * Physically removes all rows and tombstones outside the range, if any file extends beyond it.
+   * Physically removes all rows and tombstones that lie outside a range of key groups. It does
+   * nothing if all files of the column family are already within that range.
    */
   void clipIfBeyond(String state, ColumnFamilyHandle handle, KeyGroupRange range)
       throws RocksDBException {

@@ -17,25 +17,28 @@ import org.rocksdb.ImportColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
 
 /**
- * A strategy for moving the keyed state of several old tasks into a new task's database during a
- * rescale.
+ * A strategy for moving keyed state during a rescale, from the RocksDB databases of several old
+ * tasks into the database of one new task. A <i>row</i> is a key-value pair in RocksDB.
  */
 @FunctionalInterface
 interface FamilyMove {
 
   /**
-   * Moves the rows of the new task's key groups into its database, and closes all databases.
+   * Moves the rows that belong to the new task's key groups into the new task's database. It then
+   * closes that database and the old ones.
    *
-   * @param parts the states of the old tasks, with disjoint key groups and in key group order
+   * @param parts the states of the old tasks, sorted by key group. Their key groups do not overlap.
    */
   void move(List<StatePart> parts, RescaleRequest request) throws IOException, RocksDBException;
 
   /**
-   * Moves the state by linking files. It exports each column family from the old databases and
-   * imports the files, with their levels, into the new one.
+   * Moves the state by linking files. It exports the files of each column family from the old
+   * databases, and imports them into the new database. The files keep their levels in RocksDB's LSM
+   * tree.
    *
-   * <p>RocksDB requires that the files of different old tasks do not overlap. An earlier rescale
-   * can leave rows outside a task's key groups, so such rows are clipped first.
+   * <p>RocksDB requires that the key ranges of files from different old tasks do not overlap. After
+   * an earlier rescale, a task's files can still contain rows outside the task's key groups. Such
+   * rows are therefore removed before the export.
    */
   static void byImport(List<StatePart> parts, RescaleRequest request)
       throws IOException, RocksDBException {

@@ -17,17 +17,26 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the operator state of one task in memory, and reads and writes it as a single file. Only
- * the store's owner thread may use this class.
+ * Holds the operator state of one task in memory, and reads and writes it as a single file. The
+ * state consists of named entries. Each entry is either a list or a <i>blob</i>, which is a single
+ * array of bytes.
+ *
+ * <p>If the task's keyed state is small, a snapshot stores the keyed state in the same file. It is
+ * stored as <i>rows</i>, which are the key-value pairs of the task's RocksDB database.
+ *
+ * <p>Only the task thread that owns the state store may use this class.
  */
 final class InMemoryOperatorState implements OperatorStateStore {
 
-  /** Marks a file that contains only blobs. This is the original format, which has no lists. */
+  /**
+   * The magic string at the start of a file that contains only blobs. This is the original format,
+   * which has no lists.
+   */
   private static final String BLOBS_MAGIC = "CRNTASK1";
 
   private static final String LISTS_MAGIC = "CRNTASK2";
 
-  /** Marks a file in which the entries are followed by the rows of a small keyed state. */
+  /** The magic string of a file in which the entries are followed by the rows of keyed state. */
   private static final String ROWS_MAGIC = "CRNTASK3";
 
   private static final int MAGIC_BYTES = 8;
@@ -42,7 +51,10 @@ final class InMemoryOperatorState implements OperatorStateStore {
 
   private long otherBytes;
 
-  /** The keyed rows that the file contained, until they have been moved into a database. */
+  /**
+   * The rows of keyed state that were read from the file. They are kept here until they have been
+   * moved into a database.
+   */
   private Optional<SmallRows> rows = Optional.empty();
 
   /** Reads the operator state from a file. Returns an empty state if the file does not exist. */
@@ -62,8 +74,8 @@ final class InMemoryOperatorState implements OperatorStateStore {
                     content,
                     origin,
                     in -> readEntries(in, InMemoryOperatorState::readBlob));
-            // A file with an unknown magic string is also read as the newest format, because that
-            // fails with the most helpful error message.
+            // This reads the newest format. A file with an unknown magic string also takes this
+            // path, because the resulting error message is the most helpful one.
             default -> SealedBytes.unseal(ROWS_MAGIC, content, origin, state::readEntriesAndRows);
           };
       entries.forEach(state::put);

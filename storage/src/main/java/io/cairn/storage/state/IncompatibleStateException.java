@@ -9,8 +9,9 @@ public final class IncompatibleStateException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * The maximum number of characters that a message shows of the schemas or of their difference.
-   * Longer texts are shortened, so that the advice at the end of the message stays visible.
+   * The maximum length of the details in a message, in characters. The details are either the two
+   * schemas or a description of their difference. Longer details are shortened, so that any advice
+   * at the end of the message stays visible.
    */
   private static final int SHOWN_CHARS = 160;
 

@@ -61,9 +61,9 @@ public final class KeyedStateStore implements AutoCloseable {
     this.operatorState =
         InMemoryOperatorState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE));
     if (operatorState.rows().isPresent()) {
-      // The operator state file holds the rows of a small keyed state. If the directory also has a
-      // database, an earlier process created it from these rows. Discard that database and create
-      // it again.
+      // The snapshot's keyed state was small, so it was stored in the operator state file instead
+      // of in RocksDB files. If the directory also has a database, an earlier process created that
+      // database from the same file. Discard the database and create it again.
       StateRescale.deleteAll(databaseDirectory());
       database = StateDatabase.open(databaseDirectory(), settings, operatorState.rows());
       operatorState.forgetRows();
@@ -91,10 +91,12 @@ public final class KeyedStateStore implements AutoCloseable {
 
   /**
    * Opens a store in a new directory after a rescale, and builds its content from the state of the
-   * old tasks. The directories of the old tasks are changed and cannot be used afterwards.
+   * old tasks. This method modifies the directories of the old tasks, so they cannot be used
+   * afterwards.
    *
-   * @throws IncompatibleStateException if the old tasks' states are incompatible with each other,
-   *     or an operator state blob cannot be redistributed
+   * @throws IncompatibleStateException if the old tasks' states are incompatible with each other.
+   *     It is also thrown if an operator state entry is not a list and differs between the old
+   *     tasks.
    * @throws IllegalArgumentException if the old tasks do not cover each key group exactly once
    * @throws IOException if reading or writing fails. The target directory must then be discarded.
    */
@@ -107,29 +109,30 @@ public final class KeyedStateStore implements AutoCloseable {
    * Opens a state with one value per key.
    *
    * @param name the state's name, which must match {@code [a-z0-9][a-z0-9._-]{0,63}}
-   * @throws IncompatibleStateException if the stored state has another kind or an incompatible
-   *     schema
+   * @throws IncompatibleStateException if the stored state with this name is of another kind, such
+   *     as a list, or has an incompatible schema
    */
   public <T> ValueState<T> value(String name, Serializer<T> serializer) {
     String schema = "value<" + serializer.schema() + ">";
     return new RocksValueState<>(openDatabase().family(name, schema), currentKey, serializer);
   }
 
-  /** Opens a state with one list per key. The rules of {@link #value} apply. */
+  /** Opens a state with one list per key. Its name and schema are checked as in {@link #value}. */
   public <T> ListState<T> list(String name, Serializer<T> serializer) {
     String schema = "list<" + serializer.schema() + ">";
     return new RocksListState<>(openDatabase().family(name, schema), currentKey, serializer);
   }
 
-  /** Opens a state with one map per key. The rules of {@link #value} apply. */
+  /** Opens a state with one map per key. Its name and schema are checked as in {@link #value}. */
   public <K, V> MapState<K, V> map(String name, Serializer<K> keys, Serializer<V> values) {
     String schema = "map<" + keys.schema() + "," + values.schema() + ">";
     return new RocksMapState<>(openDatabase().family(name, schema), currentKey, keys, values);
   }
 
   /**
-   * Opens a state with one map per key and time span. The rules of {@link #value} apply, and the
-   * state may be opened only once.
+   * Opens a state with one map for each combination of a key and a span. A <i>span</i> is a period
+   * of time, such as a window, and is identified by a number. The state's name and schema are
+   * checked as in {@link #value}. The state may be opened only once.
    */
   public <K, V> SpanState<K, V> spans(String name, Serializer<K> keys, Serializer<V> values) {
     StateFamily family = openDatabase().family(name, SpanRows.schema(keys, values));
@@ -139,8 +142,8 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Opens a state that holds the timers of all keys. The rules of {@link #value} apply, and the
-   * state may be opened only once.
+   * Opens a state that holds the timers of all keys. Its name and schema are checked as in {@link
+   * #value}. The state may be opened only once.
    */
   public TimedRows timed(String name) {
     TimedRows rows = new TimedRows(openDatabase().family(name, TimedRows.SCHEMA), currentKey);
@@ -149,11 +152,12 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Opens a timer state like {@link #timed}, and fills it from an older state that stored its
-   * timers as map keys. Afterwards there is no current key.
+   * Opens a timer state like {@link #timed}, and copies into it the timers of a state in an older
+   * format. That format is a map state whose map keys are the times of the timers. When this method
+   * returns, no current key is set.
    *
-   * @param older the name of a state of type {@code map<long,…>} that is not open. That state is
-   *     not changed.
+   * @param older the name of the state in the older format. It must have the type {@code
+   *     map<long,…>} and must not be open. It is not changed.
    */
   public TimedRows timedFrom(String older, String name) {
     TimedRows rows = timed(name);
@@ -162,8 +166,9 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Opens a state that holds blocks of bytes without a key. The rules of {@link #value} apply, and
-   * the state may be opened only once.
+   * Opens a state that holds <i>blocks</i>, which are numbered byte arrays that belong to the task
+   * and not to a key. The state's name and schema are checked as in {@link #value}. The state may
+   * be opened only once.
    *
    * @param schema the schema of the blocks' content
    */
@@ -175,12 +180,13 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Declares the schema of this store's keys. It is recorded when the first keyed state is created.
-   * From then on, the declared schema must equal the recorded one.
+   * Declares the schema of this store's keys. The schema is recorded when the first keyed state is
+   * created. From then on, the declared schema must equal the recorded one.
    *
    * @param schema the schema of the key serializer
    * @throws IncompatibleStateException if the stored keys have a different schema
-   * @throws IllegalArgumentException if the schema allows equal keys to have different bytes
+   * @throws IllegalArgumentException if the schema allows two equal keys to be serialized as
+   *     different bytes
    */
   public void declareKeys(String schema) {
     checkOpen();
@@ -243,7 +249,8 @@ public final class KeyedStateStore implements AutoCloseable {
 
   /**
    * Visits every key that has data in a state, in key group order. The visitor may change the
-   * state, but the set of visited keys is fixed at the start. Afterwards there is no current key.
+   * state, but the set of visited keys is fixed at the start. When this method returns, no current
+   * key is set.
    *
    * @param name the name of an open state
    */
@@ -285,14 +292,14 @@ public final class KeyedStateStore implements AutoCloseable {
 
   /**
    * Begins a snapshot of the current state. The snapshot's directory must not exist yet. Its parent
-   * must exist and be on the same file system as the store.
+   * directory must exist and be on the same file system as the store.
    *
-   * <p>{@link PendingSnapshot#finish} completes the snapshot. It may run on another thread while
-   * the owner thread continues to read and write. A store takes one snapshot at a time, so this
-   * method first waits until the previous one has ended.
+   * <p>{@link PendingSnapshot#finish} completes the snapshot. That call may run on another thread
+   * while the owner thread continues to read and write. A store takes one snapshot at a time, so
+   * this method first waits until the previous snapshot has ended.
    *
-   * @throws IOException if the snapshot cannot be started or the thread is interrupted. The
-   *     interrupt flag stays set.
+   * @throws IOException if the snapshot cannot be started or the thread is interrupted. After an
+   *     interrupt, the thread's interrupt flag stays set.
    */
   public PendingSnapshot beginSnapshot(Path snapshotDirectory) throws IOException {
     checkOpen();

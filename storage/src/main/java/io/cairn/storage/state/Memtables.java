@@ -12,9 +12,12 @@ import org.rocksdb.Status;
  * in-memory write buffers. Each column family has one active memtable, which receives the writes. A
  * column family may also have frozen memtables, which RocksDB flushes to files in the background.
  *
- * <p>RocksDB never freezes a memtable by itself, because its limits are set higher than Cairn's.
- * Only this class does so. Cairn can therefore keep writes made after a barrier out of the files
- * until the {@link BarrierCut} is captured. Only the store's owner thread may use this class.
+ * <p>Only this class freezes memtables. RocksDB never freezes one by itself, because Cairn
+ * configures RocksDB with size limits that are higher than Cairn's own. Cairn thus controls when
+ * writes reach the files. After a checkpoint barrier, it keeps newer writes in memory until the
+ * {@link BarrierCut} has recorded which files belong to the snapshot.
+ *
+ * <p>Only the task thread that owns the state store may use this class.
  */
 final class Memtables implements AutoCloseable {
 
@@ -30,9 +33,11 @@ final class Memtables implements AutoCloseable {
   private final FlushOptions flushing = new FlushOptions();
 
   /**
-   * Creates an instance. The caller remains responsible for closing the database and handles.
+   * Creates an instance. The caller remains responsible for closing the database and the column
+   * families.
    *
-   * @param families the database's live list of column families, which may grow later
+   * @param families the database's own list of column families. It is not copied, so this class
+   *     also sees column families that are added later.
    */
   Memtables(RocksDB db, List<ColumnFamilyHandle> families) {
     this.db = db;
@@ -64,8 +69,9 @@ final class Memtables implements AutoCloseable {
   }
 
   /**
-   * Freezes memtables without waiting for their flush. During a write stall, RocksDB rejects such a
-   * non-blocking flush. This method then falls back to a blocking flush.
+   * Freezes memtables, normally without waiting until they have been flushed. While RocksDB is
+   * stalling writes, it rejects a flush request that does not wait. In that case, this method
+   * repeats the request and waits for the flush.
    */
   private void freeze(List<ColumnFamilyHandle> which) throws RocksDBException {
     try {

@@ -10,10 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One immutable entry of a task's operator state, which is either a list or a blob.
+ * One immutable entry of a task's operator state. An entry is either a list of byte arrays or a
+ * <i>blob</i>, which is a single byte array. A blob is represented as a list with exactly one
+ * element.
  *
- * @param redistribution how a list is redistributed in a rescale, or null for a blob. A blob has
- *     exactly one element.
+ * @param redistribution how the list is redistributed in a rescale, or null if the entry is a blob
  */
 record OperatorStateEntry(
     OperatorStateStore.@Nullable Redistribution redistribution, List<byte[]> elements) {

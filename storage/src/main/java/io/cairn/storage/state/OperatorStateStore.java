@@ -5,12 +5,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task's operator state: small named entries that do not belong to a key, such as a source's
- * position or a sink's pending transactions. The entries are kept in memory and included in every
- * snapshot. Only the store's owner thread may use them.
+ * A task's operator state, which consists of small named entries that do not belong to a key.
+ * Examples are a source's position and a sink's pending transactions. The entries are kept in
+ * memory and included in every snapshot. Only the task's own thread may use them.
  *
- * <p>An entry is either a blob or a list. In a rescale, lists are redistributed among the new
- * tasks. A blob survives a rescale only if it is the same in all old tasks.
+ * <p>An entry is either a list of byte arrays or a <i>blob</i>, which is a single byte array. In a
+ * rescale, lists are redistributed among the new tasks. A blob cannot be redistributed, so the
+ * rescale fails unless the blob is the same in all old tasks.
  */
 public interface OperatorStateStore {
 
@@ -53,7 +54,7 @@ public interface OperatorStateStore {
   void put(String name, byte[] bytes);
 
   /**
-   * Returns a copy of a list, which may be empty, or null if there is no entry with this name.
+   * Returns a copy of a list, or null if there is no entry with this name. The list may be empty.
    *
    * @throws IllegalStateException if the entry is a blob
    */

@@ -5,9 +5,12 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Merges the schemas of several old tasks into a new task's database during a rescale. All old
- * tasks ran the same code, but their schemas can differ: a task keeps a state's older schema until
- * it opens that state. Only the database's owner thread may use this class.
+ * Merges the state schemas of several old tasks during a rescale, and records the result in a new
+ * task's database. Only the thread that opened that database may use this class.
+ *
+ * <p>All old tasks ran the same code, but their recorded schemas can still differ. The reason is
+ * that a task updates the recorded schema of a state only when it opens that state. A task that has
+ * not opened the state still has the schema from an earlier version of the job.
  */
 final class PartSchemas {
 
@@ -18,8 +21,9 @@ final class PartSchemas {
   }
 
   /**
-   * Adds the schemas of one old task. Two schemas of a state are rejected only if neither can
-   * evolve into the other.
+   * Adds the schemas of one old task. If another task has already contributed a different schema
+   * for the same state, one of the two schemas must be able to evolve into the other. Otherwise,
+   * this method throws.
    */
   void take(StoredSchemas part) throws RocksDBException {
     @Nullable String key = part.key();

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of a {@link KeyedStateStore} that has begun but is not complete. It contains the state
- * as it was at the beginning, regardless of later writes.
+ * as it was when the snapshot began, regardless of later writes.
  *
  * <p>The caller must eventually finish or cancel the snapshot. Until then, the store accepts only a
- * limited amount of writes before it blocks its owner thread.
+ * limited amount of written data. At that limit, it blocks the writing thread.
  *
  * <p>{@link #finish} may be called only once. Any thread may call {@link #cancel}.
  */
@@ -52,10 +52,12 @@ public final class PendingSnapshot {
   }
 
   /**
-   * Completes the snapshot. It waits for the memtables to be flushed, links the files, computes the
-   * checksums of the new files, and durably writes the file list. The caller must sync the parent
-   * directory to make the snapshot directory's name durable. On any failure, this method tries to
-   * delete the snapshot directory.
+   * Completes the snapshot. It waits until RocksDB has flushed the memtables, and hard-links the
+   * database's files into the snapshot directory. It then computes the checksums of the new files,
+   * and durably writes a list of all files in the snapshot.
+   *
+   * <p>The caller must sync the parent directory to make the snapshot directory's name durable. On
+   * any failure, this method tries to delete the snapshot directory.
    *
    * @throws CancellationException if the snapshot was cancelled or the store was closed
    * @throws CorruptStateException if RocksDB reports that its files are damaged
@@ -96,14 +98,17 @@ public final class PendingSnapshot {
   }
 
   /**
-   * Returns how long {@link #finish} waited for RocksDB to flush the memtables. The result is 0
-   * before that call and for a snapshot without RocksDB files.
+   * Returns how long {@link #finish} waited for RocksDB to flush the memtables. The result is 0 if
+   * {@code finish} has not been called yet, or if the snapshot has no RocksDB files.
    */
   public long flushNanos() {
     return cut == null ? 0 : cut.flushNanos();
   }
 
-  /** Cancels the snapshot unless it is complete. A running {@link #finish} throws soon. */
+  /**
+   * Cancels the snapshot unless it is complete. If a call to {@link #finish} is in progress, that
+   * call soon throws an exception.
+   */
   public void cancel() {
     synchronized (this) {
       cancelled = true;
@@ -166,8 +171,8 @@ public final class PendingSnapshot {
 
   /**
    * Tries to delete the incomplete snapshot, because its hard links would keep disk space in use.
-   * If deleting fails, the owner of the parent directory can tell that the snapshot is incomplete,
-   * because it has no file list.
+   * If the deletion fails, the leftover directory cannot be mistaken for a complete snapshot,
+   * because it lacks the list of files.
    */
   private void discard() {
     try (Stream<Path> found = Files.walk(directory)) {

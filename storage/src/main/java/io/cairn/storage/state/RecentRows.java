@@ -5,13 +5,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the results of about a thousand recent lookups in one state. It covers the results that
- * the {@link RowCache} cannot hold: rows that are too large for that cache, and rows that do not
- * exist. This helps joins, which look up the same few rows repeatedly. For example, a join looks up
- * the same auction for each of its bids.
+ * Caches the results of about a thousand recent row lookups in one keyed state. A <i>row</i> is a
+ * key-value pair in RocksDB. This cache complements the {@link RowCache}, which can hold neither
+ * large rows nor the fact that a row does not exist. It helps joins, which look up the same few
+ * rows repeatedly. For example, a join of bids with auctions looks up the same auction for every
+ * bid on that auction.
  *
- * <p>The cache is direct-mapped: a row's hash determines its only slot. Only the store's owner
- * thread may use this class.
+ * <p>The cache is direct-mapped: the hash of a row's key determines the only slot that the row can
+ * occupy. Only the task thread that owns the state store may use this class.
  */
 final class RecentRows {
   private static final int SLOTS = 1_024;
@@ -23,8 +24,8 @@ final class RecentRows {
   private static final int OVERHEAD_BYTES = 64;
 
   /**
-   * Memory is reserved from the budget in steps of this size. Reserving it row by row would be
-   * slow, because all threads contend for the budget.
+   * Memory is reserved from the shared budget in steps of this size. Reserving memory for each row
+   * separately would be slow, because the threads of all tasks contend for the budget.
    */
   private static final int STEP_BYTES = 16 << 10;
 
@@ -37,7 +38,11 @@ final class RecentRows {
   private int usedBytes;
   private int takenBytes;
 
-  /** Creates an empty cache that takes its memory from the shared budget of the row caches. */
+  /**
+   * Creates an empty cache.
+   *
+   * @param budget the number of bytes that all caches of this process together may still allocate
+   */
   RecentRows(AtomicLong budget) {
     this.budget = budget;
   }

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Implements list state with one RocksDB row per key. The row holds the elements in order, each
- * preceded by its length (4 bytes, big-endian). This layout lets RocksDB append an element with a
- * merge operation, without reading the row.
+ * Implements list state with one row per key. A <i>row</i> is a key-value pair in RocksDB. The
+ * row's value holds the elements in order, each preceded by its length (4 bytes, big-endian). This
+ * layout lets RocksDB append an element with a merge operation, without reading the row.
  */
 final class RocksListState<T> implements ListState<T> {
 

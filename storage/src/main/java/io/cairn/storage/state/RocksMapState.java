@@ -7,8 +7,9 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements map state with one RocksDB row per map entry. The row's key is the {@link CurrentKey}
- * prefix followed by the serialized map key.
+ * Implements map state with one RocksDB key-value pair, or <i>row</i>, per map entry. The row's key
+ * starts with the prefix that {@link CurrentKey} provides for the current record key. The
+ * serialized map key follows that prefix.
  */
 final class RocksMapState<K, V> implements MapState<K, V> {
 

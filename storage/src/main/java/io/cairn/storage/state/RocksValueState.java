@@ -5,8 +5,8 @@ import io.cairn.api.ValueState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements value state with one RocksDB row per key. The row's key is the {@link CurrentKey}
- * prefix.
+ * Implements value state with one RocksDB key-value pair per record key. The RocksDB key is the
+ * encoded record key, as returned by {@link CurrentKey#prefix()}.
  */
 final class RocksValueState<T> implements ValueState<T> {
 

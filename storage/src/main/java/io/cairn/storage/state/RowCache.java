@@ -8,20 +8,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the recently read or written small rows of one state. A row's hash selects a bucket of
- * {@value #WAYS} slots. When a bucket is full, new rows replace its slots round-robin. All slots
- * are in one byte array, so a million rows do not create a million objects.
+ * Caches the small rows of one keyed state that were recently read or written. A <i>row</i> is a
+ * key-value pair in RocksDB. Each cached row occupies one slot, and the hash of the row's key
+ * selects a bucket of {@value #WAYS} slots. When a bucket is full, new rows replace the rows in it
+ * round-robin. All slots are in one byte array, so a million rows do not create a million objects.
  *
- * <p>A second array holds a one-byte tag for each slot, taken from the hash of the slot's row. A
- * lookup compares the 16 tags of a bucket as two longs, and then usually reads only one slot.
+ * <p>A second array holds a one-byte tag for each slot. The tag is taken from the hash of the row
+ * in that slot. A lookup reads the 16 tags of a bucket as two longs and searches them for the
+ * wanted tag. It then usually has to read only one slot.
  *
- * <p>The buckets are large because an overflowing bucket causes cache misses, and a miss costs as
- * much as fifty hits. With 16 slots per bucket, almost no bucket of a half-full cache overflows.
+ * <p>The buckets are large because an overflowing bucket causes cache misses, and one miss takes as
+ * long as fifty hits. With 16 slots per bucket, almost no bucket of a half-full cache overflows.
  * With four slots, one row in seven would be in an overflowing bucket.
  *
  * <p>Every cached value is also in RocksDB or in the {@link WriteBuffer}, so rows can be evicted at
- * any time. All states of the process share one memory budget, and the cache grows as long as that
- * budget allows. Only the store's owner thread may use this class.
+ * any time. The caches of all states in the process share one memory budget, and a cache grows as
+ * long as that budget allows. Only the task thread that owns the state store may use this class.
  */
 final class RowCache {
 
@@ -30,8 +32,8 @@ final class RowCache {
   private static final int FIRST_SLOT_BYTES = 32;
 
   /**
-   * The maximum size of a slot. The lengths of the row key and the value must each fit into one
-   * byte, and larger rows are not worth caching here.
+   * The maximum size of a slot. A slot stores the length of the row's key in one byte and the
+   * length of its value in another. Larger rows are not worth caching here anyway.
    */
   private static final int MAX_SLOT_BYTES = 256;
 
@@ -102,7 +104,7 @@ final class RowCache {
     }
     if (bytes > slotBytes) {
       widen(bytes);
-    } else if (used >= slots / 8 * 5) { // Above 5/8 full, buckets begin to overflow.
+    } else if (used >= slots / 8 * 5) { // Buckets begin to overflow in a cache this full.
       grow();
     }
     if (slots > 0) {
@@ -190,16 +192,17 @@ final class RowCache {
   }
 
   /**
-   * Returns the tag for a hash. The tag is taken from different bits of the hash than the {@link
-   * #bucket}, and is never {@link #FREE}.
+   * Returns the tag for a hash, which is never {@link #FREE}. It uses the high bits of the hash,
+   * whereas {@link #bucket} uses the low bits.
    */
   private static byte tag(int hash) {
     return (byte) (hash >>> 24 | 1);
   }
 
   /**
-   * Sets the high bit of each byte that is zero. Bytes above a zero byte may be marked falsely (H.
-   * S. Warren, Hacker's Delight, section 6-1).
+   * Finds the zero bytes in a long. For each zero byte, the result has the high bit of that byte
+   * set. A byte that is more significant than a zero byte may be reported as well, even if it is
+   * not zero (H. S. Warren, Hacker's Delight, section 6-1).
    */
   private static long zeros(long bytes) {
     return (bytes - EACH_LOW_BIT) & ~bytes & EACH_HIGH_BIT;

@@ -20,9 +20,11 @@ import org.rocksdb.Slice;
 import org.rocksdb.SstFileWriter;
 
 /**
- * The slow fallback for moving keyed state in a rescale. It reads the rows from the old databases
- * in order, writes them to SST files, and ingests those files into the new database. It runs on a
- * single thread.
+ * Moves keyed state in a rescale by copying each <i>row</i>, which is a key-value pair in RocksDB.
+ * This is the slow fallback for when RocksDB cannot import the old tasks' files as they are.
+ *
+ * <p>It reads the rows from the old tasks' databases in order, writes them to SST files, and
+ * ingests those files into the new task's database. It runs on a single thread.
  */
 final class RowCopy {
 

@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Hashes row keys for in-memory tables. The hashes are never stored, so the function may change
- * between releases.
+ * Hashes RocksDB keys for the in-memory hash tables of this package. The hashes are never stored,
+ * so the function may change between releases.
  */
 final class RowHash {
 

@@ -3,14 +3,16 @@ package io.cairn.storage.state;
 import java.util.Arrays;
 
 /**
- * Sorts the writes of a batch approximately by row key. RocksDB starts each memtable insert at the
- * position of the previous one, so sorted writes are much faster than random ones. Writes to the
- * same row keep their order. Only the store's owner thread may use this class.
+ * Sorts the writes of a RocksDB write batch into approximate order of their row keys. A <i>row</i>
+ * is a key-value pair in RocksDB. For each insert into a memtable, RocksDB starts its search at the
+ * position of the previous insert, so sorted writes are much faster than random ones. Writes to the
+ * same row keep their order. Only the task thread that owns the state store may use this class.
  *
  * <p>For sorting, each write is represented by one long with three parts: the row's key group (2
- * bytes), four further bytes of the row key, and the write's index (2 bytes). The four bytes start
- * at the first position at which the batch's row keys differ. Rows that agree in all six key bytes
- * stay unsorted, which is correct but makes their inserts slower.
+ * bytes), a sample of the row key (4 bytes), and the write's index in the batch (2 bytes). The
+ * sample starts at the first position after the key group at which the batch's row keys differ.
+ * Writes with the same key group and the same sample stay in their original order. That is still
+ * correct, but makes their inserts slower.
  */
 final class RowOrder {
 

@@ -6,8 +6,8 @@ import io.cairn.encoding.bytes.ByteWriter;
 import java.io.IOException;
 
 /**
- * Serializes and deserializes the values of a state, reusing one buffer. Only the store's owner
- * thread may use an instance.
+ * Serializes and deserializes the values of a state, reusing one buffer. Only the task thread that
+ * owns the state store may use an instance.
  */
 final class SerializedForm {
 
@@ -35,7 +35,8 @@ final class SerializedForm {
       }
       return value;
     } catch (IOException | RuntimeException e) {
-      // With damaged bytes, a record's constructor may throw any kind of exception.
+      // If the bytes are damaged and the value is a Java record, the record's constructor may throw
+      // any kind of exception.
       throw new StateAccessException("cannot read a " + serializer.schema(), e);
     }
   }

@@ -29,21 +29,25 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * An immutable copy of all rows of a small RocksDB database. A snapshot of a small state contains
- * these rows directly, instead of files that RocksDB would first have to write and sync.
+ * An immutable copy of all rows of a small RocksDB database. A <i>row</i> is a key-value pair. When
+ * a task's state is small, its snapshot contains these rows directly, instead of files that RocksDB
+ * would first have to write and sync.
  *
- * <p>Even for only twenty rows, writing RocksDB's files takes about ten syncs per task. The files
- * also have a size of 8 KiB, which is too large to send inline in a checkpoint ack. Storing the
- * rows directly has two drawbacks: the task's thread must read all rows at the barrier, and every
- * checkpoint contains all rows instead of only the changes.
+ * <p>Even for only twenty rows, writing RocksDB's files takes about ten disk syncs per task. Those
+ * files also add up to 8 KiB, which is too large to be sent inside the task's checkpoint
+ * acknowledgement.
+ *
+ * <p>Storing the rows directly has two drawbacks. The task's thread must read all rows at the
+ * checkpoint barrier. Also, every checkpoint contains all rows instead of only the changes.
  *
  * @param families all column families, including the default one, each with its rows in key order
  */
 record SmallRows(List<Family> families) {
 
   /**
-   * The maximum size of a small state, counting both rows and operator state. Reading this much at
-   * a barrier blocks the task's thread for a few milliseconds.
+   * The maximum size of a state that counts as small. The size includes both the rows and the
+   * task's operator state. Reading this much at a barrier blocks the task's thread for a few
+   * milliseconds.
    */
   static final int MAX_BYTES = 16 << 10;
 
@@ -54,8 +58,8 @@ record SmallRows(List<Family> families) {
   private static final int MAX_SKIPPED_ENTRIES = 16_384;
 
   /**
-   * The number of bytes that each row counts in addition to its key and value. With this overhead,
-   * the size limit also limits the number of empty rows.
+   * The number of bytes that are added to the size of each row's key and value when the state is
+   * measured. Without this addition, any number of empty rows would fit within the size limit.
    */
   private static final int ROW_OVERHEAD_BYTES = 2;
 
@@ -76,8 +80,8 @@ record SmallRows(List<Family> families) {
   }
 
   /**
-   * Reads all rows of a database, or returns empty if they are too large. Only the database's owner
-   * thread may call this method.
+   * Reads all rows of a database, or returns empty if their total size is too large. Only the task
+   * thread that owns the database may call this method.
    *
    * @param room the maximum total size of the rows, in bytes
    */
@@ -146,12 +150,16 @@ record SmallRows(List<Family> families) {
   }
 
   /**
-   * Combines the rows of several old tasks, keeping only the wanted key groups. Returns empty if
-   * the tasks' schemas differ, or if their number of key groups differs from the wanted number. The
-   * caller must then fall back to merging RocksDB databases. That merge either resolves the
-   * difference or reports it as an error.
+   * Combines the rows of several old tasks in a rescale, keeping only the key groups of the new
+   * task.
+   *
+   * <p>It returns empty if the old tasks have different schemas. It also returns empty if their
+   * total number of key groups differs from the number in the new task's settings. The caller must
+   * then fall back to merging RocksDB databases. That merge either resolves the difference or
+   * reports it as an error.
    *
    * @param parts the rows of the old tasks, in key group order
+   * @param wanted the settings of the new task
    */
   static Optional<SmallRows> join(List<SmallRows> parts, StateSettings wanted) {
     List<Family> schemas =

@@ -11,14 +11,20 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link SpanState}, which holds one map per key and time span. Rows are sorted by key
- * group and then by span. Obsolete spans are therefore contiguous, and one range deletion per key
- * group removes them before a snapshot. A span that is written and dropped between two snapshots
- * takes no space in files.
+ * Implements {@link SpanState}, which holds one map for each combination of a key and a span. A
+ * <i>span</i> is a period of time, such as a window. It is identified by a number, and later spans
+ * have higher numbers. A span becomes <i>obsolete</i> when {@link #forgetBefore} is called with a
+ * later span.
  *
- * <p>A row key consists of the key group (2 bytes), the span (8 bytes, with the sign bit flipped),
- * the key's length (4 bytes), the key and the map key. Only the store's owner thread may use this
- * class.
+ * <p>Each map entry is one <i>row</i>, which is a key-value pair in RocksDB. The row's key consists
+ * of the key group (2 bytes), the span (8 bytes, with the sign bit flipped), the length of the
+ * record key (4 bytes), the record key and the map key.
+ *
+ * <p>Rows are thus sorted by key group and then by span, so the rows of a key group's obsolete
+ * spans are contiguous. Before a snapshot, one range deletion per key group removes them. If a span
+ * is first written after one snapshot and is obsolete by the next, it takes no space in files.
+ *
+ * <p>Only the task thread that owns the state store may use this class.
  */
 final class SpanRows<M, V> implements SpanState<M, V> {
   private static final byte[] NOTHING = new byte[0];
@@ -32,12 +38,15 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   private final WrittenSpans written;
 
   /**
-   * For each key group, the first live span. Earlier spans count as deleted, even if their rows
-   * still exist.
+   * For each key group, the first span that is not obsolete. Earlier spans count as deleted, even
+   * if their rows still exist.
    */
   private final long[] forgotten;
 
-  /** For each key group, the span before which the rows have actually been deleted. */
+  /**
+   * For each key group, how far the actual deletion has progressed. The rows of all earlier spans
+   * have been deleted from RocksDB.
+   */
   private final long[] swept;
 
   SpanRows(StateFamily family, CurrentKey currentKey, Serializer<M> keys, Serializer<V> values) {
@@ -96,7 +105,8 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   @Override
   public void remove(long span, M mapKey) {
     byte[] row = row(span, mapKey);
-    if (written.mayHave(span, RowHash.of(row))) { // A missing row needs no tombstone.
+    // Delete only a row that may exist, to avoid a needless tombstone.
+    if (written.mayHave(span, RowHash.of(row))) {
       family.delete(row);
     }
   }
@@ -125,8 +135,8 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   }
 
   /**
-   * Works like {@link StateFamily#forEachKey}. Each key is visited once, even if it has data in
-   * several spans.
+   * Visits each key that has data in this state, like {@link StateFamily#forEachKey}. Each key is
+   * visited once, even if it has data in several spans.
    */
   void forEachKey(KeyVisitor visitor) {
     Set<ByteBuffer> seen = new HashSet<>(); // Holds the keys of the current key group only.

@@ -13,12 +13,14 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Remembers the writer and checksum of each SST file of a store, so that each file is checksummed
- * only once and uploaded only once. The writer is the id of the store instance that wrote the file.
- * Any thread may use this class, but only for one snapshot at a time.
+ * Remembers the writer and the checksum of each RocksDB SST file in a state store, so that each
+ * file is checksummed only once and uploaded only once. A file's <i>writer</i> is the id of the
+ * store instance that wrote the file. Any thread may use this class, but only for one snapshot at a
+ * time.
  *
- * <p>Restored SST files keep their original writer. A store never reuses a file number, so a writer
- * and a file name together uniquely identify the file's content.
+ * <p>Restored SST files keep their original writer. RocksDB names its files by number, and a store
+ * never reuses a number. A writer and a file name together therefore uniquely identify the file's
+ * content.
  */
 final class SstCatalog {
 
@@ -32,7 +34,10 @@ final class SstCatalog {
     this.known = known;
   }
 
-  /** Creates a catalog that knows the restored files of a directory, if it has a file list. */
+  /**
+   * Creates the catalog for a store's directory. If the directory contains a restored snapshot, the
+   * catalog starts with the SST files from that snapshot's list of files.
+   */
   static SstCatalog open(Path directory, UUID writer) throws IOException {
     Map<String, SnapshotFile> known = new HashMap<>();
     if (Files.exists(directory.resolve(LocalSnapshot.LIST_FILE))) {

@@ -5,7 +5,8 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Thrown when local state cannot be read or written, because the disk or a serializer has failed.
- * The task must be restored, and all its changes since the last snapshot are unreliable.
+ * All changes to the task's state since the last snapshot are then unreliable, so the task must be
+ * restored.
  */
 public final class StateAccessException extends RuntimeException {
 
@@ -17,10 +18,13 @@ public final class StateAccessException extends RuntimeException {
   }
 
   /**
-   * Returns the message of a RocksDB error with its most important part first. RocksDB puts that
-   * part last, as in {@code While appending to file: PATH: No space left on device}. For any other
-   * exception, this method returns an empty string without calling {@code getMessage}, because the
-   * exception may come from a job's code.
+   * Returns the message of a RocksDB error, rearranged so that the actual reason comes first.
+   * RocksDB puts the reason last, as in {@code While appending to file: PATH: No space left on
+   * device}.
+   *
+   * <p>For any other exception, this method returns an empty string. It does not even call {@code
+   * getMessage}, because the exception may come from a job, and that call would then run the job's
+   * code.
    */
   private static String reason(Throwable cause) {
     if (cause instanceof IOException && cause.getCause() instanceof RocksDBException inner) {

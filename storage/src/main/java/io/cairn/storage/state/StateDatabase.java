@@ -26,9 +26,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
 /**
- * Wraps the RocksDB database of one task. Each keyed state has a column family of the same name.
- * The default column family holds the schemas and the number of key groups. Only the store's owner
- * thread may use this class.
+ * Wraps the RocksDB database of one task. Each keyed state is stored in a column family that is
+ * named after the state. The default column family holds the schemas and the number of key groups.
+ * A <i>row</i> is a key-value pair in the database.
+ *
+ * <p>Only the task thread that owns the state store may use this class.
  */
 final class StateDatabase implements AutoCloseable {
 
@@ -182,7 +184,9 @@ final class StateDatabase implements AutoCloseable {
     }
   }
 
-  /** Gives the reader temporary access to a stored state that is not open. */
+  /**
+   * Opens a stored state that is not currently open, passes it to the reader, and closes it again.
+   */
   void read(String name, Consumer<StateFamily> reader) {
     try {
       StateFamily family =
@@ -242,7 +246,10 @@ final class StateDatabase implements AutoCloseable {
     return byName;
   }
 
-  /** Takes ownership of an imported column family, which is then closed with this database. */
+  /**
+   * Takes ownership of a column family that was imported from another database. The column family
+   * will be closed together with this database.
+   */
   void adopt(ColumnFamilyHandle handle) {
     handles.add(handle);
   }
@@ -289,7 +296,7 @@ final class StateDatabase implements AutoCloseable {
     return created;
   }
 
-  /** Returns a copy of all rows, or empty if they have more than {@code room} bytes. */
+  /** Returns a copy of all rows, or empty if their total size exceeds {@code room} bytes. */
   Optional<SmallRows> smallRows(int room) throws IOException {
     families.values().forEach(StateFamily::flush);
     try {
@@ -300,8 +307,9 @@ final class StateDatabase implements AutoCloseable {
   }
 
   /**
-   * Begins a snapshot of all writes so far. Later writes are not included, and they rarely have to
-   * wait for the snapshot. The previous cut must have ended.
+   * Begins a <i>cut</i>, which collects the files for a snapshot of all writes so far. Later writes
+   * are not included in the snapshot, and they rarely have to wait for it. The previous cut must
+   * have ended.
    */
   BarrierCut cut() throws IOException {
     pressure.awaitCut();
@@ -317,8 +325,8 @@ final class StateDatabase implements AutoCloseable {
   }
 
   /**
-   * Cancels any running cut. It then closes the column families, the database and the options, in
-   * the order that RocksDB requires.
+   * Cancels any snapshot that is still being taken. This method then closes the column families,
+   * the database and the options, in the order that RocksDB requires.
    */
   @Override
   public void close() {

@@ -18,14 +18,15 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Reads and writes the rows of one state, which are stored in one RocksDB column family. Only the
- * store's owner thread may use this class.
+ * Reads and writes the rows of one keyed state. A <i>row</i> is a key-value pair in RocksDB, and
+ * all rows of the state are in one column family. Only the task thread that owns the state store
+ * may use this class.
  *
  * <p>A keyed operator reads and writes a row for every record, and a call into RocksDB costs more
- * than all the operator's other work. Reads therefore go through the {@link RowCache} and {@link
- * RecentRows}, which are updated on every write. Writes are batched in the {@link WriteBuffer},
- * which is flushed before each snapshot or scan. The buffer holds only a few hundred writes, so
- * that flushing it does not delay a barrier for long.
+ * than all the operator's other work. Reads therefore go through two caches, the {@link RowCache}
+ * and {@link RecentRows}. Both are updated on every write. Writes are batched in the {@link
+ * WriteBuffer}, which is flushed before each snapshot or scan. The buffer holds only a few hundred
+ * writes, so that flushing it does not delay a checkpoint barrier for long.
  */
 final class StateFamily {
 
@@ -41,11 +42,15 @@ final class StateFamily {
   private final AtomicLong cacheBudget;
   private @Nullable WrittenSpans spans;
 
-  /** Buffered appends. They are newer than a row's value in the caches and the write buffer. */
+  /**
+   * The buffered appends to rows. A row's current value is its value from the caches, the write
+   * buffer or RocksDB, followed by its appends from here.
+   */
   private final Appends appends = new Appends();
 
   /**
-   * Creates an instance. The database owns the first four arguments and closes them.
+   * Creates an instance. The first four arguments belong to the {@link StateDatabase}, which also
+   * closes them.
    *
    * @param cacheBudget the number of bytes that all caches of this process together may still
    *     allocate
@@ -67,8 +72,9 @@ final class StateFamily {
   }
 
   /**
-   * Returns the index of recently written rows that a span state uses. It is closed together with
-   * the caches.
+   * Returns the index that tells which rows have been written in each span. Only a state that
+   * groups its rows by <i>span</i>, which is a numbered period of time, uses this index. The index
+   * is emptied together with the caches.
    *
    * @param newestStored the latest span that already has a row
    */
@@ -190,9 +196,9 @@ final class StateFamily {
   }
 
   /**
-   * Deletes a range of rows and immediately drops the files that lie entirely within the range.
-   * This can also remove the rows from a snapshot that is being taken, so that snapshot must not
-   * need them.
+   * Deletes a range of rows and immediately drops the files that lie entirely within the range. If
+   * a snapshot is being taken at the same time, the rows may be missing from that snapshot too. The
+   * caller must therefore be sure that the snapshot does not need them.
    */
   void dropRange(byte[] from, byte[] until) {
     deleteRange(from, until);
@@ -205,8 +211,8 @@ final class StateFamily {
 
   /**
    * Reads a row directly from RocksDB, bypassing this class's caches and buffers. The row is
-   * expected to be read only once, so it is not added to the block cache. Any thread may call this
-   * method.
+   * expected to be read only once, so it is not added to RocksDB's block cache. Any thread may call
+   * this method.
    */
   byte @Nullable [] stored(byte[] key) {
     try (ReadOptions once = new ReadOptions().setFillCache(false)) {
@@ -238,7 +244,7 @@ final class StateFamily {
 
   /**
    * Empties the caches and returns their memory to the budget. Buffered writes are not flushed,
-   * because only snapshots are durable anyway.
+   * because the database is not used after the store has closed. Only snapshots are durable.
    */
   void close() {
     known.close();
@@ -287,7 +293,10 @@ final class StateFamily {
     boolean visit(byte[] key, byte[] value);
   }
 
-  /** Visits the rows with a prefix, starting at {@code from}, until the visitor returns false. */
+  /**
+   * Visits the rows whose keys start with the prefix, in key order. The scan begins at the key
+   * {@code from}, and ends early if the visitor returns false.
+   */
   void search(byte[] from, byte[] prefix, RowSearch search) {
     flush();
     try (Slice bound = new Slice(successor(prefix));
@@ -303,7 +312,10 @@ final class StateFamily {
     }
   }
 
-  /** Visits the rows with a prefix in key order. The scan does not see the visitor's writes. */
+  /**
+   * Visits the rows whose keys start with the prefix, in key order. The scan does not see the
+   * visitor's writes.
+   */
   void forEachRow(byte[] prefix, RowVisitor visitor) {
     forEachRow(prefix, successor(prefix), visitor);
   }
@@ -312,7 +324,10 @@ final class StateFamily {
     forEachRow(prefix, (key, value) -> delete(key));
   }
 
-  /** Visits each distinct key of the task's key groups once. */
+  /**
+   * Visits each record key that has at least one row in the task's key groups. A record key with
+   * several rows is visited only once.
+   */
   void forEachKey(CurrentKey currentKey, KeyVisitor visitor) {
     KeyGroupRange range = currentKey.range();
     byte[][] previous = {new byte[0]};
@@ -337,7 +352,8 @@ final class StateFamily {
   }
 
   /**
-   * Returns the first rows from {@code from} inclusive to {@code until} exclusive, up to a limit.
+   * Returns the first rows in the range from {@code from} inclusive to {@code until} exclusive. The
+   * result has no more than {@code most} rows.
    */
   SortedMap<byte[], byte[]> firstRows(byte[] from, byte[] until, int most) {
     SortedMap<byte[], byte[]> first = new TreeMap<>(Arrays::compareUnsigned);
@@ -398,8 +414,9 @@ final class StateFamily {
   }
 
   /**
-   * Returns the two bytes with which all rows of a key group begin. The last key group is 0x7fff,
-   * so the exclusive bound after it also fits into two bytes.
+   * Returns the two bytes with which the keys of all rows in a key group begin. Callers also pass
+   * the number after a key group, to get an exclusive upper bound. That number always fits into two
+   * bytes, because the highest key group is 0x7fff.
    */
   static byte[] groupPrefix(int keyGroup) {
     return new byte[] {(byte) (keyGroup >>> 8), (byte) keyGroup};

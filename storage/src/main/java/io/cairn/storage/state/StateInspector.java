@@ -21,15 +21,20 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Inspects the restored keyed state of a task without the job's code. It lists the names, schemas
- * and sizes of the states, and their serialized keys.
+ * Inspects the restored keyed state of a task without needing the job's code. It lists the names,
+ * schemas and sizes of the states, and their serialized keys. A <i>row</i> is a key-value pair in
+ * the task's RocksDB database.
  *
- * <p>The database is opened read-only. A small state that was stored without a database is first
- * converted into one. Only one thread may use an instance.
+ * <p>The database is opened read-only. The snapshot of a small state contains only the rows and no
+ * database files, so a database is first created from those rows. Only one thread may use an
+ * instance.
  */
 public final class StateInspector implements AutoCloseable {
 
-  /** Matches the schemas of states whose row keys have a timestamp before the key. */
+  /**
+   * Matches the schemas of timer states and of states that are grouped by time span. In these
+   * states, the key of a row has a timestamp before the record key.
+   */
   private static final Pattern TIMED = Pattern.compile("timed<|spans<");
 
   private final DBOptions options;
@@ -107,8 +112,8 @@ public final class StateInspector implements AutoCloseable {
   }
 
   /**
-   * Returns the first keys of a state in key group order. Each key appears once, except in timer
-   * and span states, where it may appear once per timestamp.
+   * Returns the first record keys of a state, in key group order. Each key normally appears once.
+   * In a timer state or a state that is grouped by time span, a key may appear once per timestamp.
    *
    * @throws IOException if the state does not exist or cannot be read
    */
@@ -135,7 +140,10 @@ public final class StateInspector implements AutoCloseable {
     }
   }
 
-  /** Returns whether the state's row keys have a timestamp between the key group and the key. */
+  /**
+   * Returns whether the keys of the state's rows have a timestamp between the key group and the
+   * record key.
+   */
   private boolean isTimed(String state) throws IOException {
     return states().stream()
         .anyMatch(found -> found.name().equals(state) && TIMED.matcher(found.schema()).lookingAt());

@@ -3,8 +3,9 @@ package io.cairn.storage.state;
 /**
  * The memory budget for all keyed state of a process.
  *
- * @param bytes the total for the cached blocks, filters, indexes and write buffers of all tasks
- * @param writeBufferPercent the share of that total for the write buffers
+ * @param bytes the total memory that RocksDB may use for all tasks together. It covers the write
+ *     buffers and the cached data blocks, filters and indexes.
+ * @param writeBufferPercent the percentage of that total that the write buffers may use
  */
 public record StateMemory(long bytes, int writeBufferPercent) {
 
@@ -14,7 +15,10 @@ public record StateMemory(long bytes, int writeBufferPercent) {
   /** The default of {@link #writeBufferPercent}. */
   public static final int DEFAULT_WRITE_BUFFER_PERCENT = 50;
 
-  /** The smallest budget. With less, each task would flush after every few hundred rows. */
+  /**
+   * The smallest allowed budget. With less memory, each task would have to flush its write buffers
+   * after every few hundred writes.
+   */
   public static final long MIN_BYTES = 16L << 20;
 
   /** The smallest allowed share for the write buffers. */

@@ -20,11 +20,15 @@ import org.slf4j.LoggerFactory;
  * Builds the state of a new task from the state of the old tasks after a rescale. This class is
  * thread-safe, and its methods block.
  *
- * <p>Keyed state is normally moved as whole files. If the new task's key groups come from one old
- * task, that task's database is moved and the unwanted key groups are deleted by range. If they
- * come from several, their files are linked into a new database. The files do not overlap, because
- * every row key begins with its key group. If RocksDB rejects the files, the rows are copied
- * instead. {@link SmallRows Small states} are combined in memory, without any database.
+ * <p>Keyed state is normally moved as whole RocksDB files. If all key groups of the new task come
+ * from one old task, the old task's database is moved to the new task. Range deletions then remove
+ * the unwanted key groups. If the key groups come from several old tasks, the files of those tasks
+ * are linked into a new database. The key ranges of different tasks' files do not overlap, because
+ * every RocksDB key begins with its key group. If RocksDB still rejects the files, the key-value
+ * pairs, or <i>rows</i>, are copied one by one instead.
+ *
+ * <p>The snapshot of a <i>small state</i> contains its rows directly instead of RocksDB files (see
+ * {@link SmallRows}). Small states are combined in memory, without any database.
  */
 public final class StateRescale {
 
@@ -39,11 +43,12 @@ public final class StateRescale {
   private StateRescale() {}
 
   /**
-   * Builds the state in the target directory. {@link KeyedStateStore#open} can then open it with
-   * the same settings.
+   * Builds the state in the target directory. {@link KeyedStateStore#open} can then open that
+   * directory with the settings from the request.
    *
-   * @throws IncompatibleStateException if the old tasks' states are incompatible with each other,
-   *     or an operator state blob cannot be redistributed
+   * @throws IncompatibleStateException if the old tasks' states are incompatible with each other.
+   *     It is also thrown if an operator state entry is not a list and differs between the old
+   *     tasks.
    * @throws IllegalArgumentException if the old tasks do not cover each key group exactly once
    * @throws IOException if reading or writing fails. The target directory must then be discarded.
    */
@@ -59,7 +64,10 @@ public final class StateRescale {
         OperatorStateRedistribution.of(request).seal(rows.get()));
   }
 
-  /** Returns the new task's rows if all old tasks that contribute to it have a small state. */
+  /**
+   * Returns the new task's rows, combined in memory. The result is empty unless every old task that
+   * owned some of the new task's key groups has a small state.
+   */
   private static Optional<SmallRows> smallRows(RescaleRequest request) throws IOException {
     List<StatePart> parts = overlapping(request);
     if (parts.isEmpty() || parts.size() > MAX_SMALL_STATES) {
@@ -139,8 +147,8 @@ public final class StateRescale {
   }
 
   /**
-   * Moves one old task's database to the new task. Its SST files keep their identities, so the next
-   * snapshot does not have to upload them again.
+   * Moves one old task's database to the new task. The SST files are still recognized as the files
+   * that earlier snapshots uploaded, so the next snapshot does not have to upload them again.
    */
   private static void takeOver(StatePart part, RescaleRequest request) throws IOException {
     Files.move(database(part.directory()), database(request.target()));

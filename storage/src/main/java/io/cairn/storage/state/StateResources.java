@@ -18,24 +18,26 @@ import org.rocksdb.Priority;
 import org.rocksdb.WriteBufferManager;
 
 /**
- * Holds the RocksDB memory and options that all state stores of a process share. The block cache
- * and the write buffers have one common budget, of which the write buffers get a configured share.
- * This class is thread-safe.
+ * Holds the RocksDB memory and options that all state stores of a process share. RocksDB's block
+ * cache and its write buffers (memtables) have one common memory budget. A configured part of that
+ * budget, called their <i>share</i>, is meant for the write buffers. This class is thread-safe.
  *
- * <p>Write buffers are charged to the block cache, so cached blocks are evicted as the buffers
- * grow. Stores begin to flush when the write buffers reach 7/8 of their share. A buffer keeps using
- * memory until its flush has finished, so the total can still grow. At 5/4 of the share, writers
- * wait (see {@link WritePressure}), so the buffers never exceed 1.5 times their share. {@link
- * StateMemory} makes sure that even this peak fits into the budget.
+ * <p>RocksDB counts the memory of the write buffers as part of the block cache, so cached blocks
+ * are evicted as the buffers grow. Stores begin to flush when the write buffers reach 7/8 of their
+ * share. A buffer keeps using memory until its flush has finished, so the total can still grow. At
+ * 5/4 of the share, writers have to wait (see {@link WritePressure}). As a result, the buffers
+ * never exceed 1.5 times their share. {@link StateMemory} makes sure that even this peak fits into
+ * the budget.
  *
- * <p>The agent creates this object before it opens its first store, and closes this object after it
- * has closed its last store.
+ * <p>The agent, which is the process that runs the tasks, creates this object before it opens its
+ * first store. It closes this object after it has closed its last store.
  */
 public final class StateResources implements AutoCloseable {
 
   /**
-   * A write buffer limit that is never reached. RocksDB then charges the buffers to the cache, but
-   * never triggers a flush because of their total size.
+   * A limit for the total size of the write buffers that is so high that it is never reached. With
+   * this limit, RocksDB still counts the buffers as part of the block cache, but never starts a
+   * flush because of their total size.
    */
   private static final long UNLIMITED_BYTES = 1L << 50;
 
@@ -46,47 +48,54 @@ public final class StateResources implements AutoCloseable {
   private static final int MAX_MEMTABLES = 6;
 
   /**
-   * The number of sorted runs at which universal compaction starts merging the newer runs. More
-   * runs would slow down reads, which search each run. Fewer runs would mean more compactions and
-   * so more uploads, because each compaction creates new files that the next checkpoint must
-   * upload.
+   * The number of sorted runs at which RocksDB's universal compaction starts merging the newer
+   * runs. A higher number would slow down reads, because a read searches each run. A lower number
+   * would cause more compactions. That would mean more uploads, because each compaction creates new
+   * files that the next checkpoint must upload.
    */
   private static final int MAX_SORTED_RUNS = 10;
 
   /**
-   * All runs are merged into one when the newer runs together reach this percentage of the oldest
-   * run's size. With this value, each written byte is uploaded about three times: after its flush,
-   * after a merge of the newer runs, and after the full merge. With RocksDB's default leveled
-   * compaction, randomly distributed writes are uploaded up to 19 times. The drawback of this
-   * setting is that the files take up to 2.2 times the size of the state.
+   * The threshold for a full compaction, which merges all sorted runs into one. It starts when the
+   * newer runs together reach this percentage of the oldest run's size.
+   *
+   * <p>With this value, checkpoints upload each written byte about three times: after its flush,
+   * after a merge of the newer runs, and after the full compaction. By comparison, RocksDB's
+   * default leveled compaction makes checkpoints upload randomly distributed writes up to 19 times.
+   * The drawback of this value is that the files can grow to 2.2 times the size of the state.
    */
   private static final int MERGE_ALL_AT_PERCENT = 110;
 
   /**
-   * The number of files at which RocksDB slows down writes. It is far above the compaction trigger,
-   * because compaction normally catches up by itself.
+   * The number of level-0 files at which RocksDB slows down writes. It is far above {@link
+   * #MAX_SORTED_RUNS}, where compaction starts, because compaction normally catches up even at the
+   * full write rate.
    */
   private static final int SLOW_DOWN_AT_FILES = 64;
 
   private static final int STOP_AT_FILES = 96;
 
   /**
-   * The step by which a memtable grows. A memtable allocates its first step as soon as it has one
-   * row. With this size, 100 tasks with 4 states each start with 25 MiB of memtables. With
-   * RocksDB's default of 1 MiB, they would start with 400 MiB.
+   * The amount of memory that a memtable allocates at a time. The first allocation happens at the
+   * first write. With this size, 100 tasks that have 4 states each start with 25 MiB of memtables.
+   * With RocksDB's default of 1 MiB, they would start with 400 MiB.
    */
   private static final long ARENA_BLOCK_BYTES = 64L << 10;
 
-  /** The maximum heap memory for the row caches of all stores together. */
+  /**
+   * The maximum heap memory for the <i>row caches</i> of all stores together. These are Cairn's own
+   * caches of the key-value pairs in RocksDB.
+   */
   private static final long MAX_ROW_CACHE_BYTES = 96L << 20;
 
-  /** The row caches also use at most one eighth of the heap. */
+  /** A second limit for the row caches: they use at most one eighth of the heap. */
   private static final int ROW_CACHE_HEAP_DIVISOR = 8;
 
   /**
-   * Makes RocksDB start each memtable insert at the position of the previous one, which is fast
-   * because write batches are sorted. RocksDB keeps one such hint per key prefix. This one-byte
-   * prefix is the high byte of the key group, so most stores have a single hint.
+   * Makes RocksDB remember the position of each memtable insert as a hint for where to start the
+   * next one. This is fast because Cairn sorts its write batches. RocksDB keeps one hint per key
+   * prefix, and this value sets the prefix length to one byte. A key's first byte is the high byte
+   * of its key group, so most stores have a single hint.
    */
   private static final String ONE_HINT_FOR_ALL = "fixed:1";
 
@@ -107,17 +116,21 @@ public final class StateResources implements AutoCloseable {
   private static final long TARGET_FILE_BYTES = 16L << 20;
 
   /**
-   * The disk space preallocated for a manifest. The default is 4 MiB, although a manifest has only
-   * a few hundred bytes.
+   * The disk space that RocksDB preallocates for its manifest file. RocksDB's default is 4 MiB,
+   * although a manifest has only a few hundred bytes.
    */
   private static final long MANIFEST_BYTES = 64L << 10;
 
-  /** The share of the cache reserved for filters and indexes, which every lookup needs. */
+  /**
+   * The fraction of the block cache that is reserved for Bloom filters and indexes, because every
+   * lookup needs them.
+   */
   private static final double HIGH_PRIORITY_SHARE = 0.25;
 
   /**
-   * The minimum size of a shard of the block cache. Each shard has its own lock. Write buffers are
-   * charged to random shards in units of 256 KiB, so small shards would overflow.
+   * The minimum size of a shard of the block cache. Each shard has its own lock. RocksDB accounts
+   * for the write buffers by reserving units of 256 KiB in random shards, so small shards would
+   * overflow.
    */
   private static final long CACHE_SHARD_BYTES = 32L << 20;
 
@@ -131,13 +144,13 @@ public final class StateResources implements AutoCloseable {
     RocksLibrary.load();
     int processors = Runtime.getRuntime().availableProcessors();
     Env threads = Env.getDefault();
-    // Flush threads. All tasks take their snapshots at the same time, and their flushes should not
-    // have to wait for each other.
+    // Size the pool of flush threads. All tasks take their snapshots at the same time, and their
+    // flushes should not have to wait for each other.
     threads.setBackgroundThreads(Math.max(FLUSHERS, processors), Priority.HIGH);
-    // Compaction threads. Half of the processors are left for the tasks.
+    // Size the pool of compaction threads. Half of the processors are left for the tasks.
     threads.setBackgroundThreads(Math.max(1, processors / 2), Priority.LOW);
-    // Threads for full compactions. A full compaction can take minutes, and must not delay the
-    // smaller compactions.
+    // Give full compactions their own pool. A full compaction can take minutes, and must not delay
+    // the smaller compactions.
     threads.setBackgroundThreads(Math.max(1, processors / 4), Priority.BOTTOM);
   }
 
@@ -177,8 +190,8 @@ public final class StateResources implements AutoCloseable {
     }
     budgetBytes = blockCacheBytes + writeBufferBytes;
     this.writeBufferBytes = writeBufferBytes;
-    // The limit is not strict, because reads must not fail when write buffers briefly fill the
-    // whole cache.
+    // Allow the cache to exceed its capacity. With a strict limit, reads would fail whenever the
+    // write buffers briefly fill the whole cache.
     blockCache = new LRUCache(budgetBytes, shardBits(budgetBytes), false, HIGH_PRIORITY_SHARE);
     writeBuffers = new WriteBufferManager(UNLIMITED_BYTES, blockCache, false);
     bloomFilter = new BloomFilter(BLOOM_BITS_PER_KEY);
@@ -212,17 +225,23 @@ public final class StateResources implements AutoCloseable {
 
   /**
    * Returns whether the write buffers are so far over their share that writers must wait for
-   * flushes. The cache's pinned usage is a good measure, because apart from the write buffers only
-   * the few blocks being read are pinned.
+   * flushes. Their size is estimated from the memory that is pinned in the block cache. This
+   * estimate is good, because the only other pinned memory is the few blocks that are being read.
    */
   boolean areWriteBuffersOver() {
     return blockCache.getPinnedUsage() > writeBufferBytes / 4 * 5;
   }
 
   /**
-   * Returns whether stores should start a flush when they write. That is the case if the active
-   * memtables use 7/8 of the write buffers' share. It is also the case if the active memtables use
-   * half of the share, and the active and frozen memtables together exceed the share.
+   * Returns whether a store should start a flush the next time it writes. That is true in either of
+   * two cases:
+   *
+   * <ul>
+   *   <li>The active memtables, which are the ones that receive writes, use more than 7/8 of the
+   *       write buffers' share.
+   *   <li>The active memtables use more than half of the share, and together with the memtables
+   *       that are waiting to be flushed they exceed the share.
+   * </ul>
    */
   boolean areWriteBuffersFull() {
     long active = activeBytes();
@@ -235,7 +254,10 @@ public final class StateResources implements AutoCloseable {
     return activeBytes.get();
   }
 
-  /** Records that a store's active memtables have grown, or shrunk if the amount is negative. */
+  /**
+   * Records that a store's active memtables have grown by the given number of bytes. A negative
+   * number means that they have shrunk.
+   */
   void addActiveBytes(long bytes) {
     activeBytes.addAndGet(bytes);
   }
@@ -247,7 +269,8 @@ public final class StateResources implements AutoCloseable {
         .setWriteBufferManager(writeBuffers)
         .setAvoidFlushDuringShutdown(true)
         .setMaxOpenFiles(MAX_OPEN_FILES)
-        // By default, RocksDB starts fifteen threads per column family, even if it has no files.
+        // By default, RocksDB starts fifteen threads per column family to open its files, even if
+        // there are no files.
         .setMaxFileOpeningThreads(1)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setKeepLogFileNum(2)

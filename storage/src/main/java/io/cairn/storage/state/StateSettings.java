@@ -9,10 +9,10 @@ import java.util.Objects;
  * @param resources the resources that all stores of the process share. They must outlive the store.
  * @param keyGroups the operator's number of key groups, from 1 to {@link KeyGroups#MAX}
  * @param range the key groups that this task owns
- * @param smallStateBytes the size limit for a small state, counting both keyed rows and operator
- *     state. The snapshot of a small state contains the rows directly instead of RocksDB's files.
- *     The limit may be at most {@value SmallRows#MAX_BYTES}. With a limit of 0, no state counts as
- *     small.
+ * @param smallStateBytes the size up to which the task's state counts as <i>small</i>. The size
+ *     includes both keyed state and operator state. The snapshot of a small state contains the keys
+ *     and values directly, instead of RocksDB's files. The limit may be at most {@value
+ *     SmallRows#MAX_BYTES}. With a limit of 0, no state counts as small.
  */
 public record StateSettings(
     StateResources resources, int keyGroups, KeyGroupRange range, int smallStateBytes) {

@@ -17,9 +17,9 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteOptions;
 
 /**
- * Reads and writes a database's metadata: the number of key groups, the schema of the keys and the
- * schema of each state. The metadata is stored in the default column family. Only the store's owner
- * thread may use this class.
+ * Reads and writes the metadata of a task's RocksDB database: the number of key groups, the schema
+ * of the keys and the schema of each state. Each item is one <i>row</i>, which is a key-value pair,
+ * in the default column family. Only the task thread that owns the state store may use this class.
  */
 final class StoredSchemas {
 
@@ -37,7 +37,10 @@ final class StoredSchemas {
     this.writeOptions = writeOptions;
   }
 
-  /** Records the number of key groups in a new database, or checks it against the recorded one. */
+  /**
+   * Records the number of key groups if the database is new. Otherwise, checks that the number
+   * equals the recorded one.
+   */
   void keyGroups(String shown, int keyGroups) throws RocksDBException {
     byte[] stored = db.get(rows, KEY_GROUPS_ROW);
     if (stored == null) {
@@ -49,7 +52,10 @@ final class StoredSchemas {
     }
   }
 
-  /** Records the schema of the keys, or checks that it equals the recorded one exactly. */
+  /**
+   * Records the schema of the keys if none is recorded yet. Otherwise, checks that the schema
+   * equals the recorded one exactly.
+   */
   void key(String schema) throws RocksDBException {
     checkKey("the keys", Schema.parse(checkLength("the keys", schema)));
     @Nullable String stored = text(KEY_ROW);
@@ -66,7 +72,10 @@ final class StoredSchemas {
     return text(KEY_ROW);
   }
 
-  /** Records the schema of a state. It rejects a schema that cannot read the stored rows. */
+  /**
+   * Records the schema of a state. The schema is rejected if the state's existing data cannot be
+   * read with it.
+   */
   void state(String name, String schema) throws RocksDBException {
     Schema requested = Schema.parse(checkLength("state " + name, schema));
     if (requested instanceof Schema.Plain plain && SchemaEvolution.hasMapKeys(plain)) {

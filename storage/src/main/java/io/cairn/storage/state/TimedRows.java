@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the timers of all keys of a task and returns them in time order. The number of timers is
- * limited only by the disk. Only the store's owner thread may use this class.
+ * limited only by the disk. Only the task thread that owns the state store may use this class.
  *
- * <p>Each timer is one row. Its row key consists of the key group (2 bytes), the time (8 bytes),
- * the key's length (4 bytes), the key and a tag. The time's sign bit is flipped, so that times
- * before 1970 sort first. The tag distinguishes timers of the same key and time.
+ * <p>Each timer is one <i>row</i>, which is a key-value pair in RocksDB. The row's key consists of
+ * the key group (2 bytes), the time (8 bytes), the length of the record key (4 bytes), the record
+ * key and a tag. The time's sign bit is flipped, so that times before 1970 sort first. The tag is a
+ * string that distinguishes timers with the same record key and the same time.
  *
  * <p>The earliest timers of each key group are also cached in memory, as in Apache Flink's {@code
  * RocksDBCachingPriorityQueueSet}. If all timers fit into the cache, RocksDB is never searched.
@@ -39,10 +40,12 @@ public final class TimedRows {
   private static final int MIN_CACHED_PER_GROUP = 4;
 
   /**
-   * The number of removed timers at which a key group gets a range deletion. Each removed timer
-   * leaves a tombstone. After a restore, the search for the first timer would have to skip all
-   * these tombstones. One range deletion replaces them all, and the tombstones written since the
-   * last snapshot then take no space in files.
+   * The number of timers that must have been removed from a key group before {@link #sweep} writes
+   * a range deletion for that group.
+   *
+   * <p>Each removed timer leaves a tombstone in RocksDB. After a restore, the search for the first
+   * timer would have to skip all these tombstones. One range deletion covers them all. It also
+   * keeps the tombstones that were written since the last snapshot from taking space in files.
    */
   private static final int RANGE_DELETION_THRESHOLD = 64;
 
@@ -59,7 +62,10 @@ public final class TimedRows {
   private static final class Head {
     private final TreeSet<byte[]> rows = new TreeSet<>(Arrays::compareUnsigned);
 
-    /** All rows of the group up to this row key are cached. If it is null, all rows are cached. */
+    /**
+     * The row key up to which all rows of the key group are cached. Null means that all rows of the
+     * key group are cached.
+     */
     private byte @Nullable [] until;
 
     /** The number of timers removed since the last range deletion. */
@@ -70,7 +76,10 @@ public final class TimedRows {
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   public record Due(long time, byte[] key, String tag) {}
 
-  /** Opens the timers. It only checks whether any exist, and loads them later on demand. */
+  /**
+   * Opens the timer state. This constructor only checks whether any timers exist. They are loaded
+   * later, on demand.
+   */
   TimedRows(StateFamily family, CurrentKey currentKey) {
     this.family = family;
     this.currentKey = currentKey;
@@ -175,7 +184,10 @@ public final class TimedRows {
     }
   }
 
-  /** Imports the timers from an older map state, in which each map key is a timer's time. */
+  /**
+   * Imports the timers from a state in an older format. That format is a map state whose map keys
+   * are the times of the timers.
+   */
   void takeOver(StateFamily older) {
     older.forEachRow(
         start(0),
@@ -198,8 +210,9 @@ public final class TimedRows {
   }
 
   /**
-   * Updates a key group's earliest time in the tournament tree. If none of the group's timers is
-   * cached, a lower bound is used.
+   * Updates a key group's earliest time in {@link #least}, which tracks the minimum over all key
+   * groups. If none of the group's timers is cached, the exact time is unknown, and a lower bound
+   * for it is used.
    */
   private void updateEarliest(int group) {
     Head head = heads[group];

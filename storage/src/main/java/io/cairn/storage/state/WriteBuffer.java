@@ -6,23 +6,30 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Buffers the latest writes to one state before they are passed to RocksDB. The buffer uses the
- * binary format of a RocksDB write batch, so hundreds of writes need only one native call. It must
- * be flushed before a scan or a snapshot. Only the store's owner thread may use this class.
+ * Buffers the latest writes to one keyed state before they are passed to RocksDB. Each write
+ * applies to one <i>row</i>, which is a key-value pair in RocksDB. The buffer uses the binary
+ * format of a RocksDB write batch, so hundreds of writes need only one native call. The buffer must
+ * be flushed before a scan or a snapshot. Only the task thread that owns the state store may use
+ * this class.
  *
- * <p>The format is defined in RocksDB's {@code write_batch.cc} and is also used in its log files. A
- * batch starts with a sequence number (8 bytes) and a count (4 bytes, little-endian). Each write
- * then has a tag, the column family's id, the row key and, except for a deletion, the value. Ids
- * and lengths are varints with 7 bits per byte, lowest bits first.
+ * <p>The format is defined in RocksDB's {@code write_batch.cc} and is also used in RocksDB's log
+ * files. A batch starts with a sequence number (8 bytes) and the number of writes (4 bytes,
+ * little-endian). Each write consists of a tag for its kind, the column family's id, the row's key
+ * and the value. A deletion has no value. The key and the value are each preceded by their length.
+ * Ids and lengths are varints with 7 bits per byte, lowest bits first.
  */
 final class WriteBuffer {
 
   /**
-   * The maximum number of buffered writes. With this many, the native call's cost is negligible.
+   * The maximum number of buffered writes. With this many writes per batch, the cost of the native
+   * call is negligible.
    */
   static final int MAX_WRITES = 512;
 
-  /** The maximum size of the buffered writes. A larger row bypasses the buffer. */
+  /**
+   * The maximum total size of the buffered writes. A single write that is larger bypasses the
+   * buffer.
+   */
   static final int MAX_BYTES = 64 * 1024;
 
   /** The buffer starts small, so that a rarely used state needs little memory. */
@@ -33,8 +40,8 @@ final class WriteBuffer {
   private static final int LONGEST_NUMBER = 5;
 
   /**
-   * The size of the hash index. It must be a power of two, and at least twice the number of writes
-   * so that probe sequences are short.
+   * The number of slots in the hash table {@link #index}. It must be a power of two. It must also
+   * be at least twice the number of writes, so that probe sequences are short.
    */
   private static final int INDEX_SIZE = 4 * MAX_WRITES;
 

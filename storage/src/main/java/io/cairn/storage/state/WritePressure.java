@@ -6,23 +6,29 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 
 /**
- * Decides when a store's memtables are frozen and when its writer has to wait. This keeps the
- * memtables of all stores within their budget, and keeps writes made after a barrier out of the
- * snapshot. Only the store's owner thread may use this class.
+ * Decides when the RocksDB memtables of a state store are frozen, and when the writing thread has
+ * to wait. <i>Freezing</i> a memtable ends the writes to it and lets RocksDB flush it to a file in
+ * the background. Only the task thread that owns the store may use this class.
  *
- * <p>A memtable is frozen when it is full. When the memtables of all stores together are close to
- * the budget, a store that writes also freezes its largest memtable. When they exceed the budget,
- * such a store flushes its own memtables and waits for that flush. RocksDB's built-in write stall
- * is not used for this, because it would also wait for the flushes of other stores, whose disk may
- * be full.
+ * <p>The first purpose is to keep the memtables of all stores in the process within their common
+ * memory budget. A memtable is frozen when it is full. When all memtables together are close to the
+ * budget, a store that is being written to also freezes its largest memtable. When they exceed the
+ * budget, such a store flushes its own memtables and waits for that flush. RocksDB's built-in write
+ * stall is not used for this, because it would also wait for the flushes of other stores, whose
+ * disk may be full.
  *
- * <p>No memtable is frozen while a {@link BarrierCut} is waiting for its files. Writes continue in
- * memory until a memtable reaches {@link #MAX_BYTES} or the budget is exceeded. The writer then
- * waits until the cut is captured.
+ * <p>The second purpose is to keep writes that were made after a checkpoint barrier out of the
+ * snapshot. At the barrier, a {@link BarrierCut}, or <i>cut</i>, begins to wait until the earlier
+ * writes are in files. The cut is <i>captured</i> once it has recorded the list of those files.
+ * Until then, no memtable is frozen, and newer writes accumulate in memory. If a memtable reaches
+ * {@link #MAX_BYTES} or the budget is exceeded, the writing thread waits until the cut is captured.
  */
 final class WritePressure {
 
-  /** A memtable with this many rows is full, because inserts get slower as it grows. */
+  /**
+   * A memtable counts as full when it has this many <i>rows</i>, which are key-value pairs. The
+   * limit exists because inserts get slower as a memtable grows.
+   */
   private static final int FULL_ROWS = 50_000;
 
   /**
@@ -32,15 +38,15 @@ final class WritePressure {
   private static final long MIN_BYTES = 4L << 20;
 
   /**
-   * The maximum size of a memtable, even while a cut is waiting for its files. At a write rate of
-   * 32 MiB/s, a memtable can absorb one second of writes.
+   * The maximum size of a memtable. It applies even while a cut has not been captured yet. At a
+   * write rate of 32 MiB/s, a memtable of this size can absorb one second of writes.
    */
   static final long MAX_BYTES = 32L << 20;
 
   /**
-   * The size at which RocksDB would freeze a memtable by itself. This size is never reached. This
-   * class freezes a memtable at {@link #MAX_BYTES}, and a memtable grows by less than {@link
-   * #BYTES_PER_CHECK} between two checks.
+   * The size at which RocksDB would freeze a memtable by itself. This size is never reached,
+   * because this class already freezes a memtable at {@link #MAX_BYTES}. Between two checks, a
+   * memtable grows by less than {@link #BYTES_PER_CHECK}.
    */
   static final long ROCKSDB_LIMIT_BYTES = 36L << 20;
 
@@ -68,7 +74,8 @@ final class WritePressure {
   }
 
   /**
-   * Announces that rows are about to be written. This may freeze a memtable or block.
+   * Announces that rows are about to be written. This call may freeze a memtable, and it may block
+   * the calling thread.
    *
    * @param bytes the total size of the rows' keys and values
    * @throws StateAccessException if the thread is interrupted while it waits. No data is lost.
@@ -100,7 +107,7 @@ final class WritePressure {
     }
   }
 
-  /** Returns the total time that the owner thread has waited in {@link #awaitCut}. */
+  /** Returns the total time that the task's thread has waited in {@link #awaitCut}. */
   long waitedNanos() {
     return waitedNanos;
   }

@@ -6,22 +6,26 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps the hashes of all rows in the latest time spans of a state, to answer lookups of missing
- * rows quickly. Joins and states with a TTL mostly look up rows that do not exist, and RocksDB
- * needs a microsecond or more for each such lookup. If a span began after the state was opened,
- * this class has seen all its rows. A row of that span with an unknown hash therefore does not
- * exist.
+ * Remembers which rows have been written to a keyed state, so that lookups of missing rows do not
+ * have to go to RocksDB. A <i>row</i> is a key-value pair in RocksDB. The state groups its rows by
+ * <i>span</i>, which is a period of time such as one hour. Spans are identified by numbers, and
+ * later spans have higher numbers.
  *
- * <p>Each row needs 8 to 16 bytes from the budget of the row caches. When the budget is used up,
- * the hashes of the oldest span are dropped, and its lookups go to RocksDB again. Only the store's
- * owner thread may use this class.
+ * <p>Joins and states with a TTL mostly look up rows that do not exist, and RocksDB needs a
+ * microsecond or more for each such lookup. This class therefore keeps a set of row key hashes for
+ * each of the latest spans. If a span got its first row after the state was opened, its set is
+ * complete. A row whose hash is not in that set then does not exist.
+ *
+ * <p>Each hash needs 8 to 16 bytes from the memory budget that this class shares with the caches of
+ * rows. When the budget is used up, the hashes of the oldest span are dropped, and lookups in that
+ * span go to RocksDB again. Only the task thread that owns the state store may use this class.
  */
 final class WrittenSpans {
   private static final int FIRST_SLOTS = 256;
 
   /**
    * The maximum memory for the hashes of one state. It is enough for two million rows, and leaves
-   * most of the budget to the row caches.
+   * most of the shared budget to the caches.
    */
   private static final long MAX_BYTES = 16L << 20;
 
@@ -31,7 +35,10 @@ final class WrittenSpans {
   private final AtomicLong budget;
   private final NavigableMap<Long, Hashes> spans = new TreeMap<>();
 
-  /** The hashes are complete for all spans after this one. */
+  /**
+   * The last span whose hashes are unknown. For every later span, this class has the hashes of all
+   * rows.
+   */
   private long knownAfter;
 
   private long takenBytes;
@@ -75,7 +82,7 @@ final class WrittenSpans {
   /**
    * Creates an instance without hashes.
    *
-   * @param newestStored the latest span that already has a row
+   * @param newestStored the latest span that already has a row in RocksDB
    */
   WrittenSpans(AtomicLong budget, long newestStored) {
     this.budget = budget;

@@ -21,9 +21,9 @@ import org.yaml.snakeyaml.nodes.Tag;
  * Gives typed access to one section of a configuration file. A process reads every key that it
  * knows and then calls {@link #rejectUnknownKeys}, which reports any other key as an error.
  *
- * <p>The methods throw a {@link ConfigException} that names the file, line and key if a required
- * value is missing, has the wrong type or is out of range. This class is meant for use at start-up
- * and is not thread-safe.
+ * <p>The methods throw a {@link ConfigException} if a value has the wrong type or is out of range,
+ * or if a required value is missing. The exception names the file, the line and the key. This class
+ * is meant for use at start-up and is not thread-safe.
  */
 public final class ConfigSection {
   private final ConfigNode node;
@@ -61,9 +61,9 @@ public final class ConfigSection {
   /**
    * Returns a required path. A relative path is returned as written, for the caller to resolve.
    *
-   * <p>A leading {@code ~/} means the {@link HomeDirectory}. Older releases instead created a
-   * directory that is literally named {@code ~}. If the path exists in such a directory, it is
-   * returned as written.
+   * <p>A leading {@code ~/} means the {@link HomeDirectory}. Older releases did not expand it, and
+   * created a directory that is literally named {@code ~}. To keep such installations working, the
+   * path is not expanded if it exists as written.
    */
   public Path path(String key) {
     String written = text(key);
@@ -176,8 +176,8 @@ public final class ConfigSection {
   }
 
   /**
-   * Returns a subsection with arbitrary keys as a map in file order. The map is empty if the
-   * subsection is absent.
+   * Returns the keys and values of a subsection as a map, in the order of the file. The subsection
+   * may have any keys. The map is empty if the subsection is absent.
    */
   public Map<String, String> textMap(String key) {
     Map<String, String> result = new LinkedHashMap<>();
@@ -206,12 +206,18 @@ public final class ConfigSection {
     children.forEach(ConfigSection::rejectUnknownKeys);
   }
 
-  /** Returns an exception for a value that the caller finds invalid, such as a port in use. */
+  /**
+   * Returns an exception for a value that the caller finds invalid, such as a port that is already
+   * in use.
+   */
   public ConfigException invalid(String key, String what) {
     return node.fault(key, what);
   }
 
-  /** Returns a required value. If it is missing, the error points out a similar, misspelled key. */
+  /**
+   * Returns a required value. If the key is missing but the section has a similar unknown key, the
+   * error suggests that this is a misspelling.
+   */
   private Node require(String key, String what) {
     if (node.entries().containsKey(key)) {
       return node.require(key, what);

@@ -13,12 +13,15 @@ final class NearestWord {
    */
   private static final int MAX_EDITS = 3;
 
-  /** Two words also match if one is a prefix of the other. This is the minimum prefix length. */
+  /** Two words also match if one is a prefix of the other and has at least this many characters. */
   private static final int MIN_BEGINNING = 3;
 
   private NearestWord() {}
 
-  /** Returns the guess in quotes. If several words match by prefix, it returns all of them. */
+  /**
+   * Returns the known word that was probably meant, enclosed in quotes. If several words match by
+   * prefix, the result lists all of them.
+   */
   static Optional<String> of(String typed, Collection<String> known) {
     String begun =
         known.stream()

@@ -3,7 +3,7 @@
  *
  * <p>This package works on YAML's node tree and never lets the YAML library construct objects.
  * Constructing objects would lose the line numbers and could load arbitrary classes. The package
- * must not know any configuration keys, because each kind of process reads its own keys. Begin
+ * must not define any configuration keys, because each kind of process reads its own keys. Begin
  * reading at {@link io.cairn.process.config.ConfigSection}.
  */
 @NullMarked

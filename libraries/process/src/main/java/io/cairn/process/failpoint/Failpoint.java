@@ -5,46 +5,75 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The places in the code at which a test can make a process halt, pause or throw. {@link #reached}
- * costs only one volatile read unless a {@link FailpointPlan} is armed, either by {@code
- * -Dcairn.failpoints=PLAN} or by {@link #arm}.
+ * The places in the code at which a test can make a process halt, pause or throw. A {@link
+ * FailpointPlan} says what happens at each place. A plan is <i>armed</i>, or made active, either by
+ * {@code -Dcairn.failpoints=PLAN} or by {@link #arm}. While no plan is armed, {@link #reached}
+ * costs only one volatile read.
+ *
+ * <p>An <i>agent</i> is a process that runs tasks. It sends <i>reports</i> about their progress to
+ * the coordinators, which replicate their decisions through a Raft log.
  */
 public enum Failpoint {
   /** On an agent, when a task has reached the barrier but has not taken its snapshot yet. */
   AFTER_BARRIER,
-  /** On an agent, when the local snapshot is durable but has not been reported yet. */
+  /**
+   * On an agent, when a task's snapshot is durable on the local disk but has not been reported yet.
+   */
   AFTER_LOCAL,
-  /** On an agent, before the first byte of a segment is written to the blob store. */
+  /** On an agent, before the first byte of a snapshot is written to the blob store. */
   BEFORE_UPLOAD,
   /** On an agent, when at least half of a snapshot has been written to the blob store. */
   DURING_UPLOAD,
-  /** On an agent, when the segment is durable but the ack has not been queued yet. */
+  /**
+   * On an agent, when a snapshot is durable in the blob store but the checkpoint acknowledgement
+   * has not been queued yet.
+   */
   AFTER_UPLOAD,
-  /** On an agent, just before the ack is sent. */
+  /** On an agent, just before the checkpoint acknowledgement is sent. */
   BEFORE_ACK,
-  /** On an agent, just before a prepared transaction is committed. */
+  /** On an agent, just before a sink's prepared transaction is committed. */
   BEFORE_SINK_COMMIT,
-  /** On an agent, when a transaction is committed but the commit has not been reported yet. */
+  /**
+   * On an agent, when a sink's transaction is committed but the commit has not been reported yet.
+   */
   AFTER_SINK_COMMIT,
   /** On an agent, when a task's state is restored but the task is not running yet. */
   AFTER_RESTORE,
-  /** On a coordinator, when a report has been received but nothing has been proposed yet. */
+  /** On a coordinator, when a report has been received but not yet proposed to Raft. */
   BEFORE_PROPOSE,
-  /** On a coordinator, just before an entry that advances a checkpoint is appended to the log. */
+  /**
+   * On a coordinator, just before an entry that records a checkpoint's progress is appended to the
+   * Raft log.
+   */
   BEFORE_APPEND,
-  /** On the leader, when an entry that advances a checkpoint is committed but not yet applied. */
+  /**
+   * On the Raft leader, when an entry that records a checkpoint's progress is committed but not yet
+   * applied.
+   */
   AFTER_COMMIT,
-  /** On a coordinator, when a report is applied but not yet confirmed to the agent. */
+  /**
+   * On a coordinator, when a report has been applied to the replicated state but not yet confirmed
+   * to the agent.
+   */
   BEFORE_CONFIRM,
-  /** On a coordinator, when a checkpoint is COMMITTING but its metadata is not written yet. */
+  /**
+   * On a coordinator, when a checkpoint is in the state COMMITTING but its metadata file has not
+   * been written yet.
+   */
   BEFORE_PENDING,
-  /** On a coordinator, when the pending metadata is durable but not yet recorded in the log. */
+  /**
+   * On a coordinator, when a checkpoint's metadata file is durable under a temporary name, but the
+   * Raft log does not record that yet.
+   */
   BETWEEN_PENDING_AND_COMMIT,
-  /** On a coordinator, when a checkpoint is COMPLETED but its metadata is not renamed yet. */
+  /**
+   * On a coordinator, when a checkpoint is in the state COMPLETED but its metadata file has not
+   * been given its final name yet.
+   */
   AFTER_COMPLETED_BEFORE_RENAME,
-  /** On a coordinator, right after the metadata has been renamed. */
+  /** On a coordinator, right after a checkpoint's metadata file has been given its final name. */
   AFTER_RENAME,
-  /** On a coordinator, when only some files of a batch have been deleted. */
+  /** On a coordinator, in the middle of deleting a batch of files that are no longer needed. */
   DURING_DELETION,
   /** On a coordinator, while a Raft snapshot is being written. */
   DURING_REPLICA_SNAPSHOT;
@@ -88,7 +117,10 @@ public enum Failpoint {
     plan = Optional.empty();
   }
 
-  /** Returns the name used in plans, documents and histories, such as {@code after-local}. */
+  /**
+   * Returns the name by which plans, the documentation and event logs refer to this failpoint, such
+   * as {@code after-local}.
+   */
   public String kebab() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -1,6 +1,9 @@
 package io.cairn.process.failpoint;
 
-/** Thrown by a failpoint whose action is {@code throw}. */
+/**
+ * Thrown to inject a fault at a {@link Failpoint}, when a test has assigned the action {@code
+ * throw} to that place in the code.
+ */
 public final class FailpointException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -16,23 +16,24 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Assigns actions to failpoints. A plan is written like {@code
- * after-local:halt@2,before-ack:pause=500,before-pending:count}. The actions are:
+ * Assigns actions to <i>failpoints</i>, which are the named places in the code at which a test can
+ * inject a fault. A <i>hit</i> occurs each time a thread reaches a failpoint. A plan is written
+ * like {@code after-local:halt@2,before-ack:pause=500,before-pending:count}. The actions are:
  *
  * <ul>
  *   <li>{@code halt} ends the process as abruptly as SIGKILL, with exit code 71.
  *   <li>{@code pause=MILLIS} waits for the given time.
- *   <li>{@code hold=FILE} waits until the file exists, for at most two minutes.
+ *   <li>{@code hold=FILE} waits until the file exists, but no longer than two minutes.
  *   <li>{@code throw} throws a {@link FailpointException}.
  *   <li>{@code count} only counts the hit.
  * </ul>
  *
- * <p>An action runs at every hit, or only at the Nth hit if it ends with {@code @N}. Every action
- * except {@code count} prints a line on standard error, so that a test harness can see it. This
- * class is thread-safe.
+ * <p>An action normally runs at every hit. With the suffix {@code @N}, it runs only at the Nth hit.
+ * Every action except {@code count} prints a line on standard error, so that a test harness can see
+ * that it ran. This class is thread-safe.
  */
 public final class FailpointPlan {
-  /** The system property that arms a plan from the start of a process. */
+  /** The system property that holds a plan to apply from the start of a process. */
   public static final String PROPERTY = "cairn.failpoints";
 
   private static final long HOLD_MILLIS = 120_000;
@@ -141,7 +142,10 @@ public final class FailpointPlan {
     }
   }
 
-  /** Waits until the file exists. The time limit keeps a forgotten hold from hanging forever. */
+  /**
+   * Waits until the file exists. The time limit keeps the thread from hanging forever if a test
+   * forgets to create the file.
+   */
   private void hold(Path until) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS);
     while (!Files.exists(until)

@@ -1,9 +1,9 @@
 /**
- * Named places in the code at which tests and the chaos harness can make a process halt, wait or
- * fail.
+ * Defines <i>failpoints</i>, which are named places in the code. At these places, tests and the
+ * chaos harness can make a process halt, wait or fail.
  *
- * <p>This package knows only the names of those places, not the code around them. Begin reading at
- * {@link io.cairn.process.failpoint.Failpoint}.
+ * <p>This package contains only the names of those places, and does not depend on the code that
+ * contains them. Begin reading at {@link io.cairn.process.failpoint.Failpoint}.
  */
 @NullMarked
 package io.cairn.process.failpoint;

@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 
 /**
- * One event that was read from a process's history file.
+ * One event that was read from a process's history file. In that file, the process logs what it
+ * does, with one JSON object per line.
  *
  * @param at the process's wall clock in milliseconds since the epoch, for display only
  * @param seq the event's sequence number within one run of the process, starting at 1
@@ -21,8 +22,8 @@ public record HistoryEvent(long at, long seq, String node, String kind, JsonNode
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Parses a line. Returns empty if it is not a complete event, which can happen to the last line
-   * of a killed process.
+   * Parses a line. Returns empty if the line is not a complete event. The last line of a file can
+   * be incomplete if the process was killed while writing it.
    */
   public static Optional<HistoryEvent> parse(String line) {
     try {

@@ -7,13 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the whole history of a process, which may be running or have ended. */
+/**
+ * Reads the whole history of a process, which is the log of its events. The process may still be
+ * running.
+ */
 public final class HistoryReader {
   private HistoryReader() {}
 
   /**
-   * Returns all events of the file and of its rotated predecessor, in the order in which they were
-   * written. Missing files and incomplete lines are skipped.
+   * Returns all events in the order in which they were written. If the file has been rotated, the
+   * events of the previous file are included. Missing files and incomplete lines are skipped.
    */
   public static List<HistoryEvent> read(Path file) throws IOException {
     List<HistoryEvent> events = new ArrayList<>();

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Follows a history file while it is being written. Each call of {@link #poll} returns the events
- * added since the previous call. This class is not thread-safe.
+ * Follows a history file, in which a process logs its events, while the file is being written. Each
+ * call of {@link #poll} returns the events added since the previous call. This class is not
+ * thread-safe.
  */
 public final class HistoryTail {
   private final LineTail lines;

@@ -16,13 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends events to a history file. Each event is passed to the operating system before {@link
- * #write} returns, so it survives a crash of the process but not of the machine. When the file
- * reaches {@link #MAX_BYTES}, it is renamed to {@code NAME.old} and replaces any earlier file of
- * that name.
+ * Appends events to a history file. In that file, a process logs what it does, with one JSON object
+ * per line. Each event is passed to the operating system before {@link #write} returns. It
+ * therefore survives a crash of the process, but not a crash of the machine. When the file reaches
+ * {@link #MAX_BYTES}, it is renamed to {@code NAME.old} and replaces any earlier file of that name.
  *
- * <p>This class is thread-safe. If a write fails, for example on a full disk, the event is lost and
- * the first such failure is logged. The history must never stop the process that it describes.
+ * <p>This class is thread-safe. If a write fails, for example on a full disk, the event is lost.
+ * The first such failure is logged. No exception is thrown, because a problem with the history must
+ * never stop the process.
  */
 public final class HistoryWriter implements Closeable {
   /** The name of the history file in a process's data directory. */
@@ -68,10 +69,10 @@ public final class HistoryWriter implements Closeable {
   }
 
   /**
-   * Writes one event, adding the time, the sequence number and the node.
+   * Writes one event, adding the time, the sequence number and the id of this process.
    *
-   * @param fields the event's details: strings, numbers, booleans, or lists, arrays and maps of
-   *     them
+   * @param fields the event's details. Each value is a string, a number or a boolean. Lists, arrays
+   *     and maps of such values are allowed too.
    */
   public void write(String kind, Map<String, ?> fields) {
     writeAll(List.of(new HistoryLine(kind, fields)));

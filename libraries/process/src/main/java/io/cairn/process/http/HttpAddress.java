@@ -19,17 +19,18 @@ import java.util.concurrent.Executor;
  * Builds a {@link URI} for the JDK's HTTP client from a {@code host:port} and a path. This class is
  * thread-safe.
  *
- * <p>{@code URI} does not accept host names with an underscore, which Docker Compose generates.
- * This class resolves such names and puts the IP address into the URI. It does the same for an IPv6
- * address with a zone, because Jetty requires the zone to be numeric.
+ * <p>Docker Compose generates host names that contain an underscore, and {@code URI} does not
+ * accept those. This class resolves such names and puts the IP address into the URI. It also
+ * resolves an IPv6 address with a zone, such as {@code fe80::1%eth0}, because the Jetty server
+ * requires the zone to be numeric.
  */
 public final class HttpAddress {
   private HttpAddress() {}
 
   /**
    * Returns the URI as a future, which is already complete if no DNS lookup is needed. The future
-   * fails with an IOException and a message for the user if the host is unknown or its name cannot
-   * be used with TLS.
+   * fails with an IOException if the host is unknown, or if TLS is requested and the host name
+   * cannot be used with TLS. The exception's message is meant for users.
    *
    * @param path the path and query, beginning with {@code /}
    * @param lookups the executor for DNS lookups, which may block
@@ -73,11 +74,12 @@ public final class HttpAddress {
   }
 
   /**
-   * Returns the real reason for a failed request. The HTTP client reports an unknown host name with
-   * the same exception as a closed port, and this method tells them apart.
+   * Returns the real reason for a failed request. The HTTP client throws the same type of exception
+   * for an unknown host name and for a closed port. This method tells the two cases apart.
    *
    * @param host the host that the request was sent to
-   * @return an exception that names the unknown host, or otherwise the unwrapped failure
+   * @return an exception that names the host, if the host is unknown. Otherwise, the original
+   *     failure without any {@link CompletionException} around it.
    */
   public static Throwable reason(String host, Throwable failure) {
     Throwable cause = Futures.unwrap(failure);

@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
 /**
  * A process that {@link Launch} has started, together with its log file. Closing this object kills
  * the process. This class is thread-safe, but only one thread at a time may consume output lines.
+ *
+ * <p>A process announces that it has finished starting by printing a <i>ready line</i>. {@link
+ * Launch#readyWhen} defines how that line is recognized.
  */
 public final class ChildProcess implements Closeable {
   /**
@@ -111,10 +114,11 @@ public final class ChildProcess implements Closeable {
   }
 
   /**
-   * Waits until the process prints its ready line, and returns that line.
+   * Waits until the process prints its ready line, and returns that line. If the time runs out, the
+   * process is killed.
    *
-   * @throws IOException if the process ends first or takes too long, in which case it is killed.
-   *     The message includes the end of its log.
+   * @throws IOException if the process ends first or the time runs out. The message includes the
+   *     end of the process's log.
    */
   @CanIgnoreReturnValue
   public String awaitReady(Duration bound) throws IOException {
@@ -186,7 +190,10 @@ public final class ChildProcess implements Closeable {
     in.flush();
   }
 
-  /** Closes the process's standard input. A process that watches its parent then ends. */
+  /**
+   * Closes the process's standard input. If the process uses {@link io.cairn.process.ParentWatch},
+   * it concludes that its parent is gone and ends.
+   */
   public void closeInput() {
     try {
       process.getOutputStream().close();
@@ -213,7 +220,9 @@ public final class ChildProcess implements Closeable {
     closeInput();
   }
 
-  /** Terminates the process and waits for it to end. If that takes too long, it is killed. */
+  /**
+   * Sends SIGTERM and waits for the process to end. If the time runs out, the process is killed.
+   */
   public void stop(Duration bound) {
     terminate();
     if (!awaitEnd(bound)) {
@@ -258,10 +267,11 @@ public final class ChildProcess implements Closeable {
   }
 
   /**
-   * Waits until the process ends with exit code 0.
+   * Waits until the process ends, and checks that its exit code is 0. If the time runs out, the
+   * process is killed.
    *
-   * @throws IOException if the process fails or takes too long, in which case it is killed. The
-   *     message includes the end of its log.
+   * @throws IOException if the process fails or the time runs out. The message includes the end of
+   *     the process's log.
    */
   public void awaitSuccess(Duration bound) throws IOException {
     try {
@@ -292,7 +302,10 @@ public final class ChildProcess implements Closeable {
     }
   }
 
-  /** Returns a line break, the process's status and the end of its log, for error messages. */
+  /**
+   * Returns a text to append to an error message. It starts on a new line, and shows the process's
+   * status and the end of its log.
+   */
   public String described() {
     String status = alive() ? " is running" : " ended with code " + process.exitValue();
     return "\n" + name + status + endOfLog();

@@ -9,8 +9,10 @@ import java.util.OptionalInt;
  * The result of a program that {@link Launch#run} has run.
  *
  * @param exitCode the exit code, or empty if the program was killed at its time limit
- * @param output the standard output, mixed with the standard error unless that was kept separate
- * @param errors the standard error if it was kept separate, otherwise empty
+ * @param output the program's standard output. It also includes the standard error, unless the
+ *     caller asked to keep the two separate.
+ * @param errors the program's standard error if the caller asked to keep it separate, and otherwise
+ *     empty
  */
 public record Finished(List<String> command, OptionalInt exitCode, String output, String errors) {
   /** Returns whether the program ended in time with exit code 0. */

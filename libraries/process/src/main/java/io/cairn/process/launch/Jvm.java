@@ -13,17 +13,23 @@ import java.util.List;
  */
 public final class Jvm {
   /**
-   * The system property with space-separated options for every child JVM. They are placed before
-   * the child's own options. The build sets this property in tests to save processor time. Released
-   * commands never set it.
+   * The system property that holds space-separated options for every child JVM. These options are
+   * placed before the child's own options. The build sets this property in tests, to pass options
+   * that save processor time. Cairn's own commands never set it.
    */
   public static final String TEST_OPTIONS = "cairn.test.jvm";
 
-  /** In a short-lived process, the optimizing compiler and G1 cost more time than they save. */
+  /**
+   * Options that turn off the optimizing JIT compiler and the G1 garbage collector. In a
+   * short-lived process, both cost more time than they save.
+   */
   private static final List<String> QUICK_START =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
-  /** The system properties that the processes of a local cluster inherit from this process. */
+  /**
+   * The system properties that this process passes on when it starts the processes of a cluster on
+   * this machine.
+   */
   private static final List<String> INHERITED =
       List.of("cairn.log.level", "cairn.log.others", "cairn.failpoints");
 
@@ -39,16 +45,16 @@ public final class Jvm {
   }
 
   /**
-   * Returns a builder with the options that Cairn needs. The child ends together with this process
-   * if its main method calls {@link ParentWatch#startIfEnabled}.
+   * Returns a builder with the options that Cairn needs. If the child's main method calls {@link
+   * ParentWatch#startIfEnabled}, the child ends when this process ends.
    */
   public static Jvm ofCairn() {
     return plain().with(JavaOptions.ofEveryProcess()).watchingParent();
   }
 
   /**
-   * Works like {@link #ofCairn}, for a member of a local cluster. The child leaves no files outside
-   * the scratch directory, even if it is killed.
+   * Works like {@link #ofCairn}, for one process of a cluster that runs entirely on this machine.
+   * The child leaves no temporary files outside the scratch directory, even if it is killed.
    *
    * @param scratch the directory for temporary files, such as extracted native libraries
    */

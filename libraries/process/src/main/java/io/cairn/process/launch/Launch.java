@@ -25,9 +25,11 @@ public final class Launch {
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
   /**
-   * A shell script that starts a watcher and then replaces itself with the program. The watcher
-   * signals the program when standard input is closed. The watcher is forked twice, so that it is
-   * not a child of the program. PostgreSQL would mistake such a child for one of its backends.
+   * A shell script that starts a watcher process and then replaces itself with the program to be
+   * launched. The watcher sends that program a signal when standard input is closed. The watcher is
+   * started with a double fork, so that it does not become a child of the program. This matters
+   * when the program is PostgreSQL, which would mistake such a child for one of its own backend
+   * processes.
    */
   private static final String UNTIL_INPUT_ENDS =
       "exec 3<&0; ( (cat <&3; kill -%s $$) >/dev/null 2>&1 & ); exec \"$@\" 3<&- </dev/null";
@@ -86,9 +88,9 @@ public final class Launch {
   }
 
   /**
-   * Runs the process in its own session, if {@code setsid} is available. Linux divides processor
-   * time by session. On a busy machine, a whole cluster in one session would get no more time than
-   * a single unrelated process.
+   * Runs the process in its own session, if {@code setsid} is available. Linux shares processor
+   * time equally among sessions. If all processes of a cluster ran in one session on a busy
+   * machine, they would together get no more time than a single unrelated process.
    */
   @CanIgnoreReturnValue
   public Launch inOwnSession() {
@@ -96,16 +98,19 @@ public final class Launch {
   }
 
   /**
-   * Sends the program a signal when this process ends for any reason. This is for programs that
-   * cannot use {@link io.cairn.process.ParentWatch}. Like that class, it relies on the kernel
-   * closing the child's standard input when this process ends.
+   * Arranges for the program to receive a signal when this JVM ends for any reason. This is for
+   * programs that cannot use {@link io.cairn.process.ParentWatch}. Like that class, it relies on
+   * the kernel closing the program's standard input when this JVM ends.
    */
   @CanIgnoreReturnValue
   public Launch endingWithParent(Signal signal) {
     return through(List.of("sh", "-c", UNTIL_INPUT_ENDS.formatted(signal), "sh"));
   }
 
-  /** Merges standard error into standard output, so that callers can wait for its lines. */
+  /**
+   * Merges standard error into standard output. Callers can then also wait for lines that the
+   * program prints on standard error.
+   */
   @CanIgnoreReturnValue
   public Launch errorsAsOutput() {
     builder.redirectErrorStream(true);
@@ -132,7 +137,8 @@ public final class Launch {
   /**
    * Starts the process without waiting for it.
    *
-   * @param name the process's name in messages, and in the copy of its log that a failed test keeps
+   * @param name the process's name in messages. If a test fails, the process's log is kept under
+   *     this name.
    * @param log the file to which standard output and standard error are appended
    */
   public ChildProcess start(String name, Path log) throws IOException {
@@ -141,8 +147,9 @@ public final class Launch {
   }
 
   /**
-   * Works like {@link #start}, but the process writes directly to the log file. Its output and
-   * errors then stay in order, but the caller cannot wait for a line.
+   * Works like {@link #start}, but the process writes directly to the log file. The lines of
+   * standard output and standard error then stay in their original order, but the caller cannot
+   * wait for a line.
    */
   public ChildProcess startUnread(String name, Path log) throws IOException {
     builder.redirectOutput(Redirect.appendTo(log.toFile()));
@@ -164,7 +171,8 @@ public final class Launch {
 
   /** Works like {@link #run}, but keeps standard error separate from standard output. */
   public Finished runWithErrorsApart(Duration bound) throws IOException, InterruptedException {
-    // Use files instead of pipes, because a surviving descendant would keep a pipe open.
+    // Use files instead of pipes, because a descendant that outlives the program would keep a pipe
+    // open.
     Path output = Files.createTempFile("cairn-run-", ".txt");
     Path errors = Files.createTempFile("cairn-run-", ".txt");
     try {
@@ -202,7 +210,10 @@ public final class Launch {
     return builder.start();
   }
 
-  /** Reads a file as UTF-8. It tolerates an incomplete character, which a kill can leave behind. */
+  /**
+   * Reads a file as UTF-8. It tolerates an incomplete character, which can occur if the writing
+   * process was killed.
+   */
   static String text(Path file) throws IOException {
     return new String(Files.readAllBytes(file), UTF_8);
   }

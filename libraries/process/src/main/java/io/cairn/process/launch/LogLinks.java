@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a test read the logs of child processes even after the directories of those processes have
- * been deleted. The test chooses a directory, in which each log gets a hard link named {@code
- * PID-NAME}. Child processes inherit this directory through an environment variable, so the logs of
- * their own children are linked too.
+ * been deleted. The test chooses a separate directory. For each log, this class creates a hard link
+ * named {@code PID-NAME} in that directory. The directory's path is passed to child processes in an
+ * environment variable, so the logs of their own children are linked too.
  *
  * <p>Outside tests, no directory is set and this class does nothing. This class is thread-safe.
  */
@@ -24,7 +24,7 @@ public final class LogLinks {
 
   private LogLinks() {}
 
-  /** Sets the existing directory in which links are created from now on. */
+  /** Sets the directory in which links are created from now on. It must already exist. */
   public static void collectIn(Path links) {
     directory = links.toAbsolutePath().toString();
   }

@@ -23,7 +23,8 @@ public enum Signal {
    * @throws IOException if there is no such process
    */
   public void send(long pid) throws IOException, InterruptedException {
-    if (pid <= 0) { // The kill command would interpret these numbers as whole process groups.
+    // The kill command would interpret zero or a negative number as a process group.
+    if (pid <= 0) {
       throw new IOException("cannot send " + this + ": " + pid + " is not the id of a process");
     }
     Launch.of("kill", "-" + this, Long.toString(pid)).run(BOUND).requireSuccess();

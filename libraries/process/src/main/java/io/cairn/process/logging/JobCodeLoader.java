@@ -3,9 +3,9 @@ package io.cairn.process.logging;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the class loader of a job, so that log lines can be attributed to that job. Every thread of
- * the job has this loader or a descendant of it as its context class loader. That includes threads
- * which the job's own code has started.
+ * Implemented by the class loader of a job, so that log lines can be attributed to that job. In
+ * every thread of the job, the context class loader is either the job's loader or one of its
+ * descendants. This is also true of threads that the job's own code has started.
  */
 public interface JobCodeLoader {
 

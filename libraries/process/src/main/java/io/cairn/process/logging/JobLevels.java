@@ -6,16 +6,16 @@ import ch.qos.logback.classic.LoggerContext;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the log level of a job's own package to INFO, while libraries stay at WARN. A job's classes
- * are normally recognized by their {@link JobCodeLoader}. This class is used for jobs that have no
- * such class loader.
+ * Sets the log level of a job's own Java package to INFO, while libraries stay at WARN. Normally, a
+ * job's classes are recognized by their class loader, which is a {@link JobCodeLoader}. This class
+ * is used for jobs that have no such class loader, and goes by the package name instead.
  */
 public final class JobLevels {
   private JobLevels() {}
 
   /**
-   * Sets the level for the entry class's package and its subpackages, unless that package already
-   * has a level.
+   * Sets the log level for the package of the job's entry class, including its subpackages. It does
+   * nothing if that package already has a level.
    */
   public static void show(String entryClass) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * Keeps the most recent log lines about jobs in memory, so that they can be sent to the coordinator
- * for {@code cairn job logs}. This class is thread-safe.
+ * Keeps the most recent log lines about jobs in memory. The lines are later sent to the
+ * coordinator, where the command {@code cairn job logs} reads them. This class is thread-safe.
  */
 public final class JobLines implements AutoCloseable {
 
@@ -37,8 +37,9 @@ public final class JobLines implements AutoCloseable {
   /**
    * One log line.
    *
-   * @param number the line's sequence number, which starts at 1 and has no gaps
-   * @param task the task's name, such as {@code count/3}, or empty if the line is about no task
+   * @param number the line's sequence number. These numbers start at 1 and have no gaps.
+   * @param task the task's name, such as {@code count/3}, or empty if the line is not about a
+   *     particular task
    * @param text the message, followed by the stack trace if there is one
    */
   public record Line(
@@ -58,7 +59,7 @@ public final class JobLines implements AutoCloseable {
       lines.keeper.start();
       context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(lines.keeper);
       lines.loggers.start();
-      // This filter must run before the filters that drop lines.
+      // Insert this filter first, because it must run before any filter that drops lines.
       context.getTurboFilterList().add(0, lines.loggers);
     }
     return lines;

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
 /**
- * A log filter that lets the classes of a job's jar log at INFO, while the agent's libraries stay
- * at WARN. It recognizes those classes by their class loader, so their package and logger names do
- * not matter. An explicitly configured level takes precedence. This class is thread-safe.
+ * A log filter that lets the classes in a job's jar log at INFO, while the libraries of the
+ * surrounding process stay at WARN. It recognizes the job's classes by their class loader, so their
+ * package and logger names do not matter. An explicitly configured level takes precedence. This
+ * class is thread-safe.
  */
 final class JobLoggers extends TurboFilter {
   private static final StackWalker STACK =
@@ -23,7 +24,8 @@ final class JobLoggers extends TurboFilter {
   private final Level shown = LogSetup.level("cairn.log.jobs", Level.INFO);
 
   /**
-   * Caches each job's log levels by logger name. OFF means that the logger is not the job's own.
+   * For each job, the cached level of each logger, by logger name. The level OFF marks a logger
+   * that does not belong to the job.
    */
   private final Map<JobCodeLoader, Map<String, Level>> known = new WeakHashMap<>();
 
@@ -59,7 +61,10 @@ final class JobLoggers extends TurboFilter {
     return from;
   }
 
-  /** Returns whether the first class on the stack outside the logging code belongs to the job. */
+  /**
+   * Returns whether the class that made the logging call belongs to the job. That class is found by
+   * skipping the stack frames of the logging code.
+   */
   private static boolean isCalledBy(JobCodeLoader job) {
     return STACK.walk(
         frames ->

@@ -1,9 +1,9 @@
 package io.cairn.process.logging;
 
 /**
- * The names of the structured fields in JSON log lines. Code passes a field to SLF4J as a key-value
- * pair, or through the MDC if it applies to everything that a thread logs. Plain log lines omit
- * these fields, so the message must mention the same facts.
+ * The names of the structured fields in JSON log lines. To add a field to one line, code passes it
+ * to SLF4J as a key-value pair. To add a field to everything that a thread logs, code puts it into
+ * SLF4J's MDC. Plain-text log lines omit these fields, so the message must mention the same facts.
  */
 public final class LogFields {
   /** The id of a job. */

@@ -14,9 +14,9 @@ import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes lines unchanged to a dedicated log file, such as the audit log. A full file is rotated,
- * and a fixed number of older files is kept, of which {@code NAME.1} is the newest. This class is
- * thread-safe.
+ * Writes lines unchanged to a dedicated log file, such as the audit log. When the file is full, it
+ * is rotated. A fixed number of older files are kept, named {@code NAME.1}, {@code NAME.2} and so
+ * on from newest to oldest. This class is thread-safe.
  */
 public final class LogFile implements AutoCloseable {
   /** The size at which the file is rotated. A file of this size holds about 100,000 lines. */

@@ -44,8 +44,9 @@ public enum LogFormat {
   }
 
   /**
-   * Reads only the log format from a configuration file, so that errors in the rest of the file can
-   * be reported in that format.
+   * Reads only the log format from a configuration file, and applies it to the message that the
+   * process prints if it has to exit. Errors in the rest of the file are then reported in that
+   * format.
    */
   public static void announce(Path configFile) {
     try {
@@ -59,9 +60,10 @@ public enum LogFormat {
   }
 
   /**
-   * Switches this process's log to this format. PLAIN changes nothing.
+   * Switches this process's log to this format. For PLAIN, which is the initial format, this does
+   * nothing.
    *
-   * @param node the process id to include in JSON lines
+   * @param node the id of this process, which is included in JSON lines
    */
   public void use(String node) {
     if (this == PLAIN || !(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {

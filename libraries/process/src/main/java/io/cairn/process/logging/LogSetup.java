@@ -14,11 +14,12 @@ import java.util.List;
 
 /**
  * The default Logback configuration of every process. Logs go to standard error, because standard
- * output is reserved for a command's result. Logback discovers this class as a service. A Logback
- * configuration file takes precedence if one is named or on the class path.
+ * output is reserved for a command's result. Logback finds this class through Java's service
+ * loader. A Logback configuration file takes precedence if a system property names one or if one is
+ * on the class path.
  *
- * <p>The configuration is written in code because parsing XML would take a seventh of an agent's
- * start-up time.
+ * <p>The configuration is written in code, because parsing XML would take a seventh of a worker
+ * process's start-up time.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_NORMAL_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
@@ -39,13 +40,14 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     context.getLogger("io.cairn").setLevel(level("cairn.log.level", Level.INFO));
     // Cairn does not ship Hadoop's native library, so the warning about its absence is noise.
     context.getLogger("org.apache.hadoop.util.NativeCodeLoader").setLevel(Level.ERROR);
-    // Cairn reports blob store failures itself. Hadoop's S3 client would add pages of counters to
-    // the log.
+    // Silence Hadoop's warnings, because Cairn reports blob store failures itself. Hadoop's S3
+    // client would add pages of counters to the log.
     context.getLogger("org.apache.hadoop.fs").setLevel(Level.ERROR);
     context.getLogger("org.apache.hadoop.service").setLevel(Level.ERROR);
     // While another coordinator is down, the next two loggers report the failed connection several
-    // times a second. Printing their stack traces would slow down an election. jraft's node reports
-    // the outage anyway.
+    // times a second. Printing their stack traces would slow down a leader election. The first
+    // logger therefore omits stack traces, and the second is turned off. The Raft library, jraft,
+    // still reports the outage through another logger.
     Logger connections = context.getLogger("com.alipay.sofa.common.log");
     connections.setLevel(Level.ERROR);
     connections.setAdditive(false);

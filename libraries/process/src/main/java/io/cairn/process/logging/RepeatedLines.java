@@ -13,10 +13,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * A log filter that limits how often a library can repeat a warning or an error. Each distinct line
- * passes only once every ten seconds, and the filter then logs how many repetitions it has dropped.
- * For example, jraft reports an unreachable coordinator a dozen times a second. Cairn's own lines
- * are never dropped.
+ * A log filter that limits how often a library can repeat a warning or an error. For example, the
+ * Raft library jraft reports an unreachable coordinator a dozen times a second. The filter lets
+ * each distinct line pass only once every ten seconds. When the line next passes, the filter also
+ * logs how many repetitions it has dropped. Cairn's own lines are never dropped.
  *
  * <p>Two lines count as the same if they have the same logger, format string and first argument.
  * This class is thread-safe.

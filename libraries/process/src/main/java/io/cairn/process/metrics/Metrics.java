@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the metrics of one process and renders them as a page for Prometheus. This class is
- * thread-safe and renders one page at a time.
+ * Holds the metrics of one process and renders them for Prometheus. The response to one scrape is
+ * called a <i>page</i>. This class is thread-safe and renders one page at a time.
  *
- * <p>Most metrics are not counted continuously. Instead, a callback registered with {@link #source}
- * updates its meters just before each page is rendered.
+ * <p>Most metrics are not updated continuously. Instead, callbacks registered with {@link #source}
+ * update them just before each page is rendered.
  */
 public final class Metrics implements AutoCloseable {
   /** The HTTP content type of {@link #page}. */
@@ -45,8 +45,8 @@ public final class Metrics implements AutoCloseable {
   }
 
   /**
-   * Escapes control characters in label values, which also appear in tables and terminals. The
-   * Prometheus format itself escapes only line breaks.
+   * Escapes control characters in label values, because these values are also shown in tables and
+   * terminals. The Prometheus format itself escapes no control characters except line breaks.
    */
   private static final class VisibleLabels implements MeterFilter {
     @Override
@@ -121,8 +121,8 @@ public final class Metrics implements AutoCloseable {
 
   /**
    * Adds text in the Prometheus format to the end of each page. This is for metrics with
-   * user-defined names. Such metrics are kept out of the registry, because two conflicting metrics
-   * with the same name would break the whole page there.
+   * user-defined names. Such metrics are kept out of the registry. If the registry held two
+   * conflicting metrics with the same name, it could not render the page at all.
    */
   public synchronized void append(Supplier<String> text) {
     others.add(text);
@@ -139,7 +139,10 @@ public final class Metrics implements AutoCloseable {
     return page.toString();
   }
 
-  /** Waits for any page being rendered. Later pages are empty. Closing twice has no effect. */
+  /**
+   * Closes the registry, after waiting for any page that is being rendered. Later pages are empty.
+   * A second call has no effect.
+   */
   @Override
   public synchronized void close() {
     closed = true;

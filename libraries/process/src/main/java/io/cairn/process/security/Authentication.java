@@ -5,8 +5,8 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the sender of a request by a bearer token, by the coordinators' shared secret, or by a
- * client certificate that TLS has verified. This class is thread-safe.
+ * Identifies the sender of a request. The sender can present a bearer token, the secret that the
+ * coordinators share, or a client certificate that TLS has verified. This class is thread-safe.
  */
 public final class Authentication {
   /** Advice on how to authenticate, for use in error messages. */
@@ -63,7 +63,8 @@ public final class Authentication {
   }
 
   /**
-   * Authenticates a request. The certificate is considered only if the request has no token.
+   * Authenticates a request. The certificate is considered only if the request has no Authorization
+   * header.
    *
    * @param authorization the value of the Authorization header, or null if there is none
    * @param certificate the subject of the client certificate that TLS has verified, or null if

@@ -12,7 +12,8 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Maps the subjects of client certificates to roles. A subject must match completely. TLS must have
+ * Maps the subjects of client certificates to roles. Each such mapping is called a <i>grant</i>. A
+ * grant applies only if the certificate's whole subject equals the configured one. TLS must have
  * verified the certificate first, because a subject alone proves nothing. This class is immutable.
  */
 public final class CertificateGrants {
@@ -34,10 +35,12 @@ public final class CertificateGrants {
 
   /**
    * Creates the grants from a map of subjects to roles. A subject is written as in RFC 4514, such
-   * as {@code CN=ada,O=example}. The role is viewer, operator, admin or coordinator. Certificates
-   * that already identify a coordinator by their OU do not have to be listed. Agents need no grant.
+   * as {@code CN=ada,O=example}. The role is viewer, operator, admin or coordinator.
    *
-   * @throws IllegalArgumentException if an entry is invalid. The message names its subject.
+   * <p>A subject with {@code OU=coordinator} counts as a coordinator even if it is not listed.
+   * Agents, which are the processes that run tasks, do not have to be listed either.
+   *
+   * @throws IllegalArgumentException if an entry is invalid. The message names the entry's subject.
    */
   public static CertificateGrants of(Map<String, String> bySubject) {
     Map<String, String> roles = new LinkedHashMap<>();
@@ -81,8 +84,8 @@ public final class CertificateGrants {
   }
 
   /**
-   * Returns a valid principal name made from the subject's common name, or from the whole subject
-   * if it has none.
+   * Returns a valid principal name for a subject. The name is derived from the subject's common
+   * name (CN). If there is no common name, it is derived from the whole subject.
    */
   static String name(X500Principal subject) {
     String whole = subject.getName(X500Principal.RFC2253);

@@ -19,7 +19,7 @@ public final class Exposure {
    * Returns the reason why the process must not listen on these addresses, or empty if it may.
    *
    * @param tls whether every port of the process uses TLS
-   * @param missing the configuration keys that must still be set for authentication
+   * @param missing the configuration keys that authentication requires but that are not set
    */
   public static Optional<String> refusal(
       List<HostPort> addresses, boolean tls, List<String> missing, boolean allowed) {

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 /**
  * The authenticated sender of a request.
  *
- * @param name the name shown in histories and the audit log. It is empty for {@link #ANYBODY}.
- * @param kind how the sender was identified, which decides whether it may act on behalf of others
+ * @param name the name shown in event logs and in the audit log. It is empty for {@link #ANYBODY}.
+ * @param kind the kind of sender, which decides whether the sender may act on behalf of others
  */
 public record Principal(String name, Role role, Kind kind) {
 
@@ -36,7 +36,10 @@ public record Principal(String name, Role role, Kind kind) {
     return new Principal(name, role, Kind.PERSON);
   }
 
-  /** Returns the principal of a coordinator, which has only read access on its own behalf. */
+  /**
+   * Returns the principal of a coordinator. Unless a coordinator acts on behalf of a user, it has
+   * only read access.
+   */
   public static Principal coordinator(String name) {
     return new Principal(name, Role.VIEWER, Kind.COORDINATOR);
   }

@@ -3,17 +3,24 @@ package io.cairn.process.security;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The permission level of a user or script. Each role includes the roles before it. */
+/**
+ * The permission level of a user or script. Each role includes the permissions of the roles
+ * declared before it.
+ */
 public enum Role {
   /** May read everything but change nothing. */
   VIEWER,
 
   /**
-   * May also manage jobs. This includes submitting jobs, so this role can run code on the agents.
+   * May also manage jobs. This includes submitting jobs, so this role can run code on the cluster's
+   * machines.
    */
   OPERATOR,
 
-  /** May also manage the cluster itself: its members, its files, and jobs of other clusters. */
+  /**
+   * May also manage the cluster itself. This includes changing the set of coordinators, deleting
+   * orphaned files, and restoring jobs from another cluster's blob store.
+   */
   ADMIN;
 
   /** Returns whether this role has all permissions of the given one. */

@@ -12,10 +12,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * Finds the names of a job's secret arguments by scanning its jar for calls like {@code
- * arguments.secret("password")}. Such arguments must be passed as references to a file or an
- * environment variable. The scan allows a plain password to be rejected when the job is submitted.
- * An agent would reject it too, but by then the password would already be stored in the Raft log.
+ * Finds the names of a job's secret arguments by scanning the job's jar for calls like {@code
+ * arguments.secret("password")}. The value of such an argument must not be the secret itself. It
+ * must be a reference to a file or an environment variable that holds the secret.
+ *
+ * <p>The scan allows a plain-text password to be rejected when the job is submitted. The process
+ * that runs the job would reject it too, but by then the password would already be stored in the
+ * Raft log.
  *
  * <p>The scan looks for a string constant that is loaded right before the method call, so it misses
  * names that are computed at run time. The class file format is defined in sections 4.4 and 6.5 of
@@ -50,7 +53,10 @@ public final class SecretArguments {
     return value.startsWith("file:") || value.startsWith("env:");
   }
 
-  /** Returns the names of all secret arguments in a jar, or an empty set if it is not a jar. */
+  /**
+   * Returns the names of all secret arguments in a jar. The set is empty if the stream does not
+   * contain a jar.
+   */
   public static SortedSet<String> in(InputStream jar) throws IOException {
     SortedSet<String> names = new TreeSet<>();
     ZipInputStream entries = new ZipInputStream(new BufferedInputStream(jar, 1 << 16));
@@ -70,7 +76,7 @@ public final class SecretArguments {
     } catch (BufferUnderflowException
         | IndexOutOfBoundsException
         | IllegalArgumentException damaged) {
-      // The class is either too damaged to load or longer than the part that was read.
+      // Skip the class. It is either too damaged to load or longer than the part that was read.
     }
   }
 
@@ -122,7 +128,10 @@ public final class SecretArguments {
     return constants[index] > 0 && bytes.get(constants[index]) == tag;
   }
 
-  /** Returns the pool index that is stored at the given offset within a constant. */
+  /**
+   * Follows a reference between two entries of the constant pool. Returns the pool index that is
+   * stored {@code offset} bytes into the entry number {@code index}.
+   */
   private int reference(int index, int offset) {
     return Short.toUnsignedInt(bytes.getShort(constants[index] + offset));
   }

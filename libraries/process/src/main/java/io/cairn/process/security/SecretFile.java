@@ -7,9 +7,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The shared secrets with which processes authenticate each other, read from a {@linkplain
- * WatchedFile watched} file with one secret per line. A process presents the first secret and
- * accepts any of them, so a secret can be rotated without downtime. This class is thread-safe.
+ * The shared secrets with which processes authenticate each other. They are read from a file with
+ * one secret per line, which is {@linkplain WatchedFile reloaded} when it changes. A process
+ * presents the first secret to its peers, but accepts any of the secrets from them. A secret can
+ * therefore be rotated without downtime. This class is thread-safe.
  */
 public final class SecretFile {
   private final Supplier<List<SharedSecret>> secrets;

@@ -8,17 +8,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The section {@code security} of a configuration file, with the files that it names already read.
- * Without that section, authentication is off.
+ * The settings from the section {@code security} of a configuration file. They include the content
+ * of the token and secret files that the section names. Without that section, authentication is
+ * off.
  *
  * @param tokens the tokens of users and scripts
- * @param agentSecret the secret that authenticates sessions between agents and coordinators, and
- *     data channels between agents
+ * @param agentSecret the secret that authenticates the connections of agents, which are the
+ *     processes that run tasks. It is used both between an agent and a coordinator and between two
+ *     agents.
  * @param coordinatorSecret the secret that authenticates coordinators to each other on the admin
  *     port
  * @param certificates the roles granted to client certificates
  * @param openMetrics whether metrics are served without authentication
- * @param allowInsecure whether the process may listen beyond loopback without TLS or authentication
+ * @param allowInsecure whether the process may listen on addresses other than loopback even if TLS
+ *     or authentication is missing
  */
 public record SecuritySettings(
     Optional<TokenFile> tokens,
@@ -33,13 +36,18 @@ public record SecuritySettings(
 
   /** The kind of process, which determines the keys that the section may contain. */
   public enum Kind {
-    /** A coordinator accepts all keys. */
+    /** A coordinator's section may contain all configuration keys. */
     COORDINATOR,
-    /** An agent accepts neither {@code coordinatorSecret} nor {@code certificates}. */
+    /**
+     * An agent's section may contain neither {@code coordinatorSecret} nor {@code certificates}.
+     */
     AGENT
   }
 
-  /** Returns settings without authentication, which allow listening only on loopback. */
+  /**
+   * Returns settings without authentication. With these settings, a process may listen only on
+   * loopback.
+   */
   public static SecuritySettings none() {
     return new SecuritySettings(
         Optional.empty(),
@@ -117,7 +125,7 @@ public record SecuritySettings(
     return agentSecret.isPresent();
   }
 
-  /** Returns the authentication for requests from users and scripts. */
+  /** Returns the {@link Authentication} that checks requests from users and scripts. */
   public Authentication authentication() {
     @Nullable TokenFile file = tokens.orElse(null);
     return asksPeople()
@@ -125,7 +133,7 @@ public record SecuritySettings(
         : Authentication.off();
   }
 
-  /** Returns the authentication for requests for metrics. */
+  /** Returns the {@link Authentication} that checks requests to read the metrics. */
   public Authentication metricsAuthentication() {
     return openMetrics ? Authentication.off() : authentication();
   }

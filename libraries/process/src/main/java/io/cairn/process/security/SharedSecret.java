@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A secret that several processes share. Each line of a {@link SecretFile} holds one such secret. A
- * secret must be long enough to resist a brute-force attack on values derived from it. {@link
- * #toString} never reveals the secret.
+ * A secret that several processes share. Each line of a {@link SecretFile} holds one such secret.
+ * An attacker may see message authentication codes that were computed with the secret, so it must
+ * be long enough to resist a brute-force search. {@link #toString} never reveals the secret.
  */
 public final class SharedSecret {
   /**
@@ -35,7 +35,10 @@ public final class SharedSecret {
 
   private static final int MAX_LENGTH = 1_024;
 
-  /** The maximum number of secrets in a file. A rotation needs two, and two more are tolerated. */
+  /**
+   * The maximum number of secrets in a file. Replacing a secret without downtime needs two, the old
+   * one and the new one. Two more are tolerated.
+   */
   private static final int MAX_SECRETS = 4;
 
   private static final Pattern WORD = Pattern.compile("[!-~]+");

@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a token file, in the form {@code NAME ROLE sha256:HASH [CREATED[--ENDS]]}. Release
- * 0.2.0 can read such a line too, but it does not enforce the expiry time.
+ * One line of a token file, in the form {@code NAME ROLE sha256:HASH [CREATED[--ENDS]]}. CREATED is
+ * the time at which the token was created, and ENDS is the time at which it expires. Release 0.2.0
+ * can read a line with ENDS too, but it does not enforce the expiry time.
  *
  * @param hash the token's SHA-256 hash, as 64 hexadecimal digits
  * @param times the creation time in ISO 8601, optionally followed by two hyphens and the expiry
@@ -82,7 +83,10 @@ public record StoredToken(String name, Role role, String hash, String times) {
     return ends().map(now::isBefore).orElse(true);
   }
 
-  /** Parses a line. Errors avoid quoting the line, because it might hold a token by mistake. */
+  /**
+   * Parses a line. Error messages avoid quoting the line, because someone might have put the token
+   * itself there instead of its hash.
+   */
   static StoredToken parse(String line) {
     String[] words = line.strip().split("\\s+", -1);
     if (words.length < 3 || words.length > 4) {

@@ -9,11 +9,11 @@ import java.util.HexFormat;
 
 /**
  * Creates and hashes bearer tokens. A token consists of {@code cairn_} and 256 random bits. Unlike
- * a password it cannot be guessed from its hash, so a single round of SHA-256 is enough to store it
- * safely.
+ * a password, such a token cannot be guessed from its hash. A single round of SHA-256 is therefore
+ * enough to store it safely.
  */
 public final class Token {
-  /** The prefix of every token, by which secret scanners can recognize a leaked one. */
+  /** The prefix of every token. Tools that scan for leaked secrets can recognize a token by it. */
   public static final String PREFIX = "cairn_";
 
   private static final int RANDOM_BYTES = 32;

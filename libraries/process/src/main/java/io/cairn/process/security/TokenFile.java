@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Looks up tokens in a token file, which it {@linkplain WatchedFile reloads} when it changes. This
- * class is thread-safe.
+ * Looks up bearer tokens in the file that lists the valid ones. The file is {@linkplain WatchedFile
+ * reloaded} when it changes. This class is thread-safe.
  */
 public final class TokenFile {
   private final WatchedFile<TokenList> tokens;

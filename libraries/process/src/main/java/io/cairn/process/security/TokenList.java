@@ -128,8 +128,8 @@ public record TokenList(List<StoredToken> tokens) {
   }
 
   /**
-   * Returns a copy without the tokens that have this name and whose hash begins with {@code id}. An
-   * empty id matches all tokens of that name.
+   * Returns a copy with some tokens removed. A token is removed if it has the given name and its
+   * hash begins with {@code id}. If the id is empty, all tokens with that name are removed.
    */
   public TokenList without(String name, String id) {
     return new TokenList(

@@ -12,11 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the parsed content of a small file and reloads it when the file changes. It checks for
- * changes at most once a second. This class is thread-safe.
+ * Holds the parsed content of a small file of tokens or secrets, and reloads it when the file
+ * changes. It checks for changes at most once a second. This class is thread-safe.
  *
  * <p>If the changed file is unreadable or invalid, the previous content stays in effect and one
- * warning is logged. A typing error must neither lock all users out nor restore revoked access.
+ * warning is logged. This way, a typing error in the file neither locks all users out nor lets in
+ * users whose access was revoked earlier.
  *
  * @param <T> the type of the parsed content, which must be immutable
  */
@@ -34,11 +35,17 @@ final class WatchedFile<T> {
 
   /** Parses the file. */
   interface Reader<T> {
-    /** Returns the file's content. An exception's message must name the file for the user. */
+    /**
+     * Returns the file's content. The message of any exception is shown to the user and must name
+     * the file.
+     */
     T read(Path file) throws IOException;
   }
 
-  /** The attributes that reveal a change. The file key differs when the file has been replaced. */
+  /**
+   * The file attributes that are compared to detect a change. The key is the file system's
+   * identifier of the file, such as its inode. It changes when the file is replaced.
+   */
   private record Stamp(FileTime modified, long size, @Nullable Object key) {
     static final Stamp NONE = new Stamp(FileTime.fromMillis(0), -1, null);
 
@@ -84,7 +91,8 @@ final class WatchedFile<T> {
       complained = null;
       LOG.info("{} has changed, and was read again", file);
     } catch (IOException e) {
-      // Retry at the next check, because fixing the permissions would not change the stamp.
+      // Keep the old stamp, so that the next check reads the file again. The failure may be due to
+      // the file's permissions, and fixing those would not change the stamp.
       if (!seen.equals(complained)) {
         complained = seen;
         LOG.warn("the previous content of {} stays in effect: {}", file, e.getMessage());

@@ -20,13 +20,14 @@ import javax.security.auth.x500.X500Principal;
 
 /**
  * A minimal certificate authority (RFC 5280) for clusters that do not have one. It creates P-256
- * keys and signs with ECDSA and SHA-256. It does not record or revoke certificates, and does not
- * create intermediate authorities. This class is thread-safe.
+ * keys and signs with ECDSA and SHA-256. It keeps no list of issued certificates and cannot revoke
+ * them. It does not create intermediate authorities. This class is thread-safe.
  *
- * <p>The JDK has no public API for creating certificates. BouncyCastle would add 10.8 MB for one
- * command. {@code keytool} would need a process per step, has no machine-readable errors, and may
- * be missing from a JRE. This class therefore encodes the few necessary fields itself. The JDK does
- * all parsing, and tests check that it reads these certificates as intended.
+ * <p>The JDK has no public API for creating certificates, and both alternatives have drawbacks. The
+ * BouncyCastle library would add 10.8 MB to the distribution, although only one command needs it.
+ * The JDK's {@code keytool} would have to be started for each step, has no machine-readable errors,
+ * and may be missing from a JRE. This class therefore encodes the few necessary fields itself. The
+ * JDK does all parsing, and tests check that it reads these certificates as intended.
  */
 public final class CertificateAuthority {
   private static final String SIGNATURE = "SHA256withECDSA";
@@ -104,9 +105,10 @@ public final class CertificateAuthority {
   /**
    * Issues a certificate with a new key.
    *
-   * @param names the host names and IP addresses at which the subject is reached. Without any, the
-   *     certificate is valid only for a client.
-   * @throws IllegalArgumentException if the subject or a name is not allowed in a certificate
+   * @param names the host names and IP addresses at which the certificate's owner is reached. If
+   *     the list is empty, the certificate is valid only for a client.
+   * @throws IllegalArgumentException if the peer's identity or one of the names is not allowed in a
+   *     certificate
    */
   public Issued issue(PeerName peer, List<String> names, Validity validity) {
     X500Principal subject = new X500Principal(peer.subject());

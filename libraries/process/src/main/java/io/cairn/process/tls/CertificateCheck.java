@@ -9,8 +9,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
- * Checks a process's own certificate when it is loaded. The check covers every problem that would
- * later make peers reject the certificate.
+ * Checks a process's own certificate when the certificate is loaded. The check covers every problem
+ * that would later make peers reject the certificate.
  */
 final class CertificateCheck {
   private CertificateCheck() {}

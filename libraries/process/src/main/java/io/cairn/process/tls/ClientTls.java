@@ -7,7 +7,10 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** Creates TLS contexts for short-lived clients such as the CLI. The files are read only once. */
+/**
+ * Creates TLS contexts for short-lived clients such as the CLI. The certificate and key files are
+ * read only once, and are not reloaded when they change.
+ */
 public final class ClientTls {
   private ClientTls() {}
 
@@ -35,9 +38,9 @@ public final class ClientTls {
   }
 
   /**
-   * Returns an empty context for an HTTP client that never uses TLS. Otherwise the client would
-   * create the JDK's default context. That context loads all public certificate authorities, which
-   * takes a tenth of a coordinator's start-up time.
+   * Returns an empty context for an HTTP client that never uses TLS. Without a context, the client
+   * would create the JDK's default context, which loads all public certificate authorities. Loading
+   * them would take a tenth of a coordinator's start-up time.
    */
   public static SSLContext unused() {
     try {

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The immutable, parsed content of a process's TLS files.
  *
- * @param chain the process's certificate followed by any intermediate certificates, or empty for a
- *     client without a certificate
+ * @param chain the process's certificate followed by any intermediate certificates. The list is
+ *     empty for a client that has no certificate.
  * @param key the certificate's private key, or null if there is no certificate
- * @param authorities the trusted authorities, of which there is at least one
+ * @param authorities the trusted certificate authorities, of which there is at least one
  */
 record Credentials(
     List<X509Certificate> chain, @Nullable PrivateKey key, List<X509Certificate> authorities) {

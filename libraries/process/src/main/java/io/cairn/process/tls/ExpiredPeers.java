@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Remembers the peers that recently tried to connect with an expired certificate. Without this
- * record, an administrator would see only that those peers are unreachable. This class is
+ * information, an administrator would see only that those peers are unreachable. This class is
  * thread-safe and tracks a limited number of peers.
  */
 public final class ExpiredPeers {
@@ -18,8 +18,8 @@ public final class ExpiredPeers {
 
   /**
    * How long a peer is remembered. A rejected peer retries within 4 s, so it stays listed as long
-   * as it uses the expired certificate. If peers were remembered for longer, an outage could be
-   * blamed on a certificate that has already been replaced.
+   * as it uses the expired certificate. If peers were remembered for longer, an administrator might
+   * blame an outage on a certificate that has already been replaced.
    */
   private static final long KEPT_SECONDS = 12;
 
@@ -30,7 +30,8 @@ public final class ExpiredPeers {
   /**
    * A peer with an expired certificate.
    *
-   * @param name the name in the certificate, which has not been verified
+   * @param name the name in the certificate. It cannot be trusted, because the certificate was
+   *     rejected.
    * @param end the certificate's expiry time
    */
   public record Expired(PeerName name, Instant end) {}

@@ -25,8 +25,9 @@ public final class HostName {
   private HostName() {}
 
   /**
-   * Returns a host in the form that is compared with a certificate. It removes a name's trailing
-   * dot and an IPv6 address's zone, which is specific to each machine.
+   * Normalizes a host for comparison with the names in a certificate. It removes the trailing dot
+   * from a host name. It also removes the zone, such as {@code %eth0}, from an IPv6 address,
+   * because zones differ between machines.
    */
   public static String verified(String host) {
     int zone = host.indexOf(':') < 0 ? -1 : host.indexOf('%');
@@ -43,7 +44,8 @@ public final class HostName {
       return Optional.empty();
     }
     try {
-      SNIHostName unused = new SNIHostName(name); // The JDK's certificate check does the same.
+      // The JDK's certificate check validates host names with this same constructor.
+      SNIHostName unused = new SNIHostName(name);
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.of(

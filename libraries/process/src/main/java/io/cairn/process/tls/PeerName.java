@@ -12,21 +12,22 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The identity in a certificate's subject. The OU gives the kind of peer and the CN its id.
+ * The identity in a certificate's subject. The subject's organizational unit (OU) gives the kind of
+ * peer, and its common name (CN) gives the peer's id.
  *
- * @param kind the OU, or empty unless there is exactly one. Certificates that Cairn issues use
- *     {@link #COORDINATOR}, {@link #AGENT} or {@link #PERSON}.
- * @param id the CN, or empty unless there is exactly one. It is the id of a coordinator or agent,
- *     or the name of a user.
+ * @param kind the OU. It is empty if the subject has no OU or several. Certificates that Cairn
+ *     issues use {@link #COORDINATOR}, {@link #AGENT} or {@link #PERSON}.
+ * @param id the CN, which is a process's id or a user's name. It is empty if the subject has no CN
+ *     or several.
  */
 public record PeerName(String kind, String id) {
   /** The OU of a coordinator. */
   public static final String COORDINATOR = "coordinator";
 
-  /** The OU of an agent. */
+  /** The OU of an agent, which is a process that runs tasks. */
   public static final String AGENT = "agent";
 
-  /** The OU of a user or a program that calls the admin port. */
+  /** The OU of a client of the admin API, which may be a user or a program. */
   public static final String PERSON = "person";
 
   /** Returns the identity in a certificate. Trust it only if the certificate has been verified. */

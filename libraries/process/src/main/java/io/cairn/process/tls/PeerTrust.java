@@ -8,8 +8,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Verifies a peer's certificate during a TLS handshake. The JDK first checks the chain, the
- * validity period, the key usage and, for a server, the host name. This class then checks that the
- * peer is of the expected {@linkplain Peers kind}. This class is thread-safe.
+ * validity period and the key usage. For a server's certificate, it also checks the host name. This
+ * class then checks that the peer is of the expected {@linkplain Peers kind}, such as a
+ * coordinator. This class is thread-safe.
  */
 final class PeerTrust extends X509ExtendedTrustManager {
   private final X509ExtendedTrustManager chains;

@@ -3,11 +3,17 @@ package io.cairn.process.tls;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 
-/** The kinds of peers that a TLS connection accepts, identified by their certificates. */
+/**
+ * The kinds of peers that a TLS connection accepts. A peer's certificate states its kind. A peer
+ * can be a coordinator, for example, or an <i>agent</i>, which is a process that runs tasks.
+ */
 public enum Peers {
   /** Accepts only coordinators. Agents and coordinators use this to connect to a coordinator. */
   COORDINATORS(PeerName.COORDINATOR),
-  /** Accepts only agents. This is used between agents and on a coordinator's session port. */
+  /**
+   * Accepts only agents. This is used between agents, and on the port at which a coordinator
+   * accepts connections from agents.
+   */
   AGENTS(PeerName.AGENT),
   /** Accepts any certificate that a trusted authority has signed. */
   ANY("");
@@ -18,7 +24,10 @@ public enum Peers {
     this.kind = kind;
   }
 
-  /** Rejects a certificate of another kind. The certificate must already have been verified. */
+  /**
+   * Rejects a certificate whose kind of peer is not accepted. The certificate must already have
+   * been verified.
+   */
   void check(X509Certificate certificate) throws CertificateException {
     PeerName peer = PeerName.of(certificate);
     if (!kind.isEmpty() && !peer.kind().equals(kind)) {

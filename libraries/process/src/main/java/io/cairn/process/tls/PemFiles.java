@@ -18,7 +18,8 @@ public final class PemFiles {
   private PemFiles() {}
 
   /**
-   * Writes {@code ID.pem} and {@code ID.key} into a directory, and creates it if necessary.
+   * Writes a certificate to {@code ID.pem} and its key to {@code ID.key}. The given directory for
+   * these files is created if necessary.
    *
    * @return the paths of the certificate and the key, in that order
    */
@@ -31,7 +32,7 @@ public final class PemFiles {
     return List.of(certificate, key);
   }
 
-  /** Writes a public file with default permissions. */
+  /** Writes a file that holds no secret, with the default permissions. */
   public static void write(Path file, String text) throws IOException {
     Path temporary = temporary(file);
     Files.writeString(temporary, text);

@@ -7,8 +7,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * Runs a TLS handshake between two engines in memory. This shows whether a certificate works for
- * both client and server. It also warms up the JDK's TLS code, because the first handshake of a
- * process can take as long as an election timeout.
+ * both client and server. It also warms up the JDK's TLS code. That matters because the first
+ * handshake of a process can take as long as Raft's election timeout.
  */
 final class Rehearsal {
   /** A safety limit. A normal handshake needs four rounds. */

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides the TLS contexts and engines for all ports and outgoing connections of a process. After
- * {@link #watch}, it reloads the certificate files when they change. Open connections are not
- * affected by a reload. This class is thread-safe.
+ * Provides the TLS contexts and engines for all incoming and outgoing connections of a process.
+ * Once {@link #watch} has been called, it reloads the certificate files when they change. Open
+ * connections are not affected by a reload. This class is thread-safe.
  */
 public final class Tls implements AutoCloseable {
   /** The TLS versions that are enabled. */
@@ -88,7 +88,10 @@ public final class Tls implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  /** Returns the current context. Get it again for each connection, because it can be replaced. */
+  /**
+   * Returns the current context. Call this method again for each connection, because a reload of
+   * the files replaces the context.
+   */
   public SSLContext context(Peers peers) {
     return current.context(peers);
   }
@@ -101,7 +104,7 @@ public final class Tls implements AutoCloseable {
   /**
    * Returns an engine for an outgoing connection. The server's certificate must name the host.
    *
-   * @param host the server's host name or IP address, as configured or announced
+   * @param host the host name or IP address that is used to reach the server
    */
   public SSLEngine clientEngine(Peers peers, String host, int port) {
     return client(context(peers), host, port);
@@ -131,7 +134,10 @@ public final class Tls implements AutoCloseable {
     return parameters;
   }
 
-  /** Returns the record of clients that were rejected for an expired certificate. */
+  /**
+   * Returns the object that tracks which clients were rejected because their certificate had
+   * expired.
+   */
   public ExpiredPeers expiredPeers() {
     return expired;
   }
@@ -154,7 +160,10 @@ public final class Tls implements AutoCloseable {
     look(Instant.now());
   }
 
-  /** Checks the files for changes. If the new files are unusable, the old ones stay in effect. */
+  /**
+   * Checks the files for changes. If the changed files are unusable, the certificates that were
+   * loaded before stay in effect.
+   */
   synchronized void look(Instant now) {
     try {
       Credentials found = settings.read();
@@ -172,8 +181,9 @@ public final class Tls implements AutoCloseable {
   }
 
   /**
-   * Logs a problem once, but only when two checks in a row have found it. A single check may fail
-   * merely because an administrator is replacing the three files one after another.
+   * Logs a problem with the files when two checks in a row have found it, and does not log it
+   * again. A single check may fail merely because an administrator is in the middle of replacing
+   * the certificate, the key and the trusted authorities.
    */
   private void complain(String what) {
     if (what.equals(problem)) {

@@ -15,7 +15,8 @@ public final class TlsFileException extends Exception {
   }
 
   /**
-   * Returns the key that names the file: {@code certificate}, {@code key} or {@code authorities}.
+   * Returns the name of the setting that refers to the unusable file: {@code certificate}, {@code
+   * key} or {@code authorities}.
    */
   public String key() {
     return key;

@@ -13,9 +13,10 @@ import java.util.Optional;
  *
  * @param certificate a PEM file with the process's certificate and any intermediate certificates
  * @param key a PEM file with the certificate's unencrypted PKCS #8 key
- * @param authorities a PEM file with one or more trusted authorities
+ * @param authorities a PEM file with one or more trusted certificate authorities
  * @param self the identity that the certificate must have
- * @param hosts the hosts at which this process is reached. The certificate must name all of them.
+ * @param hosts the host names or IP addresses at which this process is reached. The certificate
+ *     must name all of them.
  */
 public record TlsSettings(
     Path certificate, Path key, Path authorities, PeerName self, List<String> hosts) {
@@ -25,11 +26,12 @@ public record TlsSettings(
   }
 
   /**
-   * Reads the section and checks its files, or returns empty if the section is absent.
+   * Reads the section and checks its files, or returns empty if the section is absent. The private
+   * key must belong to the certificate. The certificate must be currently valid, signed by a
+   * trusted authority, and issued to this process.
    *
    * @param top the top-level section of the configuration
-   * @throws ConfigException if a file is unusable, the key does not fit the certificate, or the
-   *     certificate is not currently valid, not trusted or issued to another identity
+   * @throws ConfigException if a file is unusable or one of these checks fails
    */
   public static Optional<TlsSettings> read(ConfigSection top, PeerName self, List<String> hosts) {
     return top.sectionIfPresent("tls").map(section -> read(section, self, hosts, Instant.now()));

@@ -19,10 +19,13 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A JUnit extension that copies the process logs of a failed test to {@code
- * target/failed-tests/CLASS.METHOD} and prints that path. It covers the processes that the test or
- * its class set-up started, their child processes, and processes still running from earlier tests.
- * This works even if the directories of those processes have already been deleted.
+ * A JUnit extension that keeps the logs of a failed test's child processes. It copies them to the
+ * directory {@code target/failed-tests/CLASS.METHOD} and prints that path. This works even if the
+ * directories of those processes have already been deleted.
+ *
+ * <p>The logs are those of the processes that were started by the test or by the set-up of its
+ * class, including their descendants. Processes that are still running from earlier tests are
+ * included too.
  *
  * <p>If a class's set-up or tear-down fails, the directory is named just {@code CLASS}. For
  * parameterized and dynamic tests, the directory name ends with the number of the invocation. Tests
@@ -42,7 +45,7 @@ public final class FailedTestLogs
 
   /**
    * For each running test, the logs that already existed when the test started. These logs belong
-   * to the test class, so they are kept when the test ends.
+   * to the whole test class, so they are not discarded when the test ends.
    */
   private final Map<String, List<Path>> before = new HashMap<>();
 

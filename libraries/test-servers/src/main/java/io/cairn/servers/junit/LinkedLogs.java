@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Manages the directory in which {@link LogLinks} collects the logs of this JVM's child processes.
- * Only the thread that runs the tests uses this class.
+ * The directory holds a hard link to each log. Only the thread that runs the tests uses this class.
  */
 final class LinkedLogs {
   private final Path directory;
@@ -27,8 +27,9 @@ final class LinkedLogs {
   }
 
   /**
-   * Starts collecting logs. The directory is next to the tests' temporary directories, because hard
-   * links work only within one file system.
+   * Creates the directory and starts collecting logs in it. It is placed next to the tests'
+   * temporary directories, where the logs are written, because hard links work only within one file
+   * system.
    */
   static LinkedLogs collect() {
     try {
@@ -46,7 +47,10 @@ final class LinkedLogs {
     return files(directory);
   }
 
-  /** Deletes the links of processes that have ended, except for the given links. */
+  /**
+   * Deletes the links to the logs of processes that have ended. The links in {@code except} are
+   * kept.
+   */
   void forgetEnded(List<Path> except) {
     for (Path link : links()) {
       if (!except.contains(link) && !LogLinks.writerAlive(link)) {
@@ -56,10 +60,11 @@ final class LinkedLogs {
   }
 
   /**
-   * Replaces the files of a directory with copies of all logs. A log that several processes have
-   * appended to is copied once. Different logs with the same name are numbered.
+   * Copies all logs into the target directory, after deleting any files that it already contains. A
+   * log that several processes have appended to is copied once. If different logs have the same
+   * name, a number is added to the names of the later ones.
    *
-   * @return the number of logs. If it is 0, the directory is not created.
+   * @return the number of logs. If it is 0, the target directory is not created.
    */
   int copyTo(Path target) throws IOException {
     if (Files.isDirectory(target)) {
@@ -90,7 +95,10 @@ final class LinkedLogs {
     delete(directory);
   }
 
-  /** Lists a directory with shorter names first, so that process ids are in numeric order. */
+  /**
+   * Lists a directory with shorter names first. The name of a link starts with a process id, so
+   * this puts the logs of processes with the same name in numeric order.
+   */
   private static List<Path> files(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files

@@ -1,8 +1,8 @@
 /**
- * A JUnit extension that keeps the process logs of failed tests. It is enabled automatically in
- * every module that depends on this one.
+ * A JUnit extension that keeps the logs of the processes that a failed test has started. The
+ * extension is enabled automatically in every Maven module that depends on the module test-servers.
  *
- * <p>This package must not know what the processes are. Begin reading at {@link
+ * <p>This package must not depend on what the processes do. Begin reading at {@link
  * io.cairn.servers.junit.FailedTestLogs}.
  */
 @NullMarked
