@@ -308,7 +308,7 @@ class FileSourceTest {
             assertThrows(
                 IOException.class, () -> source.open(TestContext.of(0, 1).goingOnWith(position)));
         assertTrue(changed.getMessage().contains("has changed"), changed.getMessage());
-        assertTrue(changed.getMessage().contains(".tail()"), changed.getMessage());
+        assertTrue(changed.getMessage().contains("tail()"), changed.getMessage());
       }
     }
   }

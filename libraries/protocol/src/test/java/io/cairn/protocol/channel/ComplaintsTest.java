@@ -30,6 +30,6 @@ class ComplaintsTest {
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
     complaints.warn(log, "peer", "again");
     String last = lines.list.get(Complaints.LINES_PER_PERIOD).getFormattedMessage();
-    assertTrue(last.contains("980 more"), last);
+    assertTrue(last.contains("980 earlier warnings"), last);
   }
 }
