@@ -24,6 +24,9 @@ public final class StepEdge<T, R> implements Output<R> {
   private final TaskOutput<R> results;
   private final Owner owner;
 
+  /** The step that reads the results, if nothing else does. It is then called directly. */
+  private final @Nullable StepEdge<R, ?> next;
+
   /**
    * The task that runs the step.
    *
@@ -45,6 +48,8 @@ public final class StepEdge<T, R> implements Output<R> {
     this.timestampOf = transforms && keepsTimestamps ? step.inputTimestamp().orElse(null) : null;
     this.results = results;
     this.owner = owner;
+    // The output behind a step that assigns watermarks must see each record's timestamp.
+    this.next = step.kind() == Step.Kind.ASSIGNS_WATERMARKS ? null : results.onlyStep();
   }
 
   /**
@@ -83,7 +88,11 @@ public final class StepEdge<T, R> implements Output<R> {
 
   @Override
   public void emit(R record) throws Exception {
-    results.pass(record);
+    if (next != null) {
+      next.accept(record);
+    } else {
+      results.pass(record);
+    }
   }
 
   @Override

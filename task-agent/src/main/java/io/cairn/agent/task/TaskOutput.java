@@ -89,6 +89,11 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     passToSteps(record);
   }
 
+  /** Returns the step that reads this output, if nothing else does; otherwise null. */
+  @Nullable StepEdge<T, ?> onlyStep() {
+    return steps.size() == 1 && edges.isEmpty() && neighbours.isEmpty() ? steps.get(0) : null;
+  }
+
   private void passToSteps(T record) throws TaskException {
     for (int i = 0; i < steps.size(); i++) {
       steps.get(i).accept(record);
