@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 
 /**
  * Checks that a job keeps producing output as long as it has input and its operators do not block.
- * Each output is measured repeatedly, and a {@link Flow} is one such measurement. An injected fault
- * can excuse a gap in the output, as {@link Excuse} describes. Output that needs no commit must
- * keep appearing even while no checkpoint can complete.
+ * The harness repeatedly measures how much each job has written, and a {@link Flow} is one such
+ * measurement. An injected fault can excuse a gap in the output, as {@link Excuse} describes.
+ * Output that needs no commit must keep appearing even while no checkpoint can complete.
  *
  * <p>The checker times the gaps with its own clock and does not rely on what Cairn reports. This
  * class is thread-safe.

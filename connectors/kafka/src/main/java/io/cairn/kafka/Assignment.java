@@ -66,8 +66,8 @@ final class Assignment {
     long sinceNanos = System.nanoTime();
 
     /**
-     * Whether the job may have read the partition before. If so, a denial of access may be
-     * temporary.
+     * Whether it is possible that the job has read this partition before. If so, the job once had
+     * access to it, and a denial of access is treated as temporary.
      */
     boolean wasRead;
 
@@ -100,8 +100,8 @@ final class Assignment {
   /**
    * Adds a partition, which is fetched once a listing has confirmed it.
    *
-   * @param jobHasRun whether the partition was restored or discovered later, rather than found at
-   *     the job's first start
+   * @param jobHasRun false at the job's first start; true if the partition is restored from a
+   *     checkpoint, or is discovered while the job runs
    */
   void add(ReadPosition at, boolean jobHasRun) {
     Split split = new Split(at);

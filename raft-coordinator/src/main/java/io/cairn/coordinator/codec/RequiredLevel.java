@@ -17,12 +17,12 @@ import java.util.Map;
  * The format level that a cluster must have before an event may be written to the Raft log. The
  * format level is the version of the stored formats that the whole cluster has agreed to use.
  *
- * <p>The event's type requires a {@link Field#level}, and so does each field, enum constant and
- * setting that would be written. The event requires the highest of these levels. A field that is
+ * <p>The event's type declares a minimum {@link Field#level}. So does each field, enum constant and
+ * setting that would be written. The cluster must have the highest of these levels. A field that is
  * absent or {@link Field#ignorable} requires no level.
  *
- * <p>The level is computed by reflection for each event, which is fast enough for users' commands,
- * but too slow for the many acks of checkpoints. This class has no side effects.
+ * <p>The level is computed by reflection on each call. Call this class only for users' commands,
+ * because it is too slow for the many acks of checkpoints. This class has no side effects.
  *
  * @param feature the feature that requires the level, described for users; empty if the level is 1
  */

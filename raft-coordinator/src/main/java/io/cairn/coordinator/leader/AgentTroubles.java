@@ -8,8 +8,8 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.Set;
 
 /**
- * The upload errors and connection failures that agents report in their heartbeats. Any thread may
- * call it.
+ * The upload errors and connection failures that agents report in their heartbeats. Implementations
+ * are thread-safe.
  */
 @FunctionalInterface
 public interface AgentTroubles {

@@ -51,7 +51,7 @@ public final class ReplicaMeters {
    * Registers the metrics.
    *
    * @param directory the directory of the replica's log and snapshots
-   * @param ages tells how long ago the leader changes in a given state happened
+   * @param ages gives the time since each recent change of leader
    */
   public static void register(
       Metrics metrics,

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param protocol an upper-case ASCII letter, such as {@code S} for sessions
  * @param version the protocol's version, from 1 to 65,535
- * @param proof the authentication that both sides must pass before the preamble, or null for none
+ * @param proof the handshake in which both sides prove that they know the shared secret, or null
+ *     for none. The preamble is the first thing that is sent after this handshake.
  */
 public record FramedPreamble(char protocol, int version, @Nullable SecretProof proof) {
 
