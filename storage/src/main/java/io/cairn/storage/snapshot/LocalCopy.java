@@ -2,6 +2,7 @@ package io.cairn.storage.snapshot;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -13,60 +14,97 @@ import org.slf4j.LoggerFactory;
  * A snapshot on the local disk, from which a restore can take files instead of downloading them.
  * This class is thread-safe.
  *
- * <p>A local file is used only if it passes two checks. The local snapshot's list of files must
- * describe it exactly as the snapshot that is being restored does. Also, the file's content must
- * have the expected length and CRC32C.
+ * <p>A local file is used only if the local snapshot's list of files describes it exactly as the
+ * snapshot that is being restored does. The file's length and CRC32C are checked too. There is one
+ * exception, which makes the time of a restore independent of the size of the state: an immutable
+ * file that this process has written or verified is not read again. RocksDB still checks each block
+ * that it reads from such a file.
  */
-final class LocalCopy {
+final class LocalCopy implements LocalFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalCopy.class);
 
-  private final @Nullable Path directory;
-  private final Set<SnapshotFile> listed;
+  private final Path directory;
+  private final boolean verified;
+  private @Nullable Set<SnapshotFile> listed;
 
-  private LocalCopy(@Nullable Path directory, Set<SnapshotFile> listed) {
+  /** Creates the copy in a directory. A missing or unreadable copy has no files. */
+  LocalCopy(Path directory, boolean verified) {
     this.directory = directory;
-    this.listed = listed;
+    this.verified = verified;
   }
 
-  /** Opens the copy in a directory. A missing or unreadable copy is treated as having no files. */
-  static LocalCopy open(@Nullable Path directory) {
-    if (directory != null && Files.exists(directory.resolve(LocalSnapshot.LIST_FILE))) {
-      try {
-        return new LocalCopy(directory, new HashSet<>(LocalSnapshot.readList(directory).files()));
-      } catch (IOException e) {
-        LOG.warn("local copy in {} is not used: {}", directory, e.toString());
-      }
-    }
-    return new LocalCopy(null, Set.of());
-  }
-
+  /** Returns a copy whose files are all checked before they are used. */
   static LocalCopy of(LocalSnapshot snapshot) {
-    return new LocalCopy(snapshot.directory(), new HashSet<>(snapshot.files()));
+    LocalCopy copy = new LocalCopy(snapshot.directory(), false);
+    copy.listed = new HashSet<>(snapshot.files());
+    return copy;
   }
 
-  /**
-   * Creates the target as a hard link to the local file, or as a copy of it. If the local file is
-   * missing or damaged, this method creates nothing and returns false.
-   */
-  boolean place(SnapshotFile file, Path target) throws IOException {
-    if (directory == null || !listed.contains(file)) {
+  @Override
+  public boolean place(SnapshotFile file, Path target) throws IOException {
+    if (!lists(file)) {
       return false;
     }
     Path source = directory.resolve(file.name());
+    return isIntact(source, file, verified && file.immutable()) && take(source, file, target);
+  }
+
+  private synchronized boolean lists(SnapshotFile file) {
+    if (listed == null) {
+      listed = readList();
+    }
+    return listed.contains(file);
+  }
+
+  private Set<SnapshotFile> readList() {
     try {
-      if (Files.size(source) != file.length() || Crc32c.of(source) != file.crc32c()) {
-        LOG.warn("local copy {} is damaged", source);
-        return false;
+      return new HashSet<>(LocalSnapshot.readList(directory).files());
+    } catch (NoSuchFileException e) {
+      return Set.of();
+    } catch (IOException e) {
+      LOG.warn("local copy in {} is not used: {}", directory, e.toString());
+      return Set.of();
+    }
+  }
+
+  /**
+   * Returns whether the source has the file's length and checksum.
+   *
+   * @param verified whether the checksum is known to be right, so that the source need not be read
+   */
+  static boolean isIntact(Path source, SnapshotFile file, boolean verified) {
+    try {
+      if (Files.size(source) == file.length() && (verified || Crc32c.of(source) == file.crc32c())) {
+        return true;
       }
+      LOG.warn("local copy {} is damaged", source);
+    } catch (NoSuchFileException e) {
+      LOG.debug("local copy {} has been deleted", source);
     } catch (IOException e) {
       LOG.warn("local copy {} is not used: {}", source, e.toString());
+    }
+    return false;
+  }
+
+  /**
+   * Links or copies the source to the target. Returns false if the source has just been deleted,
+   * which happens when a newer snapshot replaces it.
+   */
+  static boolean take(Path source, SnapshotFile file, Path target) throws IOException {
+    try {
+      if (!file.immutable()) {
+        DurableFiles.write(target, Files.readAllBytes(source));
+      } else if (!link(source, target)) {
+        Files.copy(source, target);
+      }
+      return true;
+    } catch (NoSuchFileException e) {
+      if (Files.exists(source)) {
+        throw e;
+      }
       return false;
     }
-    if (!(file.immutable() && link(source, target))) {
-      DurableFiles.write(target, Files.readAllBytes(source));
-    }
-    return true;
   }
 
   private static boolean link(Path source, Path target) {

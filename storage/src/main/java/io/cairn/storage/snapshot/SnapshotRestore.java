@@ -27,13 +27,21 @@ public final class SnapshotRestore {
    *
    * <p>The list of the restored files is written durably. The files themselves are not synced,
    * because that would make the restore as slow as the disk. This is safe because the blob store
-   * still has the files. Also, each local file is checked against the checksum in the list before
-   * it is uploaded or reused.
+   * still has the files. Also, after a restart of the process, each local file is checked against
+   * the checksum in the list before it is reused.
    *
    * @throws CorruptSnapshotException if the stored snapshot is damaged or incomplete
    * @throws IOException if reading or writing fails. The target directory must then be discarded.
    */
   public RestoreResult restore(RestoreRequest request) throws IOException {
+    return restore(request, LocalFiles.NONE);
+  }
+
+  /**
+   * Works like {@link #restore(RestoreRequest)}, but also takes files from {@code nearby} instead
+   * of downloading them.
+   */
+  public RestoreResult restore(RestoreRequest request, LocalFiles nearby) throws IOException {
     Path target = request.target();
     Files.createDirectories(target);
     try (Stream<Path> present = Files.list(target)) {
@@ -42,7 +50,7 @@ public final class SnapshotRestore {
       }
     }
     RestoreResult result =
-        request.snapshot().isInline() ? restoreInline(request) : restoreSegments(request);
+        request.snapshot().isInline() ? restoreInline(request) : restoreSegments(request, nearby);
     syncDirectories(result.local());
     result.local().writeList();
     return result;
@@ -58,10 +66,15 @@ public final class SnapshotRestore {
         new LocalSnapshot(request.target(), List.of(file)), 0, content.length, true);
   }
 
-  private RestoreResult restoreSegments(RestoreRequest request) throws IOException {
+  private RestoreResult restoreSegments(RestoreRequest request, LocalFiles nearby)
+      throws IOException {
     SnapshotIndex index =
         StoredIndexes.read(store, request.jobRoot(), request.snapshot(), request.task());
-    LocalCopy copy = LocalCopy.open(request.localCopy());
+    Path named = request.localCopy();
+    LocalFiles copy =
+        named == null
+            ? nearby
+            : LocalFiles.firstOf(List.of(LocalFiles.ofSnapshot(named, false), nearby));
     LongAdder reused = new LongAdder();
     LongAdder fetched = new LongAdder();
     for (SnapshotIndex.StoredFile stored : index.files()) {
@@ -89,7 +102,7 @@ public final class SnapshotRestore {
    */
   private static void place(
       RestoreRequest request,
-      LocalCopy copy,
+      LocalFiles copy,
       BlockReader blocks,
       SnapshotIndex.StoredFile stored,
       LongAdder reused,
