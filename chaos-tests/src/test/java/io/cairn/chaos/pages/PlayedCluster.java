@@ -148,7 +148,8 @@ public final class PlayedCluster implements AutoCloseable {
                 "10.0.0." + (10 + log.state().agents().size()),
                 7400,
                 slots,
-                SalvageWait.NONE)));
+                SalvageWait.NONE,
+                "")));
   }
 
   /** Submits a job and lets it run, if there are slots. */

@@ -33,9 +33,11 @@ public final class FormatLevel {
    *       and sinks store which external input or output they use.
    *   <li>8: A whole operator chain takes one slot. An edge of the job graph says whether it must
    *       not be chained, and from which side output it starts.
+   *   <li>9: Agents copy the snapshots of other agents' tasks, as standbys or before a move. A job
+   *       keeps taking checkpoints while its rescale is prepared. Agents name their zones.
    * </ul>
    */
-  public static final int NEWEST = 8;
+  public static final int NEWEST = 9;
 
   /** The level from which snapshots may hold the in-flight records of unaligned checkpoints. */
   public static final int UNALIGNED_CHECKPOINTS = 4;
@@ -48,6 +50,9 @@ public final class FormatLevel {
 
   /** The level from which an operator chain takes one slot, instead of one slot for each task. */
   public static final int CHAIN_SLOTS = 8;
+
+  /** The level from which agents can be told to copy the snapshots of other agents' tasks. */
+  public static final int STANDBY_COPIES = 9;
 
   private FormatLevel() {}
 

@@ -151,6 +151,7 @@ final class Coordinator implements AutoCloseable {
   private void startLeading(
       CoordinatorConfig config, Leading components, AgentLiveness liveness, FaultHandler faults) {
     long leaseMillis = config.agentLease().toMillis();
+    long shortestMillis = config.shortestAgentLease().toMillis();
     LeaderLoop loop =
         opened(
             new LeaderLoop(
@@ -158,9 +159,11 @@ final class Coordinator implements AutoCloseable {
                 components.blobs(),
                 StoreThreads.start(),
                 liveness,
-                new LeaderSettings(leaseMillis, config.longestAgentLease().toMillis()),
+                new LeaderSettings(
+                    leaseMillis, config.longestAgentLease().toMillis(), shortestMillis),
                 System::nanoTime));
     loop.ask(components.progress());
+    loop.publishOn(components.progress().copies());
     loop.start(faults);
     StoreClaim claim = new StoreClaim(components.replica(), components.blobs());
     this.components.push(claim.start());
@@ -172,6 +175,7 @@ final class Coordinator implements AutoCloseable {
                 liveness,
                 components.progress(),
                 new SessionSettings(leaseMillis)
+                    .shortestLease(shortestMillis)
                     .claimed(claim::isSettled)
                     .provenBy(config.security().agentSecret().map(file -> file::keys)),
                 faults));

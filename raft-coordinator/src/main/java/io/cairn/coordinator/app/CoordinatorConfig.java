@@ -32,7 +32,9 @@ import java.util.stream.Stream;
  * @param bind where this process listens
  * @param replication the addresses and timings of the Raft group. The directory for the Raft data
  *     is inside {@code dataDir}
- * @param agentLease the minimum time for which an agent must be silent before it is declared lost
+ * @param agentLease the normal time for which an agent must be silent before it is declared lost
+ * @param shortestAgentLease the minimum to which {@code agentLease} shrinks while the leadership is
+ *     stable and messages arrive on time
  * @param longestAgentLease the maximum to which {@code agentLease} is extended when messages arrive
  *     late
  * @param formatLevel the highest version of the replicated data's format that this coordinator lets
@@ -52,6 +54,7 @@ public record CoordinatorConfig(
     URI blobStore,
     Map<String, String> hadoop,
     Duration agentLease,
+    Duration shortestAgentLease,
     Duration longestAgentLease,
     int formatLevel,
     Duration orphanSweep,
@@ -62,6 +65,10 @@ public record CoordinatorConfig(
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
   private static final Duration DEFAULT_LEASE = Duration.ofSeconds(3);
   private static final Duration LONGEST_LEASE = Duration.ofSeconds(30);
+
+  /** An agent needs 600 ms to notice a broken session, and must have time to open a new one. */
+  private static final Duration SHORTEST_LEASE = Duration.ofMillis(1_200);
+
   private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
   private static final int DEFAULT_SWEEP_SECONDS = 600;
   private static final int MAX_SWEEP_SECONDS = 86_400;
@@ -123,6 +130,7 @@ public record CoordinatorConfig(
             blobStore(top),
             hadoop(top, dataDir),
             lease,
+            shortestLease(top, lease),
             top.has("agentLeaseMillis") ? lease : LONGEST_LEASE,
             top.integer("formatLevel", FormatLevel.FIRST, FormatLevel.NEWEST, FormatLevel.NEWEST),
             Duration.ofSeconds(
@@ -133,6 +141,19 @@ public record CoordinatorConfig(
             new Faults(top, self, bind));
     top.rejectUnknownKeys();
     return config;
+  }
+
+  private static Duration shortestLease(ConfigSection top, Duration lease) {
+    String key = "shortestAgentLeaseMillis";
+    if (!top.has(key)) {
+      return lease;
+    }
+    if (top.has("agentLeaseMillis")) {
+      throw top.invalid(
+          key,
+          "cannot be combined with agentLeaseMillis, which fixes the lease; remove one of them");
+    }
+    return top.millis(key, SHORTEST_LEASE, DEFAULT_LEASE, DEFAULT_LEASE);
   }
 
   /**

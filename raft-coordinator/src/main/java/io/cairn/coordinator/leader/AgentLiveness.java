@@ -2,14 +2,17 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.process.Patience;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records when each agent last sent a message, and whether it has a session. This information is
@@ -28,8 +31,9 @@ public final class AgentLiveness {
    * @param incarnation the agent's incarnation
    * @param nanos the time of its last message, by the monotonic clock
    * @param connected whether its session is open
+   * @param dead whether its process is known to have ended since
    */
-  public record Contact(Incarnation incarnation, long nanos, boolean connected) {}
+  public record Contact(Incarnation incarnation, long nanos, boolean connected, boolean dead) {}
 
   /**
    * The status of an agent according to its last heartbeat.
@@ -37,10 +41,23 @@ public final class AgentLiveness {
    * @param stuckTasks the number of slots that are still occupied by the user code of tasks that
    *     should have stopped
    * @param diskFull whether its disk is full or was full recently
-   * @param kept the snapshots on its disk
+   * @param kept the snapshots that its own tasks have left on its disk
+   * @param copies its copies of snapshots whose tasks run elsewhere
    */
-  public record Reported(int stuckTasks, boolean diskFull, KeptSnapshots kept) {
-    static final Reported NOTHING = new Reported(0, false, KeptSnapshots.NONE);
+  public record Reported(
+      int stuckTasks,
+      boolean diskFull,
+      KeptSnapshots kept,
+      Map<JobId, Map<TaskKey, TaskCopy>> copies) {
+
+    /** Creates the status of an agent that has no copies. */
+    public Reported(int stuckTasks, boolean diskFull, KeptSnapshots kept) {
+      this(stuckTasks, diskFull, kept, Map.of());
+    }
+
+    Map<TaskKey, TaskCopy> copiesOf(JobId job) {
+      return copies.getOrDefault(job, Map.of());
+    }
   }
 
   /** The newest format level that an incarnation of an agent can read. */
@@ -54,6 +71,11 @@ public final class AgentLiveness {
 
   /** Measures the gaps between the messages of agents. */
   private final Patience pauses = new Patience(Duration.ofSeconds(1), Duration.ofMinutes(1));
+
+  private volatile Runnable deathListener = () -> {};
+
+  /** When an agent that had been declared lost last turned out to be alive. */
+  private volatile OptionalLong falseAlarmNanos = OptionalLong.empty();
 
   /**
    * Creates an empty instance. {@code nanoClock} is a monotonic clock such as {@link
@@ -82,7 +104,7 @@ public final class AgentLiveness {
     if (last != null && last.connected() && last.incarnation().equals(incarnation)) {
       pauses.waited(now - last.nanos(), now);
     }
-    put(agent, new Contact(incarnation, now, true));
+    put(agent, new Contact(incarnation, now, true, false));
   }
 
   /**
@@ -98,9 +120,10 @@ public final class AgentLiveness {
     heartbeats.put(agent, Map.entry(incarnation, reported));
   }
 
-  Reported reported(AgentId agent, Incarnation incarnation) {
+  /** Returns the status from the last heartbeat, or null if the incarnation has sent none. */
+  @Nullable Reported reported(AgentId agent, Incarnation incarnation) {
     Map.Entry<Incarnation, Reported> last = heartbeats.get(agent);
-    return last != null && last.getKey().equals(incarnation) ? last.getValue() : Reported.NOTHING;
+    return last != null && last.getKey().equals(incarnation) ? last.getValue() : null;
   }
 
   /**
@@ -128,8 +151,38 @@ public final class AgentLiveness {
         agent,
         (id, row) ->
             row.incarnation().equals(incarnation)
-                ? new Contact(incarnation, row.nanos(), false)
+                ? new Contact(incarnation, row.nanos(), false, row.dead())
                 : row);
+  }
+
+  /**
+   * Records that the incarnation's process has ended. This is ignored if the incarnation has a
+   * session, and any later message from it overrules the record.
+   */
+  public void provedDead(AgentId agent, Incarnation incarnation) {
+    rows.computeIfPresent(
+        agent,
+        (id, row) ->
+            row.incarnation().equals(incarnation) && !row.connected()
+                ? new Contact(incarnation, row.nanos(), false, true)
+                : row);
+    deathListener.run();
+  }
+
+  /** Sets the only listener that is told when an agent has been proved dead. It must not block. */
+  void onDeath(Runnable listener) {
+    deathListener = listener;
+  }
+
+  /** Records that an agent which had been declared lost has turned out to be alive. */
+  public void wasAlive() {
+    falseAlarmNanos = OptionalLong.of(nanoClock.getAsLong());
+  }
+
+  /** Returns whether {@link #wasAlive} has been called within the given time. */
+  boolean hadFalseAlarmWithin(Duration time) {
+    OptionalLong last = falseAlarmNanos;
+    return last.isPresent() && nanoClock.getAsLong() - last.getAsLong() < time.toNanos();
   }
 
   /** Returns the last contact with this incarnation, or an empty result if there has been none. */

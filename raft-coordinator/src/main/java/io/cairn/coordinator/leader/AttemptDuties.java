@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.graph.OperatorChains;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An agent is in doubt if it is REGISTERED but this leader gets no messages from it. Waiting for
  * such an agent is worthwhile, because it may reconnect with its tasks' local state. The wait is
- * short, because otherwise the agent is declared lost when its lease expires.
+ * short, because otherwise the agent is declared lost when its lease expires. A job that restarts
+ * after the loss of an agent waits only for agents that have its state.
  *
  * <p>A job has the status HELD if it cannot restart, for example because files of its checkpoint
  * are lost. Such a job is restarted when an agent that has a local copy of the state comes back.
@@ -46,20 +48,14 @@ final class AttemptDuties {
     boolean kept = (held || wanted) && plan.view().isKept(job);
     if (!(wanted || (held && kept))
         || isCommitting(job)
-        || !plan.isDue(RestartPause.dueElapsedMillis(job))) {
+        || !plan.isDue(RestartPause.dueElapsedMillis(plan.view(), job))) {
       return;
     }
-    List<AgentState> present = new ArrayList<>();
-    for (AgentState agent : plan.view().state().agents().values()) {
-      if (agent.mayHostMore()) {
-        if (!plan.view().isPresent(agent)) {
-          plan.wakeIn(DOUBT_POLL_MILLIS);
-          return;
-        }
-        present.add(agent);
-      }
+    if (isAnyInDoubt(plan.view(), job)) {
+      plan.wakeIn(DOUBT_POLL_MILLIS);
+      return;
     }
-    place(plan.view(), job, present, kept)
+    place(plan.view(), job, plan.view().available(), kept)
         .filter(placement -> !held || hasNewCopy(plan.view(), job, placement))
         .ifPresent(
             placement ->
@@ -81,17 +77,49 @@ final class AttemptDuties {
    */
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, List<AgentState> present, boolean kept) {
-    Map<AgentId, Integer> taken = view.takenExcept(job.id());
-    OperatorChains chains = Slots.chains(view.state(), job.spec().graph());
     if (kept) {
-      return TaskPlacement.place(
-          job, chains, present, taken, task -> view.keeper(job, present, task));
+      return placeOn(view, job, present);
     }
-    List<AgentState> roomy =
-        present.stream().filter(agent -> !view.seen(agent).reported().diskFull()).toList();
-    return TaskPlacement.place(job, chains, linked(view, roomy), taken, task -> null)
-        .or(() -> TaskPlacement.place(job, chains, linked(view, present), taken, task -> null))
-        .or(() -> TaskPlacement.place(job, chains, present, taken, task -> null));
+    List<AgentState> roomy = present.stream().filter(agent -> !view.isDiskFull(agent)).toList();
+    return placeOn(view, job, linked(view, roomy))
+        .or(() -> placeOn(view, job, linked(view, present)))
+        .or(() -> placeOn(view, job, present));
+  }
+
+  private static Optional<List<Placement>> placeOn(
+      LeaderView view, JobState job, List<AgentState> agents) {
+    JobGraph graph = job.spec().graph();
+    Move move = view.preparations().moves().get(job.id());
+    AttemptState attempt = job.attempt();
+    boolean failed = job.budget().failuresInRow() > 0;
+    boolean drained = attempt != null && attempt.relocating();
+    Map<Integer, Homes.Home> homes =
+        move != null && move.graph().equals(graph) && !failed
+            ? Homes.of(move.placement(), Slots.chains(view.state(), graph))
+            : Homes.of(view, job, graph, agents, job.scale().unproven() || !(failed || drained));
+    return TaskPlacement.place(view, job, graph, agents, homes);
+  }
+
+  /** Returns whether the job must wait until an agent has either connected or been lost. */
+  private static boolean isAnyInDoubt(LeaderView view, JobState job) {
+    AttemptState attempt = job.attempt();
+    Set<AgentId> needed = null;
+    if (attempt != null
+        && view.preparations().informed()
+        && RestartPause.followsLostAgent(view.state(), job)) {
+      needed = new HashSet<>(view.preparations().standbysOf(job.id()).values());
+      for (Placement place : attempt.placement()) {
+        needed.add(place.agent());
+      }
+    }
+    for (AgentState agent : view.state().agents().values()) {
+      if (agent.mayHostMore()
+          && !view.isPresent(agent)
+          && (needed == null || needed.contains(agent.id()))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

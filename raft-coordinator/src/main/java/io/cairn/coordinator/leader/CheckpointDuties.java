@@ -113,7 +113,13 @@ final class CheckpointDuties {
    * in progress, because ending the attempt would abort the others.
    */
   private static void request(Plan.Builder plan, JobState job) {
-    if (job.status() == JobStatus.RUNNING && job.scale().wish() != null) {
+    boolean rescales = job.scale().wish() != null;
+    if (Move.isWanted(plan.view().state(), job)) {
+      plan.wakeIn(Preparer.RENEW_MILLIS); // the progress of the copies is not an event in the log
+    }
+    if (job.status() == JobStatus.RUNNING
+        && rescales
+        && plan.view().preparations().mayMove(plan.view().state(), job)) {
       if (job.unfinished().isEmpty()) {
         request(plan, job, CheckpointKind.RESCALE, 0);
       }
@@ -121,15 +127,14 @@ final class CheckpointDuties {
       if (job.unfinished().isEmpty()) {
         request(plan, job, CheckpointKind.FINAL_SAVEPOINT, 0);
       }
-    } else if (RelocationDuties.isDue(plan.view(), job)) {
+    } else if (!rescales && RelocationDuties.isDue(plan.view(), job)) {
       if (job.unfinished().isEmpty()) {
         request(plan, job, CheckpointKind.RELOCATION, RelocationDuties.dueMillis(job));
       }
     } else if (job.status() == JobStatus.RUNNING
         && job.schedule().mode() == CheckpointSchedule.Mode.ON
         && job.unfinishedProgress() < job.policy().concurrency()) {
-      request(
-          plan, job, CheckpointKind.PERIODIC, periodicDueMillis(job, plan.view().elapsedMillis()));
+      request(plan, job, CheckpointKind.PERIODIC, periodicDueMillis(plan.view(), job));
     } else if (job.status() == JobStatus.STOPPING
         && job.unfinished().isEmpty()
         && job.attempt() != null
@@ -162,7 +167,35 @@ final class CheckpointDuties {
     }
   }
 
-  private static long periodicDueMillis(JobState job, long nowMillis) {
+  /**
+   * Returns when the next periodic checkpoint is due. It is brought forward if a {@link Move} waits
+   * for it, and at the start of a {@link Resumption}. The job's minimum pause always applies.
+   */
+  private static long periodicDueMillis(LeaderView view, JobState job) {
+    long scheduled = scheduledMillis(job, view.elapsedMillis());
+    CheckpointState last = lastProgress(job);
+    long afterPause =
+        last == null
+            ? 0
+            : sum(last.endedElapsedMillis(), job.policy().get(Setting.MIN_PAUSE_MILLIS));
+    Move move = view.preparations().moves().get(job.id());
+    if (move != null && move.wantsCheckpoint(job)) {
+      return Math.min(scheduled, afterPause);
+    }
+    Resumption resumption = view.preparations().resumptions().get(job.id());
+    if (resumption == null) {
+      return scheduled;
+    }
+    if (last == null || !last.attempt().equals(resumption.attempt())) {
+      return Math.max(resumption.checkpointMillis(), afterPause);
+    }
+    // The second checkpoint takes the place that the jitter had given to the first. Jobs that have
+    // resumed together therefore do not keep taking their checkpoints together.
+    long jittered = job.schedule().notBeforeElapsedMillis();
+    return last.requestedElapsedMillis() < jittered ? Math.max(jittered, afterPause) : scheduled;
+  }
+
+  private static long scheduledMillis(JobState job, long nowMillis) {
     long first = job.schedule().notBeforeElapsedMillis();
     CheckpointState last = lastProgress(job);
     if (last == null) {

@@ -27,8 +27,9 @@ public record KeptSnapshots(Map<JobId, Of> jobs) {
     jobs = Map.copyOf(jobs);
   }
 
-  boolean has(JobId job, CheckpointId checkpoint, int task) {
+  /** Returns the tasks whose snapshots of this checkpoint are on the disk. */
+  Set<Integer> tasks(JobId job, CheckpointId checkpoint) {
     Of kept = jobs.get(job);
-    return kept != null && kept.checkpoint().equals(checkpoint) && kept.tasks().contains(task);
+    return kept != null && kept.checkpoint().equals(checkpoint) ? kept.tasks() : Set.of();
   }
 }

@@ -36,6 +36,7 @@ public final class LeaderLoop implements AutoCloseable {
   private volatile boolean closed;
   private @Nullable LeaderTerm leading;
   private AgentTroubles troubles = AgentTroubles.NONE;
+  private CopyBoard board = new CopyBoard();
 
   /** The newest applied state and when it was applied, by the monotonic clock. */
   record Latest(ClusterState state, long nanos) {}
@@ -73,6 +74,14 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   /**
+   * Sets the board on which the loop publishes which agents are to copy which state. This method
+   * must be called before {@link #start}.
+   */
+  public void publishOn(CopyBoard shared) {
+    board = shared;
+  }
+
+  /**
    * Subscribes to changes of the replicated state and of the leadership, and starts the loop's
    * thread. It may be called only once.
    *
@@ -87,8 +96,12 @@ public final class LeaderLoop implements AutoCloseable {
     listenToLeadership();
   }
 
-  /** Subscribes to changes of the replicated state. It may be called only once. */
+  /**
+   * Subscribes to changes of the replicated state, and to deaths of agents. It may be called only
+   * once.
+   */
   public void listenToState() {
+    liveness.onDeath(mailbox::signal);
     replicated.subscribe(
         new AppliedListener() {
           @Override
@@ -181,13 +194,15 @@ public final class LeaderLoop implements AutoCloseable {
   private void begin(Term term) {
     LeaderViewBuilder views =
         new LeaderViewBuilder(liveness, replicated::lateness, troubles, nanoClock, settings);
-    leading = new LeaderTerm(term, replicated, work, views, transfers, mailbox);
+    LeaderTerm.Sources sources = new LeaderTerm.Sources(views, new Preparer(board));
+    leading = new LeaderTerm(term, replicated, work, sources, transfers, mailbox);
   }
 
   private void end(Term term) {
     if (leading != null && leading.term().equals(term)) {
       leading.stop();
       leading = null;
+      board.clear();
     }
   }
 }

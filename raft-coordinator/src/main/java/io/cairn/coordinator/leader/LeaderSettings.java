@@ -8,13 +8,21 @@ package io.cairn.coordinator.leader;
  *     agent's reconnection
  * @param longestLeaseMillis the length up to which the lease is extended when messages arrive late;
  *     see {@link io.cairn.process.Patience}
+ * @param shortestLeaseMillis the length to which the lease shrinks while the leadership is stable
+ *     and messages arrive on time
  */
-public record LeaderSettings(long leaseMillis, long longestLeaseMillis) {
+public record LeaderSettings(long leaseMillis, long longestLeaseMillis, long shortestLeaseMillis) {
   /** Checks that the lease is at least 100 ms. */
   public LeaderSettings {
-    if (leaseMillis < 100) {
-      throw new IllegalArgumentException("agentLeaseMillis must be at least 100: " + leaseMillis);
+    if (Math.min(leaseMillis, shortestLeaseMillis) < 100) {
+      throw new IllegalArgumentException(
+          "agentLeaseMillis must be at least 100: " + Math.min(leaseMillis, shortestLeaseMillis));
     }
+  }
+
+  /** Creates settings with a lease that may grow, but never shrinks. */
+  public LeaderSettings(long leaseMillis, long longestLeaseMillis) {
+    this(leaseMillis, longestLeaseMillis, leaseMillis);
   }
 
   /** Creates settings with a fixed lease. */

@@ -29,6 +29,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   private final SharedEntries entries;
   private final StoreWork work;
   private final LeaderViewBuilder views;
+  private final Preparer preparer;
   private final LeadershipTransfers transfers;
   private final Mailbox mailbox;
   private LeaderMemory memory = LeaderMemory.EMPTY;
@@ -36,17 +37,21 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   private long lastHousekeepingMillis;
   private volatile boolean stopped;
 
+  /** The two sources of what the leader knows besides the replicated state. */
+  record Sources(LeaderViewBuilder views, Preparer preparer) {}
+
   LeaderTerm(
       Term term,
       ReplicatedState replicated,
       StoreWork work,
-      LeaderViewBuilder views,
+      Sources sources,
       LeadershipTransfers transfers,
       Mailbox mailbox) {
     this.term = term;
     this.entries = new SharedEntries(replicated, term);
     this.work = work;
-    this.views = views;
+    this.views = sources.views();
+    this.preparer = sources.preparer();
     this.transfers = transfers;
     this.mailbox = mailbox;
   }
@@ -66,14 +71,15 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
    */
   long step(LeaderLoop.Latest latest) {
     keepHouse(latest.state());
-    LeaderView view = views.look(latest, transfers.mayTry());
+    LeaderView seen = views.look(latest, transfers.mayTry());
+    LeaderView view = seen.with(preparer.update(seen));
     Plan plan = Reconciler.plan(view, memory);
     planned = view.state();
     for (Action action : plan.actions()) {
       begin(action);
     }
     entries.proposeOverdue(view.nowMillis());
-    return plan.wakeInMillis();
+    return Math.min(plan.wakeInMillis(), views.longestWaitMillis());
   }
 
   private void begin(Action action) {

@@ -6,8 +6,10 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -20,20 +22,24 @@ import org.jspecify.annotations.Nullable;
  *     since it became the leader if that is later
  * @param nowMillis this leader's monotonic clock, which times its retries
  * @param agents the status of this leader's contact with each REGISTERED agent
+ * @param dead the agents whose processes are known to have ended, whether declared lost or not
  * @param leaseMillis how long an agent may stay silent before it is declared lost
  * @param graceMillis the remaining grace period, during which a new leader declares no agent lost
  * @param mayHandOver whether the leadership may be transferred; false if that was tried recently
  * @param troubles the upload errors and connection failures that agents report
+ * @param preparations the standbys, and the moves that are being prepared
  */
 record LeaderView(
     ClusterState state,
     long sinceBatchMillis,
     long nowMillis,
     Map<AgentId, Seen> agents,
+    Set<AgentId> dead,
     long leaseMillis,
     long graceMillis,
     boolean mayHandOver,
-    AgentTroubles troubles) {
+    AgentTroubles troubles,
+    Preparations preparations) {
 
   /**
    * The leader's contact with one agent.
@@ -41,18 +47,41 @@ record LeaderView(
    * @param connected whether it has a session
    * @param silentMillis the time since its last message, or since this leader became ready if that
    *     is later
-   * @param reported the status from its last heartbeat
+   * @param heartbeat the status from its last heartbeat, or null if it has sent none
    */
-  record Seen(boolean connected, long silentMillis, AgentLiveness.Reported reported) {
+  record Seen(boolean connected, long silentMillis, AgentLiveness.@Nullable Reported heartbeat) {
+    private static final AgentLiveness.Reported NOTHING =
+        new AgentLiveness.Reported(0, false, KeptSnapshots.NONE);
+
     static final Seen NEVER = new Seen(false, 0);
 
     Seen(boolean connected, long silentMillis) {
-      this(connected, silentMillis, AgentLiveness.Reported.NOTHING);
+      this(connected, silentMillis, null);
+    }
+
+    /** Returns the status from the last heartbeat, or an empty status if there was none. */
+    AgentLiveness.Reported reported() {
+      return heartbeat == null ? NOTHING : heartbeat;
     }
   }
 
   LeaderView {
     agents = Map.copyOf(agents);
+    dead = Set.copyOf(dead);
+  }
+
+  LeaderView with(Preparations prepared) {
+    return new LeaderView(
+        state,
+        sinceBatchMillis,
+        nowMillis,
+        agents,
+        dead,
+        leaseMillis,
+        graceMillis,
+        mayHandOver,
+        troubles,
+        prepared);
   }
 
   /**
@@ -95,20 +124,32 @@ record LeaderView(
    */
   boolean keeps(JobState job, AgentId agent, int task) {
     Seen seen = agents.getOrDefault(agent, Seen.NEVER);
-    return seen.reported().kept().has(job.id(), job.newestCompleted(), task);
+    return seen.reported().kept().tasks(job.id(), job.newestCompleted()).contains(task);
   }
 
-  /**
-   * Returns the first of the given agents that has a local copy of the task's state, or null if
-   * none has.
-   */
-  @Nullable AgentId keeper(JobState job, List<AgentState> among, int task) {
-    for (AgentState agent : among) {
-      if (keeps(job, agent.id(), task)) {
-        return agent.id();
+  /** Returns an agent's copies of the job's snapshots. */
+  Map<TaskKey, TaskCopy> copies(AgentId agent, JobId job) {
+    return agents.getOrDefault(agent, Seen.NEVER).reported().copiesOf(job);
+  }
+
+  boolean isDiskFull(AgentState agent) {
+    return seen(agent).reported().diskFull();
+  }
+
+  /** Returns whether every REGISTERED agent has a session and has sent a heartbeat. */
+  boolean hasHeardAll() {
+    return agents.values().stream().allMatch(seen -> seen.connected() && seen.heartbeat() != null);
+  }
+
+  /** Returns the agents that are present and may get new tasks. */
+  List<AgentState> available() {
+    List<AgentState> available = new ArrayList<>();
+    for (AgentState agent : state.agents().values()) {
+      if (agent.mayHostMore() && isPresent(agent)) {
+        available.add(agent);
       }
     }
-    return null;
+    return available;
   }
 
   /** Returns whether the agent has sent a message within its lease. */

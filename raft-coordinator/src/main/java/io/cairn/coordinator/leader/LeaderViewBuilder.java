@@ -6,10 +6,13 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.leader.LeaderView.Seen;
 import io.cairn.coordinator.replication.Lateness;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -24,12 +27,8 @@ import java.util.function.Supplier;
  * restarts after this process has been paused. Only the leader's thread may use this class.
  */
 final class LeaderViewBuilder {
-  /**
-   * If the gap between two iterations of the leader's loop is longer than this, the process must
-   * have been paused. The loop normally runs at least every {@link Plan#MAX_WAKE_MILLIS}. The
-   * messages that agents sent during the pause are then still unread in the sockets.
-   */
-  private static final long STOOD_STILL_MILLIS = 2 * Plan.MAX_WAKE_MILLIS;
+  /** After a living agent was declared lost, the lease does not shrink for this long. */
+  private static final Duration AFTER_FALSE_ALARM = Duration.ofMinutes(10);
 
   /**
    * How many times an agent waits for the network while it opens a session with a new leader. It
@@ -52,6 +51,7 @@ final class LeaderViewBuilder {
   private boolean hasHandedOver;
   private long lastLookNanos;
   private long attentiveNanos;
+  private long longestWaitMillis = Plan.MAX_WAKE_MILLIS;
 
   /** When this leader first received a message from any agent. */
   private OptionalLong firstContactNanos = OptionalLong.empty();
@@ -92,12 +92,18 @@ final class LeaderViewBuilder {
   }
 
   LeaderView look(LeaderLoop.Latest latest, boolean mayHandOver) {
-    if (millisSince(lastLookNanos) > STOOD_STILL_MILLIS) {
+    // If the leader's loop has missed a turn, this process must have been paused. The messages that
+    // agents sent during the pause are then still unread in the sockets.
+    if (millisSince(lastLookNanos) > 2 * longestWaitMillis) {
       attentiveNanos = nanoClock.getAsLong();
     }
     lastLookNanos = nanoClock.getAsLong();
     Map<AgentId, Seen> agents = new HashMap<>();
+    Set<AgentId> dead = new HashSet<>();
     for (AgentState agent : latest.state().agents().values()) {
+      if (liveness.of(agent.id(), agent.incarnation()).filter(row -> row.dead()).isPresent()) {
+        dead.add(agent.id());
+      }
       if (agent.status() == AgentStatus.REGISTERED) {
         agents.put(agent.id(), seen(agent));
       }
@@ -106,15 +112,29 @@ final class LeaderViewBuilder {
     hasLooked = true;
     long sinceBatch = millisSince(later(latest.nanos(), readyNanos));
     long lease = leaseMillis();
+    longestWaitMillis =
+        lease < settings.leaseMillis()
+            ? Math.min(Plan.MAX_WAKE_MILLIS, lease / 3)
+            : Plan.MAX_WAKE_MILLIS;
     return new LeaderView(
         latest.state(),
         sinceBatch,
         nowMillis(),
         agents,
+        dead,
         lease,
         graceMillis(lease),
         mayHandOver,
-        troubles);
+        troubles,
+        Preparations.NONE);
+  }
+
+  /**
+   * Returns the time within which {@link #look} must be called again. With a shortened lease, the
+   * calls must be frequent enough to tell a pause of this process from the silence of an agent.
+   */
+  long longestWaitMillis() {
+    return longestWaitMillis;
   }
 
   /**
@@ -136,11 +156,18 @@ final class LeaderViewBuilder {
    * Returns the length of the lease. The configured length is extended if machines are so busy that
    * messages arrive late. A new leader has not yet measured the delays of the agents' messages, so
    * the delays between the coordinators are taken into account too.
+   *
+   * <p>The shortest lease applies only once this leader has been listening for two normal leases,
+   * because it leaves an agent no time to find a new leader.
    */
   private long leaseMillis() {
     long extraMillis = WAITS_PER_SESSION * lateness.get().extra().toMillis();
-    long measured = Math.max(settings.leaseMillis() + extraMillis, liveness.silenceMillis());
-    return Math.max(settings.leaseMillis(), Math.min(settings.longestLeaseMillis(), measured));
+    boolean stable =
+        millisSince(attentiveNanos) >= 2 * settings.leaseMillis()
+            && !liveness.hadFalseAlarmWithin(AFTER_FALSE_ALARM);
+    long least = stable ? settings.shortestLeaseMillis() : settings.leaseMillis();
+    long measured = Math.max(least + extraMillis, liveness.silenceMillis());
+    return Math.max(least, Math.min(settings.longestLeaseMillis(), measured));
   }
 
   private Seen seen(AgentState agent) {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Declares agents lost when their leases have expired, which means that they have been silent for
- * too long.
+ * too long. An agent whose process is known to be dead is declared lost at once.
  *
  * <p>If fewer than half of the agents are in contact, the leader suspects its own network. It then
  * transfers the leadership before it declares any agent lost. A new leader that has not heard from
@@ -28,19 +28,26 @@ final class LeaseDuties {
   static void plan(Plan.Builder plan) {
     LeaderView view = plan.view();
     List<AgentState> silent = new ArrayList<>();
+    List<AgentState> dead = new ArrayList<>();
     int registered = 0;
     for (AgentState agent : view.state().agents().values()) {
       if (agent.status() == AgentStatus.REGISTERED) {
         registered++;
         if (view.isHeard(agent)) {
           plan.wakeIn(view.leaseMillis() - view.seen(agent).silentMillis());
+          if (view.dead().contains(agent.id())) {
+            dead.add(agent);
+          }
         } else {
           silent.add(agent);
         }
       }
     }
-    boolean minority = registered > FEW_AGENTS && 2 * (registered - silent.size()) < registered;
-    if (minority && view.mayHandOver()) {
+    // A firewall on this machine could make all agents look dead, so the leases must then decide.
+    if (!isMinority(registered - silent.size() - dead.size(), registered)) {
+      dead.forEach(agent -> declareLost(plan, agent, view.leaseMillis()));
+    }
+    if (isMinority(registered - silent.size(), registered) && view.mayHandOver()) {
       plan.offer(new Action.HandOver(ActionKey.of(ActionKey.Kind.HAND_OVER)));
       return;
     }
@@ -48,11 +55,25 @@ final class LeaseDuties {
       plan.wakeIn(view.graceMillis());
       return;
     }
-    for (AgentState agent : silent) {
-      plan.offer(
-          new Action.Propose(
-              ActionKey.of(ActionKey.Kind.DECLARE_LOST, agent.id()),
-              new Event.AgentLost(agent.id(), agent.incarnation(), SalvageWait.OFFERED, false)));
-    }
+    silent.forEach(agent -> declareLost(plan, agent, 0));
+  }
+
+  private static boolean isMinority(int inContact, int registered) {
+    return registered > FEW_AGENTS && 2 * inContact < registered;
+  }
+
+  /**
+   * Proposes the loss of an agent.
+   *
+   * @param earlyMillis how much sooner than by its lease the agent is declared lost. A job that can
+   *     salvage a checkpoint waits that much longer, so that the agent has as long to come back
+   */
+  private static void declareLost(Plan.Builder plan, AgentState agent, long earlyMillis) {
+    SalvageWait wait =
+        new SalvageWait(SalvageWait.MAX_MILLIS + earlyMillis, SalvageWait.MIN_MILLIS + earlyMillis);
+    plan.offer(
+        new Action.Propose(
+            ActionKey.of(ActionKey.Kind.DECLARE_LOST, agent.id()),
+            new Event.AgentLost(agent.id(), agent.incarnation(), wait, false)));
   }
 }

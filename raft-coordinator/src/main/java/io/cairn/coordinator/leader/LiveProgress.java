@@ -86,7 +86,13 @@ public final class LiveProgress implements AgentTroubles {
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
   private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
+  private final CopyBoard copies = new CopyBoard();
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
+
+  /** Returns the standbys and moves, as the leader's loop has last published them. */
+  public CopyBoard copies() {
+    return copies;
+  }
 
   /** Returns the failed connections between agents. */
   public FailedLinks links() {

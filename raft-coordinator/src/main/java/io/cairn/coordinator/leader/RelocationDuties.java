@@ -1,25 +1,22 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.rules.DrainRules;
-import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 
 /**
  * Decides when a running job moves off an agent that a user is draining. The job moves by taking a
  * RELOCATION checkpoint and restarting from it on other agents.
  *
  * <p>The checkpoint is requested once no other checkpoint is in progress and the whole job fits on
- * the other agents. Until then, the job stays on its current agents and runs normally. The request
- * tells the job's sources to stop, so the move cannot be undone afterwards. If the checkpoint is
- * aborted, it is requested again until it completes.
+ * the other agents. A job with large state also waits until those agents have copied it; see {@link
+ * Move}. Until then, the job stays on its current agents and runs normally. The request tells the
+ * job's sources to stop, so the move cannot be undone afterwards. If the checkpoint is aborted, it
+ * is requested again until it completes.
  */
 final class RelocationDuties {
   private RelocationDuties() {}
@@ -33,18 +30,12 @@ final class RelocationDuties {
     return job.status() == JobStatus.RUNNING
         && attempt != null
         && DrainRules.isToMove(view.state(), job)
+        && view.preparations().mayMove(view.state(), job)
         && (attempt.relocating() || hasRoomElsewhere(view, job));
   }
 
   private static boolean hasRoomElsewhere(LeaderView view, JobState job) {
-    List<AgentState> others = new ArrayList<>();
-    for (AgentState agent : view.state().agents().values()) {
-      if (agent.mayHostMore() && view.isPresent(agent)) {
-        others.add(agent);
-      }
-    }
-    OperatorChains chains = Slots.chains(view.state(), job.spec().graph());
-    return TaskPlacement.place(job, chains, others, view.takenExcept(job.id()), task -> null)
+    return TaskPlacement.place(view, job, job.spec().graph(), view.available(), Map.of())
         .isPresent();
   }
 

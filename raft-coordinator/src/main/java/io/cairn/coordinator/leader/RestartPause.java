@@ -1,22 +1,59 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AgentStatus;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes when a failed job may be restarted. The replicated state accounts only for the job's
  * configured restart delay. This class doubles that delay for each consecutive failure after the
  * first, up to the number of doublings that the policy allows. That way, an outage of one minute
- * does not use up all the restarts that the job is allowed. The doubling is done by the leader
- * rather than by the state machine, so that old logs replay unchanged.
+ * does not use up all the restarts that the job is allowed. The leader does this rather than the
+ * state machine, so that old logs replay unchanged.
+ *
+ * <p>The first restart after the loss of an agent has no delay, because the job was not at fault.
+ * The exception is a job that would have to download a lot of state. It gives the agent a few
+ * seconds to come back with its disk, as a restarted process usually does.
  */
 final class RestartPause {
+  /**
+   * A job waits for a lost agent if it would otherwise download this much from that agent's tasks.
+   * At 100 MB/s, such a download takes about as long as the wait.
+   */
+  static final long WORTH_WAITING_BYTES = 400_000_000;
 
   private RestartPause() {}
 
   /**
    * Returns the earliest time of the restart, in milliseconds by the clock in the replicated state.
    */
+  static long dueElapsedMillis(LeaderView view, JobState job) {
+    long usual = dueElapsedMillis(job);
+    AttemptState attempt = job.attempt();
+    if (attempt == null || !followsLostAgent(view.state(), job)) {
+      return usual;
+    }
+    AgentId awaited = worthWaitingFor(view, job, attempt);
+    if (awaited == null) {
+      return 0;
+    }
+    // An agent that was proved dead has not had its lease yet to come back in.
+    long due = usual + (view.dead().contains(awaited) ? view.leaseMillis() : 0);
+    return due < 0 ? Long.MAX_VALUE : due;
+  }
+
+  /** Returns the earliest time of the restart by the job's policy alone. */
   static long dueElapsedMillis(JobState job) {
     long first = job.budget().notBeforeElapsedMillis();
     int further = Math.max(0, job.budget().failuresInRow() - 1);
@@ -24,6 +61,54 @@ final class RestartPause {
     long more = saturated(job.policy().get(Setting.RESTART_DELAY_MILLIS), (1L << doublings) - 1);
     long due = first + more;
     return due < 0 ? Long.MAX_VALUE : due;
+  }
+
+  /**
+   * Returns whether the job waits for its first restart since its last completed checkpoint, and an
+   * agent of its last attempt has been lost or started again.
+   */
+  static boolean followsLostAgent(ClusterState state, JobState job) {
+    AttemptState attempt = job.attempt();
+    if (job.status() != JobStatus.RESTARTING
+        || job.budget().failuresInRow() > 1
+        || attempt == null) {
+      return false;
+    }
+    for (Placement place : new HashSet<>(attempt.placement())) {
+      AgentState agent = state.agent(place.agent());
+      if (agent == null
+          || agent.status() == AgentStatus.LOST
+          || !agent.incarnation().equals(place.incarnation())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns a lost agent that had a lot of state of which no other agent has a copy, or null. */
+  private static @Nullable AgentId worthWaitingFor(
+      LeaderView view, JobState job, AttemptState attempt) {
+    NewestSnapshots snapshots = new NewestSnapshots(job);
+    if (!snapshots.isLarge()) {
+      return null;
+    }
+    Map<TaskKey, Long> missing = new HashMap<>();
+    for (AgentState agent : view.available()) {
+      view.copies(agent.id(), job.id())
+          .forEach((task, copy) -> missing.merge(task, copy.missingBytes(), Math::min));
+    }
+    List<TaskKey> tasks = TaskKey.allOf(job.scale().graphOf(attempt.number(), job.spec().graph()));
+    Map<AgentId, Long> toDownload = new HashMap<>();
+    for (int task = 0; task < Math.min(tasks.size(), attempt.placement().size()); task++) {
+      AgentState agent = view.state().agent(attempt.placement().get(task).agent());
+      if (agent != null && agent.status() == AgentStatus.LOST && agent.drain() == null) {
+        long bytes = missing.getOrDefault(tasks.get(task), snapshots.bytes(tasks.get(task)));
+        if (toDownload.merge(agent.id(), bytes, Long::sum) >= WORTH_WAITING_BYTES) {
+          return agent.id();
+        }
+      }
+    }
+    return null;
   }
 
   private static long saturated(long delayMillis, long factor) {

@@ -1,6 +1,8 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorChains;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -8,12 +10,12 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,103 +23,106 @@ import org.jspecify.annotations.Nullable;
  * Assigns the tasks of a job to agents. Only the head of each operator chain is placed, and the
  * rest of the chain follows it. This class has no side effects.
  *
- * <p>The first choice for a chain is an agent that has a local copy of the chain's state. The
- * second choice is the agent on which the chain ran before. In both cases, the agent must stay
- * within its fair share, which is the job's number of chains divided by the number of agents,
- * rounded up. The remaining chains go to the least loaded agents. The chains of a {@linkplain
- * TaskGroups group} stay together if one agent has enough slots for them.
- *
- * <p>If files of the job's checkpoints are missing from the blob store, a local copy may be the
- * only one. A chain then goes to the agent with its local copy even if that exceeds the agent's
- * fair share.
+ * <p>The first choice for a chain is its {@linkplain Homes home}, the agent that has its state. The
+ * second choice is the agent on which the chain ran before. Unless the chain is firmly tied to its
+ * home, the agent must stay within its fair share, which is the job's number of chains divided by
+ * the number of agents, rounded up. The remaining chains go to the least loaded agents, and among
+ * those to the least loaded zone. The chains of a {@linkplain TaskGroups group} stay together if
+ * one agent has enough slots for them.
  */
 final class TaskPlacement {
+  private final JobGraph graph;
   private final OperatorChains chains;
   private final SortedMap<AgentId, Room> rooms = new TreeMap<>();
+  private final Placement[] places;
+  private final int share;
+
+  private static final class Zone {
+    private int taken;
+  }
 
   private static final class Room {
     private final Placement place;
+    private final Zone zone;
     private final int free;
     private int taken;
 
-    private Room(Placement place, int free) {
+    private Room(Placement place, Zone zone, int free) {
       this.place = place;
+      this.zone = zone;
       this.free = free;
+    }
+
+    private Placement take() {
+      taken++;
+      zone.taken++;
+      return place;
+    }
+
+    private boolean isLessLoadedThan(Room other) {
+      return taken == other.taken ? zone.taken < other.zone.taken : taken < other.taken;
     }
   }
 
   private TaskPlacement(
-      OperatorChains chains, List<AgentState> agents, Map<AgentId, Integer> used) {
+      JobGraph graph, OperatorChains chains, List<AgentState> agents, Map<AgentId, Integer> used) {
+    this.graph = graph;
     this.chains = chains;
+    Map<String, Zone> zones = new HashMap<>();
     for (AgentState agent : agents) {
       int free = agent.slots() - used.getOrDefault(agent.id(), 0);
-      rooms.put(agent.id(), new Room(new Placement(agent.id(), agent.incarnation()), free));
+      Zone zone = zones.computeIfAbsent(agent.zoneOrHost(), name -> new Zone());
+      rooms.put(agent.id(), new Room(new Placement(agent.id(), agent.incarnation()), zone, free));
     }
+    this.places = new Placement[graph.taskCount()];
+    this.share = shareOf(chains.count());
   }
 
   /**
    * Places every task of the job.
    *
+   * @param graph the graph to deploy, which differs from the job's own while a rescale is prepared
    * @param agents the agents that may get tasks
-   * @param used the slots that other jobs take, per agent
-   * @param keepers returns the agent that has a local copy of a task's state, or null if none has
-   * @param chains the job's operator chains
+   * @param homes the preferred agents, by the number of each chain's first task
    * @return one placement per task, in task order; empty if there are not enough free slots
    */
   static Optional<List<Placement>> place(
+      LeaderView view,
       JobState job,
-      OperatorChains chains,
+      JobGraph graph,
       List<AgentState> agents,
-      Map<AgentId, Integer> used,
-      IntFunction<@Nullable AgentId> keepers) {
-    return new TaskPlacement(chains, agents, used).place(job, keepers);
+      Map<Integer, Homes.Home> homes) {
+    OperatorChains chains = Slots.chains(view.state(), graph);
+    return new TaskPlacement(graph, chains, agents, view.takenExcept(job.id())).place(job, homes);
   }
 
-  private Optional<List<Placement>> place(JobState job, IntFunction<@Nullable AgentId> keepers) {
-    int tasks = job.spec().graph().taskCount();
-    Placement[] places = new Placement[tasks];
-    stay(job, places);
-    long missing = IntStream.range(0, tasks).filter(task -> needsSlot(task, places)).count();
+  private Optional<List<Placement>> place(JobState job, Map<Integer, Homes.Home> homes) {
+    stay(job);
+    long missing = IntStream.range(0, places.length).filter(this::needsSlot).count();
     long free =
         rooms.values().stream().mapToLong(room -> Math.max(0, room.free - room.taken)).sum();
     if (free < missing) {
       return Optional.empty();
     }
-    int share = (chains.count() + rooms.size() - 1) / Math.max(1, rooms.size());
-    boolean lost = !job.files().missing().all().isEmpty();
-    for (int task = 0; task < tasks; task++) {
-      int head = chains.headOf(task);
-      AgentId keeper = places[head] == null ? keepers.apply(task) : null;
-      Room room = keeper == null ? null : rooms.get(keeper);
-      if (room != null && room.taken < room.free && (lost || room.taken < share)) {
-        places[head] = take(room);
-      }
-    }
+    AttemptState attempt = job.attempt();
+    boolean rescaled = attempt != null && attempt.placement().size() != places.length;
+    goHome(homes, rescaled);
     List<List<Integer>> homeless = new ArrayList<>();
-    for (List<Integer> whole : TaskGroups.of(job.spec().graph(), chains, share)) {
-      List<Integer> group = whole.stream().filter(task -> needsSlot(task, places)).toList();
+    for (List<Integer> whole : TaskGroups.of(graph, chains, share)) {
+      List<Integer> group = whole.stream().filter(this::needsSlot).toList();
       if (group.isEmpty()) {
         continue;
       }
-      Room before = roomBefore(job.attempt(), group);
+      boolean displaced = rescaled && homes.containsKey(group.get(0));
+      Room before = displaced ? null : roomBefore(attempt, group);
       if (before != null && before.taken < share) {
-        group.forEach(task -> places[task] = take(before));
+        group.forEach(task -> places[task] = before.take());
       } else {
         homeless.add(group);
       }
     }
-    for (List<Integer> group : homeless) {
-      Room together = leastLoaded(group.size());
-      for (int task : group) {
-        Room room = together == null ? leastLoaded(1) : together;
-        if (room == null) {
-          throw new IllegalStateException(
-              "no free slot is left for a chain, although the slots were counted");
-        }
-        places[task] = take(room);
-      }
-    }
-    for (int task = 0; task < tasks; task++) {
+    homeless.forEach(this::spread);
+    for (int task = 0; task < places.length; task++) {
       if (places[task] == null) {
         places[task] = places[chains.headOf(task)];
       }
@@ -125,8 +130,49 @@ final class TaskPlacement {
     return Optional.of(List.of(places));
   }
 
+  /**
+   * Places the chains whose homes have room for them. In a rescale, several new tasks may have the
+   * same home, so an agent gets no more than its fair share of each operator either.
+   */
+  private void goHome(Map<Integer, Homes.Home> homes, boolean rescaled) {
+    Map<Map.Entry<AgentId, String>, Integer> ofOperator = new HashMap<>();
+    for (Homes.Tie tie : Homes.Tie.values()) {
+      homes.forEach(
+          (head, home) -> {
+            Room room = rooms.get(home.agent());
+            if (home.tie() != tie || !needsSlot(head) || room == null || room.taken >= room.free) {
+              return;
+            }
+            OperatorNode operator = graph.operatorOf(head);
+            int siblings =
+                ofOperator.merge(Map.entry(home.agent(), operator.id()), 1, Integer::sum);
+            boolean fair =
+                room.taken < share && (!rescaled || siblings <= shareOf(operator.parallelism()));
+            if (fair || tie != Homes.Tie.LOOSE) {
+              places[head] = room.take();
+            }
+          });
+    }
+  }
+
+  private void spread(List<Integer> group) {
+    Room together = leastLoaded(group.size());
+    for (int task : group) {
+      Room room = together == null ? leastLoaded(1) : together;
+      if (room == null) {
+        throw new IllegalStateException(
+            "no free slot is left for a chain, although the slots were counted");
+      }
+      places[task] = room.take();
+    }
+  }
+
+  private int shareOf(int count) {
+    return (count + rooms.size() - 1) / Math.max(1, rooms.size());
+  }
+
   /** Returns whether the task is the head of a chain that has no place yet. */
-  private boolean needsSlot(int task, Placement[] places) {
+  private boolean needsSlot(int task) {
     return places[task] == null && chains.isHead(task);
   }
 
@@ -134,16 +180,15 @@ final class TaskPlacement {
    * Keeps the placement of the tasks whose failover regions are still running, and counts their
    * slots as occupied.
    */
-  private void stay(JobState job, Placement[] places) {
+  private void stay(JobState job) {
     List<Placement> running = job.status().hasLiveAttempt() ? List.of() : Slots.of(job);
     for (int task = 0; task < running.size(); task++) {
       Placement at = running.get(task);
       if (!at.equals(Placement.NOWHERE)) {
         places[task] = at;
-
         Room room = rooms.get(at.agent());
         if (room != null && chains.takesSlot(task, running)) {
-          room.taken++;
+          var unused = room.take();
         }
       }
     }
@@ -166,15 +211,10 @@ final class TaskPlacement {
   private @Nullable Room leastLoaded(int slots) {
     Room best = null;
     for (Room room : rooms.values()) {
-      if (room.taken + slots <= room.free && (best == null || room.taken < best.taken)) {
+      if (room.taken + slots <= room.free && (best == null || room.isLessLoadedThan(best))) {
         best = room;
       }
     }
     return best;
-  }
-
-  private static Placement take(Room room) {
-    room.taken++;
-    return room.place;
   }
 }

@@ -7,7 +7,9 @@
  * twice, late, or on a coordinator that is no longer the leader.
  *
  * <p>Begin with {@link io.cairn.coordinator.leader.Reconciler}, which plans the actions. Then read
- * {@link io.cairn.coordinator.leader.LeaderLoop}, which runs them.
+ * {@link io.cairn.coordinator.leader.LeaderLoop}, which runs them. {@link
+ * io.cairn.coordinator.leader.Preparer} decides which agents copy state in advance, as standbys or
+ * for a move.
  */
 @NullMarked
 package io.cairn.coordinator.leader;

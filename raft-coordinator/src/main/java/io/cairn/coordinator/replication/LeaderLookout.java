@@ -7,10 +7,6 @@ import io.cairn.process.HostPort;
 import io.cairn.process.Patience;
 import io.cairn.process.StartPace;
 import io.cairn.protocol.channel.TlsEngines;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -137,22 +133,7 @@ final class LeaderLookout implements AutoCloseable {
   }
 
   private static ProbeResult probe(HostPort address) {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address.host(), address.port()), PROBE_MILLIS);
-      return ProbeResult.ACCEPTS;
-    } catch (ConnectException refused) {
-      return isRefusal(refused) ? ProbeResult.REFUSES : ProbeResult.SILENT;
-    } catch (IOException late) {
-      return ProbeResult.SILENT;
-    }
-  }
-
-  /**
-   * Returns whether the connection was refused. A missing route or a timeout can cause the same
-   * type of exception, so only the exception's message identifies a refusal.
-   */
-  private static boolean isRefusal(ConnectException e) {
-    return String.valueOf(e.getMessage()).contains("refused");
+    return PortProber.probe(address.host(), address.port(), PROBE_MILLIS);
   }
 
   @Override

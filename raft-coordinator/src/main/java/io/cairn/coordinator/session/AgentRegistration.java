@@ -1,6 +1,8 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
@@ -106,6 +108,12 @@ final class AgentRegistration {
       sessions.refuse(agent, Refused.Code.CODE_MALFORMED, String.valueOf(bad.getMessage()));
       return;
     }
+    AgentState known = replicated.state().agent(event.agent());
+    if (known != null
+        && known.status() == AgentStatus.LOST
+        && known.nonce().equals(event.nonce())) {
+      sessions.wasAlive();
+    }
     agent.registering();
     var unused =
         replicated
@@ -156,7 +164,8 @@ final class AgentRegistration {
     AgentHello hello = agent.hello();
     int format = FormatLevel.told(hello == null ? 0 : hello.getFormatLevel());
     sessions.knows(event.agent(), incarnation, format);
-    sessions.admit(agent, new AgentSession(agent.connection(), term, self, members));
+    sessions.admit(
+        agent, new AgentSession(agent.connection(), term, self, members, sessions.copies()));
   }
 
   private static Refused.Code codeOf(Outcome.Code code) {
@@ -261,7 +270,8 @@ final class AgentRegistration {
         hello.getDataHost(),
         hello.getDataPort(),
         hello.getSlots(),
-        SalvageWait.OFFERED);
+        SalvageWait.OFFERED,
+        hello.getZone());
   }
 
   static Refused refused(Refused.Code code, String detail) {

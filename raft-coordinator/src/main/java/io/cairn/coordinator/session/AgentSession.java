@@ -9,11 +9,14 @@ import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.AgentLiveness;
+import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.FailedLinks;
 import io.cairn.coordinator.leader.JobLog;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.KeptSnapshots;
 import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.leader.TaskCopy;
+import io.cairn.coordinator.leader.TaskKey;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.channel.FramedConnection;
@@ -36,6 +39,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The session between this leader and one registered agent process. The agent sends heartbeats and
@@ -50,6 +54,7 @@ final class AgentSession {
   private final Term term;
   private final Placement self;
   private final JobPush push;
+  private final FollowPush follows;
 
   /** The reports that are not confirmed yet. {@link Backpressure} bounds their number. */
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
@@ -77,12 +82,14 @@ final class AgentSession {
       FramedConnection<CoordinatorMessage> connection,
       Term term,
       Placement self,
-      List<Member> sentMembers) {
+      List<Member> sentMembers,
+      CopyBoard copies) {
     this.sentMembers = sentMembers;
     this.connection = connection;
     this.term = term;
     this.self = self;
     this.push = new JobPush(connection, term, self);
+    this.follows = new FollowPush(connection, term, self.agent(), copies);
   }
 
   AgentId agent() {
@@ -99,6 +106,10 @@ final class AgentSession {
 
   JobPush push() {
     return push;
+  }
+
+  FollowPush follows() {
+    return follows;
   }
 
   /**
@@ -133,6 +144,7 @@ final class AgentSession {
   /** Sends the messages that were postponed while the connection's send buffer was full. */
   void resume(ClusterState state, JobViewCache cache) {
     push.resume(state, cache);
+    follows.resume(state);
     confirm();
   }
 
@@ -145,7 +157,29 @@ final class AgentSession {
               new CheckpointId(kept.getCheckpointId()), new HashSet<>(kept.getTasksList())));
     }
     return new AgentLiveness.Reported(
-        heartbeat.getStuckTasks(), heartbeat.getDiskFull(), new KeptSnapshots(jobs));
+        heartbeat.getStuckTasks(),
+        heartbeat.getDiskFull(),
+        new KeptSnapshots(jobs),
+        copies(heartbeat));
+  }
+
+  private static Map<JobId, Map<TaskKey, TaskCopy>> copies(AgentHeartbeat heartbeat) {
+    Map<JobId, Map<TaskKey, TaskCopy>> jobs = new TreeMap<>();
+    for (io.cairn.protocol.v1.JobCopies job : heartbeat.getCopiesList()) {
+      Map<TaskKey, TaskCopy> tasks = new HashMap<>();
+      for (io.cairn.protocol.v1.TaskCopy copy : job.getTasksList()) {
+        io.cairn.protocol.v1.TaskKey task = copy.getTask();
+        tasks.put(
+            new TaskKey(task.getOperator(), task.getInstance(), task.getParallelism()),
+            new TaskCopy(
+                new CheckpointId(copy.getCheckpointId()),
+                copy.getBehindMillis(),
+                copy.getMissingBytes(),
+                copy.getTrouble()));
+      }
+      jobs.put(new JobId(job.getJobId()), tasks);
+    }
+    return jobs;
   }
 
   /** Records the content of a heartbeat, and answers it. */

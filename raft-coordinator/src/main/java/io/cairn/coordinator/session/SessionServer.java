@@ -23,6 +23,7 @@ public final class SessionServer implements AutoCloseable {
   private static final long SWEEP_MILLIS = 500;
 
   private final OwnerThread owner;
+  private final SocketProbes probes = new SocketProbes();
   private final SessionService service;
   private final FramedPreamble preamble;
   private @Nullable FramedServer server;
@@ -49,7 +50,7 @@ public final class SessionServer implements AutoCloseable {
             liveness,
             progress,
             settings,
-            new SessionService.Owner(owner, System::nanoTime));
+            new SessionService.Owner(owner, System::nanoTime, probes));
   }
 
   /** Binds the address and starts serving without TLS. It may be called only once. */
@@ -88,6 +89,7 @@ public final class SessionServer implements AutoCloseable {
   /** Closes every session and the port. It may be called repeatedly. */
   @Override
   public synchronized void close() {
+    probes.close();
     service.close();
     owner.close();
     if (server != null) {

@@ -35,12 +35,18 @@ public final class SessionService {
   private volatile boolean leads;
 
   /**
-   * The thread and the clock that the sessions use.
+   * The thread, the clock and the network that the sessions use.
    *
    * @param thread runs one task at a time, in order
    * @param nanoClock a monotonic clock
+   * @param probes finds out whether an agent that has disconnected is dead
    */
-  public record Owner(Executor thread, LongSupplier nanoClock) {}
+  public record Owner(Executor thread, LongSupplier nanoClock, PortProbes probes) {
+    /** Creates an owner that probes no ports. */
+    public Owner(Executor thread, LongSupplier nanoClock) {
+      this(thread, nanoClock, PortProbes.NONE);
+    }
+  }
 
   /**
    * Creates the service. It learns of changes to the replicated state and to the leadership only
@@ -67,7 +73,8 @@ public final class SessionService {
             liveness,
             progress,
             settings,
-            owner.thread());
+            owner);
+    progress.copies().onNewFollowers(() -> owner.thread().execute(sessions::followersChanged));
   }
 
   /**

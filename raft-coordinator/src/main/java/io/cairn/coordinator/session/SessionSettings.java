@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
  * The part of the configuration that the coordinator's sessions with agents use.
  *
  * @param leaseMillis how long an agent may stay silent before it is declared lost; at least 100
+ * @param shortestLeaseMillis the length to which the lease may shrink
  * @param backpressure the limits on messages from agents that have arrived but are not fully
  *     processed yet
  * @param agentSecrets the accepted secrets. An agent must prove that it knows one of them. Empty if
@@ -17,6 +18,7 @@ import java.util.function.BooleanSupplier;
  */
 public record SessionSettings(
     long leaseMillis,
+    long shortestLeaseMillis,
     Backpressure.Limits backpressure,
     Optional<ProofKeys> agentSecrets,
     BooleanSupplier storeIsClaimed) {
@@ -36,12 +38,18 @@ public record SessionSettings(
 
   /** Creates settings that require no secret from agents. */
   public SessionSettings(long leaseMillis, Backpressure.Limits backpressure) {
-    this(leaseMillis, backpressure, Optional.empty(), () -> false);
+    this(leaseMillis, leaseMillis, backpressure, Optional.empty(), () -> false);
+  }
+
+  /** Returns a copy whose heartbeats are frequent enough for a lease of this length. */
+  public SessionSettings shortestLease(long millis) {
+    return new SessionSettings(leaseMillis, millis, backpressure, agentSecrets, storeIsClaimed);
   }
 
   /** Returns a copy that requires agents to know one of these secrets. */
   public SessionSettings provenBy(Optional<ProofKeys> secrets) {
-    return new SessionSettings(leaseMillis, backpressure, secrets, storeIsClaimed);
+    return new SessionSettings(
+        leaseMillis, shortestLeaseMillis, backpressure, secrets, storeIsClaimed);
   }
 
   /**
@@ -49,13 +57,14 @@ public record SessionSettings(
    * cluster as its owner.
    */
   public SessionSettings claimed(BooleanSupplier storeIsClaimed) {
-    return new SessionSettings(leaseMillis, backpressure, agentSecrets, storeIsClaimed);
+    return new SessionSettings(
+        leaseMillis, shortestLeaseMillis, backpressure, agentSecrets, storeIsClaimed);
   }
 
   /**
    * Returns the interval of heartbeats. An agent can miss five of them without losing its lease.
    */
   public long heartbeatMillis() {
-    return leaseMillis / HEARTBEATS_PER_LEASE;
+    return shortestLeaseMillis / HEARTBEATS_PER_LEASE;
   }
 }

@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.leader.AgentLiveness;
+import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
@@ -22,8 +23,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,7 @@ final class Sessions {
   private final LiveProgress progress;
   private final AgentRegistration registration;
   private final Reports reports;
+  private final AgentDeaths deaths;
   private final Complaints complaints = new Complaints(System::nanoTime);
   private final Map<FramedConnection<CoordinatorMessage>, ConnectedAgent> connected =
       new HashMap<>();
@@ -71,13 +73,15 @@ final class Sessions {
       AgentLiveness liveness,
       LiveProgress progress,
       SessionSettings settings,
-      Executor owner) {
+      SessionService.Owner owner) {
     this.replicated = replicated;
     this.membership = membership;
     this.liveness = liveness;
     this.progress = progress;
-    this.registration = new AgentRegistration(this, replicated, membership, settings, owner);
-    this.reports = new Reports(this, replicated, owner);
+    this.registration =
+        new AgentRegistration(this, replicated, membership, settings, owner.thread());
+    this.reports = new Reports(this, replicated, owner.thread());
+    this.deaths = new AgentDeaths(owner.probes(), owner.thread(), liveness);
   }
 
   /** Returns the number of sessions with registered agents. Any thread may call this method. */
@@ -110,10 +114,12 @@ final class Sessions {
   void closed(FramedConnection<CoordinatorMessage> connection, String reason) {
     ConnectedAgent agent = connected.get(connection);
     if (agent != null) {
-      if (agent.session() != null) {
-        log.info("session with {} ended: {}", agent.session(), reason);
-      }
       forget(agent);
+      AgentSession session = agent.session();
+      if (session != null) {
+        log.info("session with {} ended: {}", session, reason);
+        deaths.connectionClosed(session.agent());
+      }
     }
   }
 
@@ -156,9 +162,10 @@ final class Sessions {
     } else {
       if (message.getMessageCase() == AgentMessage.MessageCase.HEARTBEAT) {
         AgentHeartbeat heartbeat = message.getHeartbeat();
+        AgentLiveness.Reported reported = AgentSession.reported(heartbeat);
         session.heartbeat(heartbeat, progress, replicated.state(), cache, membership.members());
-        liveness.recordHeartbeat(
-            session.agent(), session.incarnation(), AgentSession.reported(heartbeat));
+        session.follows().has(reported.copies().keySet(), replicated.state());
+        liveness.recordHeartbeat(session.agent(), session.incarnation(), reported);
         if (heartbeat.getLeaving()) {
           reports.leaves(session);
         }
@@ -202,6 +209,7 @@ final class Sessions {
       leading = null;
       all().forEach(this::sendAway);
       reports.clear();
+      deaths.clear();
       progress.clear();
     }
   }
@@ -241,6 +249,29 @@ final class Sessions {
     for (JobId job : state.jobs().entries().keySet()) {
       session.push().sync(job, state, cache);
     }
+    session.follows().syncAll(state);
+    deaths.sessionBegan(Objects.requireNonNull(state.agent(session.agent())));
+  }
+
+  /** Returns the board that says which snapshots each agent is to copy. */
+  CopyBoard copies() {
+    return progress.copies();
+  }
+
+  /** Records that an agent which was declared lost is registering again, with the same process. */
+  void wasAlive() {
+    liveness.wasAlive();
+  }
+
+  /** Tells the agents what they are to copy, because the leader has changed its choice. */
+  void followersChanged() {
+    ClusterState state = replicated.state();
+    for (ConnectedAgent agent : new ArrayList<>(active.values())) {
+      AgentSession session = agent.session();
+      if (session != null) {
+        session.follows().syncAll(state);
+      }
+    }
   }
 
   /** Sends the changes of the state to the agents that they concern. */
@@ -249,7 +280,10 @@ final class Sessions {
     for (ConnectedAgent agent : new ArrayList<>(active.values())) {
       AgentSession session = agent.session();
       if (session != null && (!changes.agents() || mayStay(agent, session, state))) {
-        changes.jobs().forEach(job -> session.push().sync(job, state, cache));
+        for (JobId job : changes.jobs()) {
+          session.push().sync(job, state, cache);
+          session.follows().sync(job, state);
+        }
       }
     }
   }

@@ -160,7 +160,7 @@ public final class AdminFixture implements AutoCloseable {
     replica.applyAsOther(
         List.of(
             new Event.RegisterAgent(
-                new AgentId("a1"), "n", "127.0.0.1", 9, tasks, SalvageWait.NONE)));
+                new AgentId("a1"), "n", "127.0.0.1", 9, tasks, SalvageWait.NONE, "")));
     Placement place = new Placement(new AgentId("a1"), new Incarnation(1));
     replica.applyAsOther(
         List.of(

@@ -109,7 +109,8 @@ class AdminServerTest {
   }
 
   private static Event registration(int slots) {
-    return new Event.RegisterAgent(new AgentId("a1"), "n", "127.0.0.1", 9, slots, SalvageWait.NONE);
+    return new Event.RegisterAgent(
+        new AgentId("a1"), "n", "127.0.0.1", 9, slots, SalvageWait.NONE, "");
   }
 
   private long submitAndRun() throws Exception {

@@ -139,7 +139,7 @@ class DashboardTest {
       replica.applyAsOther(
           List.of(
               new Event.RegisterAgent(
-                  new AgentId("a1"), "n", "127.0.0.1", 9, 4, SalvageWait.NONE)));
+                  new AgentId("a1"), "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "")));
       JsonNode change = next(lines);
       assertTrue(change.path("cluster").asBoolean());
       assertEquals(0, change.path("jobs").size());

@@ -131,7 +131,7 @@ final class RandomEvents {
     String nonce = known == null || chance(30) ? "n" + random.nextInt(8) : known.nonce();
     int slots = chance(5) ? 0 : 12;
     return new Event.RegisterAgent(
-        new AgentId(name), nonce, "127.0.0.1", chance(5) ? 0 : 4000, slots, salvage());
+        new AgentId(name), nonce, "127.0.0.1", chance(5) ? 0 : 4000, slots, salvage(), "");
   }
 
   private SalvageWait salvage() {

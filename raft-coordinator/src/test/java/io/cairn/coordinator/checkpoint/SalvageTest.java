@@ -54,7 +54,7 @@ class SalvageTest {
 
   private static Event back() {
     return new Event.RegisterAgent(
-        new AgentId("a1"), "n1b", "127.0.0.1", 4000, 40, new SalvageWait(WAIT, 0));
+        new AgentId("a1"), "n1b", "127.0.0.1", 4000, 40, new SalvageWait(WAIT, 0), "");
   }
 
   @Test

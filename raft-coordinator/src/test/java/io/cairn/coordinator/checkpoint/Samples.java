@@ -107,7 +107,7 @@ public final class Samples {
   /** Registers an agent. */
   public static Event register(String agent, String nonce, int slots) {
     return new Event.RegisterAgent(
-        new AgentId(agent), nonce, "127.0.0.1", 4000, slots, SalvageWait.NONE);
+        new AgentId(agent), nonce, "127.0.0.1", 4000, slots, SalvageWait.NONE, "");
   }
 
   /** An ack whose handle is inline. */

@@ -299,12 +299,12 @@ class TablesTest {
     AgentId id = new AgentId("a3");
     assertFalse(
         scenario
-            .then(new Event.RegisterAgent(id, "n", "h", 0, 1, SalvageWait.NONE))
+            .then(new Event.RegisterAgent(id, "n", "h", 0, 1, SalvageWait.NONE, ""))
             .last()
             .isAccepted());
     assertFalse(
         scenario
-            .then(new Event.RegisterAgent(id, "n", "h", 1, 0, SalvageWait.NONE))
+            .then(new Event.RegisterAgent(id, "n", "h", 1, 0, SalvageWait.NONE, ""))
             .last()
             .isAccepted());
   }

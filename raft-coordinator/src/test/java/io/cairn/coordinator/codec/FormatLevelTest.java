@@ -20,6 +20,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -55,6 +56,11 @@ class FormatLevelTest {
     }
     if (level >= 8) {
       events.addAll(chainsThatFillAnAgent());
+    }
+    if (level >= 9) {
+      events.add(
+          new Event.RegisterAgent(new AgentId("a4"), "n4", "h", 1, 1, SalvageWait.NONE, "west"));
+      events.add(Samples.settings(4, "standby", Setting.STANDBY_COPIES, 1L));
     }
     return StateMachine.apply(ClusterState.empty(), new Batch(5, 1_700_000_000_000L, events))
         .next();
@@ -159,6 +165,15 @@ class FormatLevelTest {
         new Edge("read", "late", Edge.Partitioning.FORWARD, true, "too-late"),
         job.spec().graph().edges().get(1));
     assertEquals(1_700_000_000_000L, job.counters().reasonWallMillis());
+  }
+
+  @Test
+  void aSnapshotOfLevel9HasZonesAndStandbyCopies() throws Exception {
+    ClusterState state =
+        SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-level-9.txt")));
+    assertEquals("west", state.agent(new AgentId("a4")).zone());
+    assertEquals("127.0.0.1", state.agent(new AgentId("a3")).zoneOrHost());
+    assertTrue(state.existing(new JobId(4)).policy().hasStandbys());
   }
 
   @Test

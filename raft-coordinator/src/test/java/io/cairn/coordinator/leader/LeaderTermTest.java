@@ -36,7 +36,7 @@ final class LeaderTermTest {
         new Term(1),
         log,
         null, // there is no job, and so nothing to do in the store
-        new LeaderViewBuilder(liveness, log::lateness, AgentTroubles.NONE, this::nanos, settings),
+        new LeaderTerm.Sources(new LeaderViewBuilder(liveness, log::lateness, AgentTroubles.NONE, this::nanos, settings), new Preparer(new CopyBoard())),
         new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),
         new Mailbox());
   }
@@ -64,7 +64,7 @@ final class LeaderTermTest {
     List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("cluster")));
     for (int agent = 1; agent <= 3; agent++) {
       AgentId id = new AgentId("a" + agent);
-      events.add(new Event.RegisterAgent(id, "nonce", "host", agent, 4, SalvageWait.NONE));
+      events.add(new Event.RegisterAgent(id, "nonce", "host", agent, 4, SalvageWait.NONE, ""));
     }
     return StateMachine.apply(ClusterState.empty(), new Batch(0, 1, events)).next();
   }

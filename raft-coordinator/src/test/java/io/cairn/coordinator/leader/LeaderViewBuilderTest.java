@@ -31,7 +31,7 @@ final class LeaderViewBuilderTest {
                   1,
                   List.of(
                       new Event.Bootstrap("cluster"),
-                      new Event.RegisterAgent(AGENT, "nonce", "host", 1, 4, SalvageWait.NONE))))
+                      new Event.RegisterAgent(AGENT, "nonce", "host", 1, 4, SalvageWait.NONE, ""))))
           .next();
   private Lateness lateness = Lateness.NONE;
   private long millis = 1;
@@ -65,7 +65,7 @@ final class LeaderViewBuilderTest {
       boolean unused = isHeardAfter(500);
     }
     AgentId late = new AgentId("a2");
-    Event registration = new Event.RegisterAgent(late, "nonce", "host", 2, 4, SalvageWait.NONE);
+    Event registration = new Event.RegisterAgent(late, "nonce", "host", 2, 4, SalvageWait.NONE, "");
     ClusterState after = StateMachine.apply(state, new Batch(0, 1, List.of(registration))).next();
     assertTrue(isHeardAfter(10, after, late), "its session has not begun yet");
     for (long passed = 0; passed < LEASE_MILLIS - 500; passed += 500) {

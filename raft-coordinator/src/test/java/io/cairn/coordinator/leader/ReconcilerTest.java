@@ -254,7 +254,7 @@ final class ReconcilerTest {
     List<Placement> before = s.job().attempt().placement();
     s.apply(
         new Event.RegisterAgent(
-            s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE));
+            s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE, ""));
     s.sinceBatch = 1_000;
     Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);
     assertEquals(
@@ -279,7 +279,7 @@ final class ReconcilerTest {
     Scenario s = Scenario.running();
     s.apply(
         new Event.RegisterAgent(
-            s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE));
+            s.place("a1").agent(), "again", "a1.example", 1000, 4, SalvageWait.NONE, ""));
     s.sinceBatch = 1_000;
     s.diskFull("a1");
     Event.StartAttempt start = (Event.StartAttempt) s.proposals().get(0);

@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -28,6 +29,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.leader.LeaderView.Seen;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,7 +50,11 @@ public final class Scenario {
   long sinceBatch;
   boolean mayHandOver = true;
   AgentTroubles troubles = AgentTroubles.NONE;
+  final CopyBoard board = new CopyBoard();
   private final Map<AgentId, Seen> agents = new HashMap<>();
+  private final Set<AgentId> dead = new HashSet<>();
+  private Preparer preparer = new Preparer(board);
+  private long nowMillis;
 
   public static JobSpec spec(CheckpointPolicy policy) {
     return new JobSpec(
@@ -112,7 +118,7 @@ public final class Scenario {
   void register(String id, int slots) {
     AgentId agent = new AgentId(id);
     String host = id + ".example";
-    apply(new Event.RegisterAgent(agent, "nonce-" + id, host, 1000, slots, SalvageWait.NONE));
+    apply(new Event.RegisterAgent(agent, "nonce-" + id, host, 1000, slots, SalvageWait.NONE, ""));
     agents.put(agent, new Seen(true, 0));
   }
 
@@ -228,8 +234,21 @@ public final class Scenario {
   }
 
   Plan plan() {
-    return Reconciler.plan(
-        new LeaderView(state, sinceBatch, 0, agents, LEASE, 0, mayHandOver, troubles), memory);
+    Map<AgentId, Seen> registered = new HashMap<>(agents);
+    registered.keySet().removeIf(agent -> state.agent(agent).status() == AgentStatus.LOST);
+    LeaderView view =
+        new LeaderView(
+            state,
+            sinceBatch,
+            nowMillis,
+            registered,
+            dead,
+            LEASE,
+            0,
+            mayHandOver,
+            troubles,
+            Preparations.NONE);
+    return Reconciler.plan(view.with(preparer.update(view)), memory);
   }
 
   /** The events that are to be proposed. */

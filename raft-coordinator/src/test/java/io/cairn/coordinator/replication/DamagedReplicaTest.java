@@ -76,7 +76,7 @@ class DamagedReplicaTest {
       AgentId id = new AgentId("agent-with-a-long-name-" + i);
       Event event =
           new Event.RegisterAgent(
-              id, "nonce-" + i, "host-" + i + ".example", 9000, 4, SalvageWait.NONE);
+              id, "nonce-" + i, "host-" + i + ".example", 9000, 4, SalvageWait.NONE, "");
       assertTrue(Await.get(replica.propose(term, List.of(event))).get(0).isAccepted());
     }
   }

@@ -29,7 +29,7 @@ class JraftReplicatedStateTest {
 
   private static Event agent(int number) {
     return new Event.RegisterAgent(
-        new AgentId("a" + number), "nonce-" + number, "127.0.0.1", 9000, 4, SalvageWait.NONE);
+        new AgentId("a" + number), "nonce-" + number, "127.0.0.1", 9000, 4, SalvageWait.NONE, "");
   }
 
   private static Term term(TestCluster cluster, String id) {

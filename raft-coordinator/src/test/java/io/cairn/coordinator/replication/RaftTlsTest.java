@@ -65,7 +65,7 @@ class RaftTlsTest {
 
   private static void register(JraftReplicatedState leader, String agent) throws Exception {
     Event event =
-        new Event.RegisterAgent(new AgentId(agent), "n", "127.0.0.1", 1, 1, SalvageWait.NONE);
+        new Event.RegisterAgent(new AgentId(agent), "n", "127.0.0.1", 1, 1, SalvageWait.NONE, "");
     Term term = leader.leadership().readyTerm().orElseThrow();
     assertTrue(Await.get(leader.propose(term, List.of(event))).get(0).isAccepted());
   }

@@ -35,7 +35,7 @@ class RebuiltReplicaTest {
       for (int i = from; i < to; i++) {
         events.add(
             new Event.RegisterAgent(
-                new AgentId("a" + i), "n" + i, "127.0.0.1", 9000, 4, SalvageWait.NONE));
+                new AgentId("a" + i), "n" + i, "127.0.0.1", 9000, 4, SalvageWait.NONE, ""));
       }
       try {
         Term term = leader.leadership().readyTerm().orElse(new Term(1));

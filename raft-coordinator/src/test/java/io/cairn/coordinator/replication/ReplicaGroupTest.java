@@ -143,7 +143,7 @@ class ReplicaGroupTest {
             term(leader),
             List.of(
                 new Event.RegisterAgent(
-                    new AgentId(agent), "n", "127.0.0.1", 9, 4, SalvageWait.NONE)))
+                    new AgentId(agent), "n", "127.0.0.1", 9, 4, SalvageWait.NONE, "")))
         .get(30, TimeUnit.SECONDS);
   }
 

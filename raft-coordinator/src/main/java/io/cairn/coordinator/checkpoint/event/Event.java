@@ -87,11 +87,13 @@ public sealed interface Event {
       @Field(3) String dataHost,
       @Field(4) int dataPort,
       @Field(5) int slots,
-      @Field({6, 7}) SalvageWait salvage)
+      @Field({6, 7}) SalvageWait salvage,
+      @Field(value = 8, level = 9, ignorable = true) String zone)
       implements Event {
     public RegisterAgent {
       Text.name("nonce", nonce);
       Text.name("data host", dataHost);
+      Text.name("zone", zone);
     }
   }
 
@@ -489,7 +491,6 @@ public sealed interface Event {
   /** The cluster switches to a newer version (level) of its formats, which all processes know. */
   @Field(value = 31, level = 2)
   record FormatRaised(@Field(1) int level) implements Event {
-    /** Checks the range. */
     public FormatRaised {
       if (level < 1) {
         throw new IllegalArgumentException("a format level is at least 1, not " + level);

@@ -60,10 +60,13 @@ final class AgentRules {
           : grant(state, event, List.of(), null);
     }
     if (known.nonce().equals(event.nonce())) {
-      ClusterState next =
+      AgentState back =
           known.status() == AgentStatus.REGISTERED
-              ? state
-              : state.withAgent(known.withStatus(AgentStatus.REGISTERED));
+              ? known
+              : known.withStatus(AgentStatus.REGISTERED);
+      // The zone is missing if a coordinator of an older release logged the first registration.
+      AgentState zoned = back.withZone(event.zone());
+      ClusterState next = zoned.equals(known) ? state : state.withAgent(zoned);
       return Verdict.accepted(next, known.incarnation().value());
     }
     if (known.fencedNonces().contains(event.nonce())) {
@@ -98,7 +101,8 @@ final class AgentRules {
             event.slots(),
             fenced,
             drain,
-            0);
+            0,
+            event.zone());
     return Verdict.accepted(state.withAgent(agent), granted.value());
   }
 

@@ -117,9 +117,9 @@ public final class CheckpointRules {
     if (kind.endsJob() && job.attempt() != null && !job.attempt().finalCompleted().isNone()) {
       return "the attempt has a completed " + kind + " checkpoint";
     }
-    boolean cutIsDue = job.scale().wish() != null;
-    if (!kind.endsJob() && cutIsDue != (kind == CheckpointKind.RESCALE)) {
-      return cutIsDue ? "the job is being rescaled" : "nobody wants the job to be rescaled";
+    String rescale = RescaleRules.obstacle(state, job, kind);
+    if (rescale != null) {
+      return rescale;
     }
     int open = job.unfinishedProgress();
     if (kind == CheckpointKind.PERIODIC) {

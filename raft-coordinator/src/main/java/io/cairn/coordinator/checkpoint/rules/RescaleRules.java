@@ -38,6 +38,12 @@ final class RescaleRules {
   private static final AbortCause REPLACED =
       AbortCause.of(AbortReason.NEWER_ATTEMPT, "the job gets another attempt");
 
+  /**
+   * The format level from which a job keeps taking checkpoints until its RESCALE checkpoint begins.
+   * The leader uses that time to copy the state to the agents that will need it.
+   */
+  private static final int PREPARED_LEVEL = 9;
+
   private RescaleRules() {}
 
   static Verdict rescale(ClusterState state, Event.RescaleJob event) {
@@ -94,6 +100,22 @@ final class RescaleRules {
     return job.scale().wish() != null || job.scale().unproven()
         ? job.id() + " is being rescaled already; wait until it is RUNNING"
         : null;
+  }
+
+  /** Returns why rescaling forbids a checkpoint of this kind now, or null if it does not. */
+  static @Nullable String obstacle(ClusterState state, JobState job, CheckpointKind kind) {
+    boolean wished = job.scale().wish() != null;
+    if (kind == CheckpointKind.RESCALE) {
+      return wished ? null : "nobody wants the job to be rescaled";
+    }
+    if (!wished || kind.endsJob()) {
+      return null;
+    }
+    boolean preparing =
+        state.members().format() >= PREPARED_LEVEL
+            && kind != CheckpointKind.RELOCATION
+            && job.unfinished().stream().noneMatch(open -> open.kind() == CheckpointKind.RESCALE);
+    return preparing ? null : "the job is being rescaled";
   }
 
   private static JobGraph wanted(JobGraph now, Event.RescaleJob event) {

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * is on an agent's disk (the phase LOCAL). The job is then SALVAGING while the agents finish their
  * uploads. A lost agent finishes its uploads too if it returns in time. The job starts no new
  * attempt meanwhile. Afterwards it restores this checkpoint instead of the previous one.
+ *
+ * <p>A job with standby copies salvages nothing. It can restart at once, which costs less than the
+ * wait.
  */
 final class SalvageRules {
   private SalvageRules() {}
@@ -35,7 +38,7 @@ final class SalvageRules {
    */
   static ClusterState failAttempt(
       ClusterState state, JobState job, AbortCause cause, SalvageWait wait, Set<Integer> down) {
-    if (wait.isNone()) {
+    if (wait.isNone() || job.policy().hasStandbys()) {
       return JobRules.failAttempt(state, job, cause, down);
     }
     boolean waits = false;

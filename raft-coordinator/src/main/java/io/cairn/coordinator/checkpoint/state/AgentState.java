@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param drain a user's request to move all tasks off the agent, or null if there is none
  * @param sinceWallMillis when this incarnation got its status; it is only displayed, and is not
  *     hashed
+ * @param zone the failure domain that the agent's configuration names, or empty if it names none.
+ *     No rule of the state machine reads it, so it is not hashed
  */
 @Editable
 @Field(2)
@@ -39,7 +41,8 @@ public record AgentState(
     @Field(7) int slots,
     @Field(8) List<String> fencedNonces,
     @Field({9, 10}) @Nullable Drain drain,
-    @Field(11) long sinceWallMillis)
+    @Field(11) long sinceWallMillis,
+    @Field(value = 12, level = 9, ignorable = true) String zone)
     implements Hashed, AgentStateEdit.With {
   /**
    * The number of replaced processes that are remembered. It allows for several processes being
@@ -58,6 +61,11 @@ public record AgentState(
    */
   public boolean isRegisteredAs(Incarnation number) {
     return mayHostMore() && incarnation.equals(number);
+  }
+
+  /** Returns the agent's zone. An agent that names none shares a zone with those on its host. */
+  public String zoneOrHost() {
+    return zone.isEmpty() ? dataHost : zone;
   }
 
   /** Returns whether the agent is registered and is not draining. */

@@ -107,6 +107,11 @@ public final class CheckpointPolicy {
     return get(Setting.RECOVERY_GOAL_MILLIS) > 0 || get(Setting.OVERHEAD_PERCENT) > 0;
   }
 
+  /** Returns whether other agents are to keep copies of the tasks' state. */
+  public boolean hasStandbys() {
+    return get(Setting.STANDBY_COPIES) > 0;
+  }
+
   /** Returns whether the policy asks for periodic checkpoints. */
   boolean isPeriodic() {
     return get(Setting.INTERVAL_MILLIS) > 0 || hasGoal();

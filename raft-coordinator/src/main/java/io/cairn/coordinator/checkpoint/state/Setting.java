@@ -64,7 +64,12 @@ public enum Setting implements Coded {
    */
   RECOVERY_GOAL_MILLIS("recoveryGoalMillis", 5, 0, Long.MAX_VALUE, 0),
   /** The largest share of the job's time that checkpoints may cost, or 0 for no such goal. */
-  OVERHEAD_PERCENT("overheadPercent", 5, 0, 100, 0);
+  OVERHEAD_PERCENT("overheadPercent", 5, 0, 100, 0),
+  /**
+   * How many other agents keep a copy of each task's state, so that they can take over without a
+   * download. A job with standby copies does not wait to salvage a checkpoint after a failure.
+   */
+  STANDBY_COPIES("standbyCopies", 9, 0, 1, 0);
 
   private final String shown;
   private final int level;

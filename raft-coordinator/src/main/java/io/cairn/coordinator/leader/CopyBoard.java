@@ -1,0 +1,62 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the leader's decisions about copies of state to the threads that need them. The leader's
+ * loop writes the board. The sessions read it to tell agents what to follow, and the HTTP API reads
+ * it to show the standbys. This class is thread-safe.
+ */
+public final class CopyBoard {
+  private volatile @Nullable Map<JobId, JobCopies> jobs;
+  private volatile Runnable listener = () -> {};
+
+  /**
+   * Returns the copies of a job. The result is empty if this coordinator is not the leader, or has
+   * not heard from all agents yet. Agents then keep following what an earlier leader has named.
+   */
+  public Optional<JobCopies> of(JobId job) {
+    Map<JobId, JobCopies> known = jobs;
+    return known == null ? Optional.empty() : Optional.of(known.getOrDefault(job, JobCopies.NONE));
+  }
+
+  /**
+   * Sets the only listener. It runs when the followers of a job have changed, and must not block.
+   */
+  public void onNewFollowers(Runnable changed) {
+    listener = changed;
+  }
+
+  /** Returns the jobs that have followers, standbys or a move. */
+  public Set<JobId> jobs() {
+    Map<JobId, JobCopies> known = jobs;
+    return known == null ? Set.of() : known.keySet();
+  }
+
+  /** Replaces the content of the board. Only one thread may call this method. */
+  public void publish(Map<JobId, JobCopies> now) {
+    Map<JobId, JobCopies> before = jobs;
+    jobs = Collections.unmodifiableMap(new TreeMap<>(now));
+    if (before == null || !followers(before).equals(followers(now))) {
+      listener.run();
+    }
+  }
+
+  void clear() {
+    jobs = null;
+  }
+
+  private static Map<JobId, Map<AgentId, Set<TaskKey>>> followers(Map<JobId, JobCopies> all) {
+    Map<JobId, Map<AgentId, Set<TaskKey>>> followers = new HashMap<>();
+    all.forEach((job, copies) -> followers.put(job, copies.followers()));
+    return followers;
+  }
+}

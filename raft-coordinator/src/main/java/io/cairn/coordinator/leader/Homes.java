@@ -1,0 +1,90 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Chooses the agent on which each operator chain should preferably run, because its state is there.
+ * This class has no side effects.
+ *
+ * <p>After a failure and in a drain, a chain with a standby or with large state goes to its state
+ * even if that loads the agents unevenly. A rescale and a restart that a user has requested spread
+ * the load evenly instead. The exception is a job whose files are missing from the blob store,
+ * because a local copy may then be the only one.
+ */
+final class Homes {
+  /** How strongly a chain is tied to its home. Stronger ties get their slots first. */
+  enum Tie {
+    /** The chain's large state is on the agent that has run it. */
+    STAYS,
+    /** The agent was prepared for the chain, as its standby or as the target of a move. */
+    PREPARED,
+    /** The chain goes to the agent only if that does not exceed the agent's fair share. */
+    LOOSE
+  }
+
+  /** A chain's preferred agent. */
+  record Home(AgentId agent, Tie tie) {}
+
+  private Homes() {}
+
+  /**
+   * Returns the homes of the job's chains, by the number of each chain's first task. A chain
+   * without a preference is absent.
+   *
+   * @param graph the graph that is to be deployed
+   * @param agents the agents that may get tasks
+   * @param even whether an even load matters more than avoiding downloads
+   */
+  static Map<Integer, Home> of(
+      LeaderView view, JobState job, JobGraph graph, List<AgentState> agents, boolean even) {
+    StateLocations locations = new StateLocations(view, job, agents);
+    Set<AgentId> usable = new HashSet<>();
+    agents.forEach(agent -> usable.add(agent.id()));
+    boolean lost = !job.files().missing().all().isEmpty();
+    boolean standbys = job.policy().hasStandbys();
+    Map<TaskKey, AgentId> assigned = view.preparations().standbysOf(job.id());
+    Map<Integer, Home> homes = new TreeMap<>();
+    StateLocations.chainsOf(graph, Slots.chains(view.state(), graph))
+        .forEach(
+            (head, tasks) -> {
+              StateLocations.Location at = locations.of(tasks);
+              AgentId standby = assigned.get(tasks.get(0));
+              if (at == null) {
+                // A standby has no copy of a small state, but it has the job's jar.
+                if (standby != null && usable.contains(standby)) {
+                  homes.put(head, new Home(standby, even ? Tie.LOOSE : Tie.PREPARED));
+                }
+                return;
+              }
+              boolean matters = standbys || at.bytes() >= NewestSnapshots.LARGE_BYTES;
+              if ((lost && at.reported()) || (matters && !even)) {
+                homes.put(head, new Home(at.agent(), at.stays() ? Tie.STAYS : Tie.PREPARED));
+              } else if (matters || at.reported()) {
+                homes.put(head, new Home(at.agent(), Tie.LOOSE));
+              }
+            });
+    return homes;
+  }
+
+  /** Returns the homes that reproduce the placement for which a move has copied the state. */
+  static Map<Integer, Home> of(List<Placement> planned, OperatorChains chains) {
+    Map<Integer, Home> homes = new TreeMap<>();
+    for (int task = 0; task < planned.size(); task++) {
+      if (chains.isHead(task)) {
+        homes.put(task, new Home(planned.get(task).agent(), Tie.PREPARED));
+      }
+    }
+    return homes;
+  }
+}

@@ -1,0 +1,67 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copies of one job's state that the leader has asked for, and how far they are.
+ *
+ * @param followers for each agent that follows the job, the tasks whose snapshots it copies
+ * @param standbys one element for each operator chain. The list is empty unless the job wants
+ *     standby copies and is RUNNING
+ * @param move the progress of a drain or rescale that is being prepared, or null if there is none
+ */
+public record JobCopies(
+    Map<AgentId, Set<TaskKey>> followers, List<Standby> standbys, @Nullable MoveProgress move) {
+  /** The value for a job that nobody follows. */
+  public static final JobCopies NONE = new JobCopies(Map.of(), List.of(), null);
+
+  /**
+   * The progress of the copying that precedes a drain or a rescale.
+   *
+   * @param targets the agents that copy state. The set is empty if {@code fits} is false
+   * @param fits false if the move waits for free slots
+   * @param missingBytes how much the targets must still download
+   * @param totalBytes the size of all state that they need
+   * @param trouble why a target cannot copy at the moment; empty if all can
+   */
+  public record MoveProgress(
+      SortedSet<AgentId> targets,
+      boolean fits,
+      long missingBytes,
+      long totalBytes,
+      String trouble) {
+
+    /** Describes a move, which is null if the job does not fit anywhere. */
+    static MoveProgress of(LeaderView view, JobState job, @Nullable Move move) {
+      SortedSet<AgentId> targets = new TreeSet<>();
+      if (move == null) {
+        return new MoveProgress(targets, false, 0, 0, "");
+      }
+      NewestSnapshots snapshots = new NewestSnapshots(job);
+      long total = 0;
+      String trouble = "";
+      for (Map.Entry<AgentId, Set<TaskKey>> target : move.copies().entrySet()) {
+        Map<TaskKey, TaskCopy> copies = view.copies(target.getKey(), job.id());
+        for (TaskKey task : target.getValue()) {
+          TaskCopy copy = copies.get(task);
+          if (snapshots.toCopy(task) != null) {
+            targets.add(target.getKey());
+            total += snapshots.bytes(task);
+          }
+          if (copy != null && !copy.trouble().isEmpty()) {
+            trouble = "agent " + target.getKey() + " cannot copy " + task + ": " + copy.trouble();
+          }
+        }
+      }
+      long missing = Math.min(total, move.missingBytes(view, job, move.round().goal()));
+      return new MoveProgress(targets, true, missing, total, trouble);
+    }
+  }
+}

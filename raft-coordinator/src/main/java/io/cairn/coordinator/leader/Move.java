@@ -1,0 +1,217 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.rules.DrainRules;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobScale;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.protocol.FormatLevel;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The preparation of a drain or a rescale. The job keeps running and checkpointing while the agents
+ * of its next placement copy the state that they will need. Only then are the sources stopped for
+ * the RELOCATION or RESCALE checkpoint, so the pause does not depend on the size of the state. This
+ * class is immutable, and exists only in the leader's memory. A new leader starts a new
+ * preparation, which finds the copies already made.
+ *
+ * <p>The copying proceeds in rounds. Each round ends when all targets have copied one checkpoint,
+ * its <i>goal</i>. If that checkpoint is recent, little has changed since, and the job is ready to
+ * move. Otherwise the next round follows, with a new checkpoint. The job also moves when the rounds
+ * are used up, or when the copying makes no progress. A target that cannot copy therefore delays a
+ * move, but never prevents it.
+ *
+ * @param graph the graph that the job will have
+ * @param placement the agent that each task of that graph will have
+ * @param copies for each agent, the present tasks whose snapshots it must copy
+ * @param ready whether the preparation is over
+ */
+record Move(
+    JobGraph graph,
+    List<Placement> placement,
+    Map<AgentId, Set<TaskKey>> copies,
+    Round round,
+    boolean ready) {
+
+  /** A checkpoint that began at most this long ago is recent enough to move from. */
+  static final long RECENT_MILLIS = 2_000;
+
+  /** The number of rounds. Each is shorter than the one before, unless the state changes fast. */
+  static final int MAX_ROUNDS = 4;
+
+  /** How long the copying may make no progress. Even a slow store delivers a file in this time. */
+  static final long STALLED_MILLIS = 60_000;
+
+  private static final long UNKNOWN = -1;
+
+  /**
+   * One round of copying. Times are by the clock in the replicated state.
+   *
+   * @param number the round's number, from 1
+   * @param goal the checkpoint that the targets must reach
+   * @param goalMillis when that checkpoint began, or {@link #UNKNOWN} until it has completed
+   * @param leastMissingBytes the lowest amount that was ever left to copy in this round
+   * @param progressMillis when the round last made progress
+   */
+  record Round(
+      int number, CheckpointId goal, long goalMillis, long leastMissingBytes, long progressMillis) {
+    static Round towards(int number, CheckpointId goal, long nowMillis) {
+      return new Round(number, goal, UNKNOWN, Long.MAX_VALUE, nowMillis);
+    }
+  }
+
+  /** Returns whether a user has asked for a move of this job that has not happened yet. */
+  static boolean isWanted(ClusterState state, JobState job) {
+    return job.status() == JobStatus.RUNNING
+        && (job.scale().wish() != null || DrainRules.isToMove(state, job));
+  }
+
+  /**
+   * Returns whether a move of this job must be prepared. A job with little state moves at once, and
+   * so does one whose sources have been stopped already.
+   */
+  static boolean needsPreparation(ClusterState state, JobState job) {
+    AttemptState attempt = job.attempt();
+    return state.members().format() >= FormatLevel.STANDBY_COPIES
+        && attempt != null
+        && !attempt.relocating()
+        && new NewestSnapshots(job).isLarge();
+  }
+
+  /** Plans the move of a running job. The result is null if the job does not fit anywhere. */
+  static @Nullable Move plan(LeaderView view, JobState job) {
+    JobGraph graph = wantedGraph(job);
+    List<AgentState> agents = view.available();
+    List<AgentState> roomy = agents.stream().filter(agent -> !view.isDiskFull(agent)).toList();
+    List<Placement> placement =
+        place(view, job, graph, roomy).or(() -> place(view, job, graph, agents)).orElse(null);
+    if (placement == null) {
+      return null;
+    }
+    JobGraph now = job.spec().graph();
+    List<Placement> running = Slots.of(job);
+    Map<AgentId, Set<TaskKey>> copies = new HashMap<>();
+    List<TaskKey> tasks = TaskKey.allOf(graph);
+    for (int task = 0; task < tasks.size(); task++) {
+      Placement target = placement.get(task);
+      for (TaskKey old : tasks.get(task).builtFrom(now)) {
+        if (!running.get(old.numberIn(now)).equals(target)) {
+          copies.computeIfAbsent(target.agent(), absent -> new LinkedHashSet<>()).add(old);
+        }
+      }
+    }
+    Round first = Round.towards(1, job.newestCompleted(), view.elapsedMillis());
+    return new Move(graph, placement, copies, first, false);
+  }
+
+  private static Optional<List<Placement>> place(
+      LeaderView view, JobState job, JobGraph graph, List<AgentState> agents) {
+    boolean rescale = job.scale().wish() != null;
+    return TaskPlacement.place(
+        view, job, graph, agents, Homes.of(view, job, graph, agents, rescale));
+  }
+
+  private static JobGraph wantedGraph(JobState job) {
+    JobScale.Wish wish = job.scale().wish();
+    JobGraph graph = job.spec().graph();
+    return wish == null ? graph : graph.withParallelism(wish.parallelism());
+  }
+
+  /** Returns whether the job still wants this graph, and every target can still take its tasks. */
+  boolean isPossible(LeaderView view, JobState job) {
+    if (!graph.equals(wantedGraph(job))) {
+      return false;
+    }
+    Map<AgentId, Integer> taken = view.takenExcept(job.id());
+    for (Placement slot : Slots.taken(Slots.chains(view.state(), graph), placement)) {
+      AgentState agent = view.state().agent(slot.agent());
+      if (agent == null
+          || !agent.isRegisteredAs(slot.incarnation())
+          || taken.merge(slot.agent(), 1, Integer::sum) > agent.slots()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether the present round waits for a checkpoint that has not been requested yet. */
+  boolean wantsCheckpoint(JobState job) {
+    return !ready && job.counters().lastCheckpoint().compareTo(round.goal()) < 0;
+  }
+
+  /** Returns the preparation as it stands after the agents' latest reports. */
+  Move advanced(LeaderView view, JobState job) {
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    long now = view.elapsedMillis();
+    if (ready || newest == null) {
+      return this;
+    }
+    Round at = round;
+    if (at.goalMillis() == UNKNOWN && newest.id().compareTo(at.goal()) >= 0) {
+      at =
+          new Round(at.number(), newest.id(), newest.requestedElapsedMillis(), Long.MAX_VALUE, now);
+    }
+    if (at.goalMillis() == UNKNOWN) {
+      // The checkpoint has a timeout of its own, so the time that it takes is not a stall.
+      CheckpointState goal = job.checkpoint(at.goal());
+      if (goal != null && goal.status().isUnfinished()) {
+        at = Round.towards(at.number(), at.goal(), now);
+      }
+    } else {
+      long missing = missingBytes(view, job, at.goal());
+      if (missing == 0) {
+        return afterRound(at, job, now);
+      }
+      if (missing < at.leastMissingBytes()) {
+        at = new Round(at.number(), at.goal(), at.goalMillis(), missing, now);
+      }
+    }
+    return new Move(graph, placement, copies, at, now - at.progressMillis() >= STALLED_MILLIS);
+  }
+
+  private Move afterRound(Round ended, JobState job, long now) {
+    if (now - ended.goalMillis() <= RECENT_MILLIS
+        || ended.number() >= MAX_ROUNDS
+        || job.schedule().mode() != CheckpointSchedule.Mode.ON) {
+      return new Move(graph, placement, copies, ended, true);
+    }
+    CheckpointId next = job.counters().lastCheckpoint().next();
+    return new Move(graph, placement, copies, Round.towards(ended.number() + 1, next, now), false);
+  }
+
+  /** Returns how much the targets must still download to reach a checkpoint. */
+  long missingBytes(LeaderView view, JobState job, CheckpointId goal) {
+    NewestSnapshots snapshots = new NewestSnapshots(job);
+    long missing = 0;
+    for (Map.Entry<AgentId, Set<TaskKey>> target : copies.entrySet()) {
+      Map<TaskKey, TaskCopy> reported = view.copies(target.getKey(), job.id());
+      for (TaskKey task : target.getValue()) {
+        TaskCopy copy = reported.get(task);
+        if (snapshots.toCopy(task) == null) {
+          continue;
+        }
+        if (copy == null) {
+          missing += snapshots.bytes(task);
+        } else if (copy.checkpoint().compareTo(goal) < 0) {
+          missing += Math.max(1, copy.missingBytes());
+        }
+      }
+    }
+    return missing;
+  }
+}

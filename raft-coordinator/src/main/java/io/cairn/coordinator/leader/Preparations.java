@@ -1,0 +1,35 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.Map;
+
+/**
+ * What the leader has prepared so that jobs can resume quickly on other agents. This class is
+ * immutable.
+ *
+ * @param informed whether the leader has had a heartbeat from every agent. Until then it does not
+ *     know where copies are, and prepares nothing
+ * @param standbys the standbys of each job, by the first task of each operator chain
+ * @param moves the drains and rescales that are being prepared, or are ready
+ * @param resumptions the attempts that take their first checkpoint early
+ */
+record Preparations(
+    boolean informed,
+    Map<JobId, Map<TaskKey, AgentId>> standbys,
+    Map<JobId, Move> moves,
+    Map<JobId, Resumption> resumptions) {
+  static final Preparations NONE = new Preparations(false, Map.of(), Map.of(), Map.of());
+
+  Map<TaskKey, AgentId> standbysOf(JobId job) {
+    return standbys.getOrDefault(job, Map.of());
+  }
+
+  /** Returns whether the job, which is to be drained or rescaled, may stop its sources now. */
+  boolean mayMove(ClusterState state, JobState job) {
+    Move move = moves.get(job.id());
+    return !Move.needsPreparation(state, job) || (move != null && move.ready());
+  }
+}

@@ -1,0 +1,165 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the leader's {@link Preparations} up to date during one term, and publishes them on the
+ * {@link CopyBoard}. Only the leader's thread may use this class.
+ */
+final class Preparer {
+  /**
+   * How often the standbys are chosen again and the board is renewed, unless the followers of a job
+   * must change sooner. Doing it in every turn of the leader's loop would take too long for a job
+   * with thousands of tasks.
+   */
+  static final long RENEW_MILLIS = 250;
+
+  private final CopyBoard board;
+  private Preparations current = Preparations.NONE;
+  private long renewedMillis;
+
+  /** The attempt of each job for which its move was planned. */
+  private final Map<JobId, Attempt> movesFrom = new HashMap<>();
+
+  Preparer(CopyBoard board) {
+    this.board = board;
+  }
+
+  /** Returns the preparations that fit the view. */
+  Preparations update(LeaderView bare) {
+    LeaderView view = bare.with(current);
+    boolean informed = current.informed() || view.hasHeardAll();
+    boolean renew =
+        informed && (!current.informed() || view.nowMillis() - renewedMillis >= RENEW_MILLIS);
+    Map<JobId, Resumption> resumptions = new HashMap<>();
+    Map<JobId, Move> moves = new HashMap<>();
+    Set<JobId> moving = new HashSet<>();
+    for (JobState job : view.state().jobs().values()) {
+      Resumption resumption = Resumption.next(view, job, current.resumptions().get(job.id()));
+      if (resumption != null) {
+        resumptions.put(job.id(), resumption);
+      }
+      boolean prepares =
+          informed && Move.needsPreparation(view.state(), job) && Move.isWanted(view.state(), job);
+      Move move = prepares ? prepared(view, job, renew) : awaitingItsAttempt(job);
+      if (move != null) {
+        moves.put(job.id(), move);
+      }
+      if (prepares) {
+        moving.add(job.id());
+      }
+    }
+    movesFrom.keySet().retainAll(moves.keySet());
+    Map<JobId, Map<TaskKey, AgentId>> standbys =
+        renew ? StandbyPlacement.choose(view, current.standbys()) : current.standbys();
+    current = new Preparations(informed, standbys, moves, resumptions);
+    if (renew) {
+      renewedMillis = view.nowMillis();
+      publish(view.with(current), moving);
+    }
+    return current;
+  }
+
+  /** Returns the job's move, which is planned again if it has become impossible. */
+  private @Nullable Move prepared(LeaderView view, JobState job, boolean renew) {
+    Move move = ofThisAttempt(job);
+    // A move that is ready is checked in every turn, because the sources are about to stop for it.
+    if (!renew && (move == null || !move.ready())) {
+      return move;
+    }
+    if (move == null || !move.isPossible(view, job)) {
+      move = Move.plan(view, job);
+      movesFrom.put(job.id(), job.attemptNumber());
+    }
+    return move == null ? null : move.advanced(view, job);
+  }
+
+  /**
+   * Returns a move whose sources have been stopped. It is kept until the next attempt starts,
+   * because that attempt must get the placement for which the state was copied.
+   */
+  private @Nullable Move awaitingItsAttempt(JobState job) {
+    Move move = ofThisAttempt(job);
+    AttemptState attempt = job.attempt();
+    boolean stopped =
+        job.status() == JobStatus.RESTARTING || (attempt != null && attempt.relocating());
+    return move != null && move.ready() && stopped && !job.status().isEnded() ? move : null;
+  }
+
+  private @Nullable Move ofThisAttempt(JobState job) {
+    return job.attemptNumber().equals(movesFrom.get(job.id()))
+        ? current.moves().get(job.id())
+        : null;
+  }
+
+  private void publish(LeaderView view, Set<JobId> moving) {
+    Map<JobId, JobCopies> all = new HashMap<>();
+    for (JobState job : view.state().jobs().values()) {
+      Move move = current.moves().get(job.id());
+      boolean isMoving = moving.contains(job.id());
+      if (move == null && !isMoving && !current.standbys().containsKey(job.id())) {
+        continue;
+      }
+      Map<AgentId, Set<TaskKey>> followers = new HashMap<>();
+      List<Standby> standbys = addStandbys(view, job, followers);
+      if (move != null) {
+        move.copies().forEach((agent, tasks) -> add(followers, agent, tasks));
+      }
+      JobCopies.MoveProgress progress =
+          isMoving ? JobCopies.MoveProgress.of(view, job, move) : null;
+      all.put(job.id(), new JobCopies(followers, standbys, progress));
+    }
+    board.publish(all);
+  }
+
+  /** Adds the job's standbys to its followers, and returns their descriptions. */
+  private List<Standby> addStandbys(
+      LeaderView view, JobState job, Map<AgentId, Set<TaskKey>> followers) {
+    Map<TaskKey, AgentId> chosen = current.standbys().get(job.id());
+    List<Standby> standbys = new ArrayList<>();
+    if (chosen == null) {
+      return standbys;
+    }
+    ClusterState state = view.state();
+    JobGraph graph = job.spec().graph();
+    List<Placement> running = job.status() == JobStatus.RUNNING ? Slots.of(job) : List.of();
+    StateLocations.chainsOf(graph, Slots.chains(state, graph))
+        .forEach(
+            (head, tasks) -> {
+              AgentId standby = chosen.get(tasks.get(0));
+              if (standby != null) {
+                add(followers, standby, tasks);
+              }
+              AgentState owner = running.isEmpty() ? null : state.agent(running.get(head).agent());
+              if (owner != null) {
+                AgentState agent = standby == null ? null : state.agent(standby);
+                standbys.add(Standby.of(view, job, tasks, owner, agent));
+              }
+            });
+    return standbys;
+  }
+
+  private static void add(
+      Map<AgentId, Set<TaskKey>> followers, AgentId agent, Collection<TaskKey> tasks) {
+    followers.computeIfAbsent(agent, absent -> new LinkedHashSet<>()).addAll(tasks);
+  }
+}

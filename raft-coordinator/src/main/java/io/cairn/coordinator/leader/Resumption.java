@@ -1,0 +1,37 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.Attempt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An attempt that follows the loss of an agent, a move, or a restart that a user has requested. Its
+ * first checkpoint begins almost at once, because output becomes visible only with a checkpoint.
+ *
+ * <p>An attempt that follows the failure of a task keeps the ordinary schedule. A completed
+ * checkpoint resets the count of failures, so a job that always fails after a few seconds would
+ * otherwise never reach its limit of restarts.
+ *
+ * @param checkpointMillis when the first checkpoint is due, by the clock in the replicated state;
+ *     {@link Long#MAX_VALUE} until the attempt runs
+ */
+record Resumption(Attempt attempt, long checkpointMillis) {
+  /** The time that the tasks get to process their first records. */
+  static final long FIRST_CHECKPOINT_MILLIS = 100;
+
+  /** Returns the job's resumption after the latest change, or null if it has none. */
+  static @Nullable Resumption next(LeaderView view, JobState job, @Nullable Resumption before) {
+    if (job.status() == JobStatus.RESTARTING) {
+      boolean prompt =
+          job.budget().failuresInRow() == 0 || RestartPause.followsLostAgent(view.state(), job);
+      return prompt ? new Resumption(job.attemptNumber().next(), Long.MAX_VALUE) : null;
+    }
+    if (before == null || !before.attempt().equals(job.attemptNumber())) {
+      return null;
+    }
+    return job.status() == JobStatus.RUNNING && before.checkpointMillis() == Long.MAX_VALUE
+        ? new Resumption(before.attempt(), view.elapsedMillis() + FIRST_CHECKPOINT_MILLIS)
+        : before;
+  }
+}

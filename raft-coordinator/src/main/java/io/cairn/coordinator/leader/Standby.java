@@ -1,0 +1,89 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The standby of one operator chain, as the leader sees it.
+ *
+ * @param tasks the chain's tasks, each as {@code operator/instance}
+ * @param owner the agent that runs the chain
+ * @param agent the standby, or null if it is MISSING
+ * @param sameZone whether the standby is in the owner's zone, because no other zone has room
+ * @param behindMillis for how long the standby has lacked a completed checkpoint
+ * @param missingBytes how much the standby would have to download to take the chain over
+ * @param trouble why the standby cannot copy at the moment; empty if it can
+ */
+public record Standby(
+    List<String> tasks,
+    AgentId owner,
+    @Nullable AgentId agent,
+    State state,
+    boolean sameZone,
+    long behindMillis,
+    long missingBytes,
+    String trouble) {
+
+  /**
+   * A standby is BEHIND when it has lacked a checkpoint for this long. Copying a checkpoint takes
+   * about as long as uploading it did, which is normally a few seconds at most.
+   */
+  public static final long BEHIND_MILLIS = 10_000;
+
+  /** How well the chain is protected. */
+  public enum State {
+    /** The standby has the newest completed checkpoint, or is about to have it. */
+    IN_STEP,
+    /** The standby is making its first copy. */
+    COPYING,
+    /** The standby has a copy, but does not keep up. */
+    BEHIND,
+    /** No other agent has a free slot and free disk space. */
+    MISSING
+  }
+
+  /** Copies the list. */
+  public Standby {
+    tasks = List.copyOf(tasks);
+  }
+
+  /** Describes a chain's standby from that agent's last heartbeat. */
+  static Standby of(
+      LeaderView view,
+      JobState job,
+      List<TaskKey> chain,
+      AgentState owner,
+      @Nullable AgentState standby) {
+    NewestSnapshots snapshots = new NewestSnapshots(job);
+    Map<TaskKey, TaskCopy> copies =
+        standby == null ? Map.of() : view.copies(standby.id(), job.id());
+    // Right after a rescale, the newest checkpoint still has the old tasks.
+    boolean first = !snapshots.graph().equals(job.spec().graph());
+    long behind = 0;
+    long missing = 0;
+    String trouble = "";
+    for (TaskKey task : chain) {
+      if (snapshots.toCopy(task) == null) {
+        continue;
+      }
+      TaskCopy copy = copies.get(task);
+      first |= copy == null || copy.checkpoint().isNone();
+      missing += copy == null ? snapshots.bytes(task) : copy.missingBytes();
+      if (copy != null) {
+        behind = Math.max(behind, copy.behindMillis());
+        trouble = trouble.isEmpty() ? copy.trouble() : trouble;
+      }
+    }
+    List<String> names = chain.stream().map(TaskKey::toString).toList();
+    if (standby == null) {
+      return new Standby(names, owner.id(), null, State.MISSING, false, 0, missing, "");
+    }
+    State state = first ? State.COPYING : behind >= BEHIND_MILLIS ? State.BEHIND : State.IN_STEP;
+    boolean sameZone = standby.zoneOrHost().equals(owner.zoneOrHost());
+    return new Standby(names, owner.id(), standby.id(), state, sameZone, behind, missing, trouble);
+  }
+}

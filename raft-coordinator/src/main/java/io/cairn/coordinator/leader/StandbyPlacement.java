@@ -1,0 +1,220 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the standby of each operator chain, for all jobs that want standby copies. A standby is
+ * an agent that keeps a copy of the chain's state and takes the chain over if its owner is lost.
+ * This class has no side effects.
+ *
+ * <p>The choice is not written to the log. An agent that already has a copy is preferred, so a new
+ * leader arrives at the same choice from the heartbeats. In order of importance, a standby should
+ *
+ * <ol>
+ *   <li>be in another zone than the chain's owner,
+ *   <li>have a copy already,
+ *   <li>be the chain's standby already, and
+ *   <li>run and follow few chains.
+ * </ol>
+ *
+ * <p>A standby takes no slot. But an agent follows only as many chains of any one zone as it has
+ * free slots, so that it can take them all over when that zone is lost.
+ */
+final class StandbyPlacement {
+  private final LeaderView view;
+  private final SortedMap<AgentId, Candidate> candidates = new TreeMap<>();
+
+  private static final class Candidate {
+    private final AgentState agent;
+    private final int free;
+
+    /** The number of followed chains, by the zone or the agent whose loss would bring them here. */
+    private final Map<Object, Integer> followed = new HashMap<>();
+
+    private int load;
+
+    private Candidate(AgentState agent, int used) {
+      this.agent = agent;
+      this.free = agent.slots() - used;
+      this.load = used;
+    }
+
+    private boolean isElsewhere(AgentState owner) {
+      return !agent.zoneOrHost().equals(owner.zoneOrHost());
+    }
+
+    /** The loss of its own zone would take this agent too, so there only single agents count. */
+    private Object domainOf(AgentState owner) {
+      return isElsewhere(owner) ? owner.zoneOrHost() : owner.id();
+    }
+
+    private boolean mayFollow(AgentState owner) {
+      return !agent.id().equals(owner.id()) && followed.getOrDefault(domainOf(owner), 0) < free;
+    }
+
+    private AgentId follow(AgentState owner) {
+      followed.merge(domainOf(owner), 1, Integer::sum);
+      load++;
+      return agent.id();
+    }
+  }
+
+  /**
+   * A chain that needs a standby.
+   *
+   * @param known the agents that have a copy or were chosen before, the most deserving first
+   */
+  private record Chain(JobId job, TaskKey head, AgentState owner, List<AgentId> known) {}
+
+  private StandbyPlacement(LeaderView view) {
+    this.view = view;
+    Map<AgentId, Integer> used = Slots.used(view.state());
+    for (AgentState agent : view.state().agents().values()) {
+      if (agent.mayHostMore() && !view.isDiskFull(agent)) {
+        candidates.put(agent.id(), new Candidate(agent, used.getOrDefault(agent.id(), 0)));
+      }
+    }
+  }
+
+  /**
+   * Returns the standbys of each job that wants any, by the first task of each chain. A chain for
+   * which no agent has room is absent. A job that is not running keeps its standbys, because they
+   * are about to be used.
+   *
+   * @param before the result of the previous call
+   */
+  static Map<JobId, Map<TaskKey, AgentId>> choose(
+      LeaderView view, Map<JobId, Map<TaskKey, AgentId>> before) {
+    Map<JobId, Map<TaskKey, AgentId>> chosen = new TreeMap<>();
+    List<Chain> chains = new ArrayList<>();
+    for (JobState job : view.state().jobs().values()) {
+      if (job.policy().hasStandbys() && !job.status().isEnded()) {
+        Map<TaskKey, AgentId> earlier = before.getOrDefault(job.id(), Map.of());
+        boolean runs = job.status() == JobStatus.RUNNING;
+        chosen.put(job.id(), runs ? new HashMap<>() : earlier);
+        if (runs) {
+          addChains(view, job, earlier, chains);
+        }
+      }
+    }
+    if (!chains.isEmpty()) {
+      new StandbyPlacement(view).assign(chains, chosen);
+    }
+    return chosen;
+  }
+
+  private static void addChains(
+      LeaderView view, JobState job, Map<TaskKey, AgentId> earlier, List<Chain> chains) {
+    Map<TaskKey, Set<AgentId>> holders = new HashMap<>();
+    for (AgentState agent : view.state().agents().values()) {
+      for (TaskKey task : view.copies(agent.id(), job.id()).keySet()) {
+        holders.computeIfAbsent(task, absent -> new TreeSet<>()).add(agent.id());
+      }
+    }
+    JobGraph graph = job.spec().graph();
+    List<Placement> running = Slots.of(job);
+    StateLocations.chainsOf(graph, Slots.chains(view.state(), graph))
+        .forEach(
+            (head, tasks) -> {
+              AgentId last = earlier.get(tasks.get(0));
+              Set<AgentId> known = new LinkedHashSet<>();
+              if (last != null) {
+                known.add(last);
+              }
+              tasks.forEach(task -> known.addAll(holders.getOrDefault(task, Set.of())));
+              List<AgentId> ranked = new ArrayList<>(known);
+              ranked.sort(Comparator.comparing(agent -> !hasCopy(view, job.id(), agent, tasks)));
+              AgentState owner = view.state().agent(running.get(head).agent());
+              if (owner != null) {
+                chains.add(new Chain(job.id(), tasks.get(0), owner, ranked));
+              }
+            });
+  }
+
+  /**
+   * Returns whether the agent has a copy of the chain that was complete once. That includes a copy
+   * that a restarted agent has found on its disk, and has not compared with a checkpoint yet.
+   */
+  private static boolean hasCopy(LeaderView view, JobId job, AgentId agent, List<TaskKey> tasks) {
+    Map<TaskKey, TaskCopy> copies = view.copies(agent, job);
+    return tasks.stream()
+        .map(copies::get)
+        .anyMatch(
+            copy -> copy != null && (!copy.checkpoint().isNone() || copy.missingBytes() == 0));
+  }
+
+  /** Serves the chains whose standby is settled first, so that no other chain takes its room. */
+  private void assign(List<Chain> chains, Map<JobId, Map<TaskKey, AgentId>> chosen) {
+    Set<String> zones = new HashSet<>();
+    candidates.values().forEach(candidate -> zones.add(candidate.agent.zoneOrHost()));
+    List<Chain> open = new ArrayList<>();
+    for (Chain chain : chains) {
+      Candidate standby = known(chain, !zones.equals(Set.of(chain.owner().zoneOrHost())));
+      if (standby == null) {
+        open.add(chain);
+      } else {
+        note(chosen, chain, standby);
+      }
+    }
+    for (Chain chain : open) {
+      Candidate standby = leastLoaded(chain.owner(), true);
+      standby = standby != null ? standby : known(chain, false);
+      standby = standby != null ? standby : leastLoaded(chain.owner(), false);
+      if (standby != null) {
+        note(chosen, chain, standby);
+      }
+    }
+  }
+
+  private static void note(
+      Map<JobId, Map<TaskKey, AgentId>> chosen, Chain chain, Candidate standby) {
+    chosen
+        .computeIfAbsent(chain.job(), job -> new HashMap<>())
+        .put(chain.head(), standby.follow(chain.owner()));
+  }
+
+  private @Nullable Candidate known(Chain chain, boolean elsewhere) {
+    for (AgentId agent : chain.known()) {
+      Candidate candidate = candidates.get(agent);
+      if (candidate != null && fits(candidate, chain.owner(), elsewhere)) {
+        return candidate;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Candidate leastLoaded(AgentState owner, boolean elsewhere) {
+    Candidate best = null;
+    for (Candidate candidate : candidates.values()) {
+      if ((best == null || candidate.load < best.load)
+          && fits(candidate, owner, elsewhere)
+          && view.isPresent(candidate.agent)) {
+        best = candidate;
+      }
+    }
+    return best;
+  }
+
+  private static boolean fits(Candidate candidate, AgentState owner, boolean elsewhere) {
+    return (!elsewhere || candidate.isElsewhere(owner)) && candidate.mayFollow(owner);
+  }
+}

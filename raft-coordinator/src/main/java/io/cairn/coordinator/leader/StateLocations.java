@@ -1,0 +1,136 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Incarnation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the agent whose disk has most of the state that an operator chain needs. This class has no
+ * side effects.
+ *
+ * <p>The answer only saves downloads. It rests on heartbeats and on the last placement, and may be
+ * wrong without harm, because an agent downloads whatever it turns out to lack.
+ */
+final class StateLocations {
+  /** The sources of a task's state, each with the weight of one of its bytes. */
+  private enum Source {
+    /** The agent has reported the very snapshot that will be restored. */
+    REPORTED(1.0),
+    /** The agent's process has run the task. */
+    OWNER(0.9),
+    /** The agent keeps a copy. */
+    COPY(0.8),
+    /** The agent has run the task before it was restarted. It may have lost its disk. */
+    FORMER_OWNER(0.4);
+
+    private final double weight;
+
+    Source(double weight) {
+      this.weight = weight;
+    }
+  }
+
+  /**
+   * The best agent for a chain.
+   *
+   * @param bytes the size of all state that the chain needs
+   * @param reported whether the agent has reported a snapshot that the chain needs
+   * @param stays whether the agent has run a task from which the chain takes its state
+   */
+  record Location(AgentId agent, long bytes, boolean reported, boolean stays) {}
+
+  private record Holding(Source source, double bytes) {}
+
+  private final NewestSnapshots snapshots;
+  private final Map<TaskKey, Map<AgentId, Holding>> holdings = new HashMap<>();
+
+  /** Collects what the given agents have of the job's newest completed checkpoint. */
+  StateLocations(LeaderView view, JobState job, List<AgentState> agents) {
+    this.snapshots = new NewestSnapshots(job);
+    List<TaskKey> tasks = TaskKey.allOf(snapshots.graph());
+    Map<AgentId, Incarnation> incarnations = new HashMap<>();
+    for (AgentState agent : agents) {
+      incarnations.put(agent.id(), agent.incarnation());
+      AgentLiveness.Reported reported = view.seen(agent).reported();
+      for (int task : reported.kept().tasks(job.id(), job.newestCompleted())) {
+        if (task >= 0 && task < tasks.size()) {
+          add(tasks.get(task), agent.id(), Source.REPORTED, 0);
+        }
+      }
+      reported
+          .copiesOf(job.id())
+          .forEach((task, copy) -> add(task, agent.id(), Source.COPY, copy.missingBytes()));
+    }
+    AttemptState attempt = job.attempt();
+    if (attempt != null) {
+      List<TaskKey> ran = TaskKey.allOf(job.scale().graphOf(attempt.number(), job.spec().graph()));
+      for (int task = 0; task < Math.min(ran.size(), attempt.placement().size()); task++) {
+        Placement place = attempt.placement().get(task);
+        Incarnation now = incarnations.get(place.agent());
+        if (now != null) {
+          boolean same = now.equals(place.incarnation());
+          add(ran.get(task), place.agent(), same ? Source.OWNER : Source.FORMER_OWNER, 0);
+        }
+      }
+    }
+  }
+
+  private void add(TaskKey task, AgentId agent, Source source, long missingBytes) {
+    // One byte is added so that an agent with an empty state still beats an agent with nothing.
+    double bytes = source.weight * (Math.max(0, snapshots.bytes(task) - missingBytes) + 1);
+    holdings
+        .computeIfAbsent(task, absent -> new TreeMap<>())
+        .merge(agent, new Holding(source, bytes), (a, b) -> a.bytes() >= b.bytes() ? a : b);
+  }
+
+  /** Returns the best agent for a chain of these tasks, or null if no agent has anything. */
+  @Nullable Location of(List<TaskKey> chain) {
+    long needed = 0;
+    Map<AgentId, Double> had = new TreeMap<>();
+    Map<AgentId, Set<Source>> sources = new HashMap<>();
+    for (TaskKey task : chain) {
+      for (TaskKey old : task.builtFrom(snapshots.graph())) {
+        needed += snapshots.bytes(old);
+        holdings
+            .getOrDefault(old, Map.of())
+            .forEach(
+                (agent, holding) -> {
+                  had.merge(agent, holding.bytes(), Double::sum);
+                  sources.computeIfAbsent(agent, absent -> new HashSet<>()).add(holding.source());
+                });
+      }
+    }
+    if (had.isEmpty()) {
+      return null;
+    }
+    AgentId best = Collections.max(had.entrySet(), Map.Entry.comparingByValue()).getKey();
+    Set<Source> from = sources.getOrDefault(best, Set.of());
+    return new Location(
+        best, needed, from.contains(Source.REPORTED), !from.equals(Set.of(Source.COPY)));
+  }
+
+  /** Returns the tasks of each chain of a graph, by the number of the chain's first task. */
+  static SortedMap<Integer, List<TaskKey>> chainsOf(JobGraph graph, OperatorChains chains) {
+    SortedMap<Integer, List<TaskKey>> all = new TreeMap<>();
+    List<TaskKey> tasks = TaskKey.allOf(graph);
+    for (int task = 0; task < tasks.size(); task++) {
+      all.computeIfAbsent(chains.headOf(task), head -> new ArrayList<>()).add(tasks.get(task));
+    }
+    return all;
+  }
+}

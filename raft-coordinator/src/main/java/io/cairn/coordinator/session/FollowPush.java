@@ -1,0 +1,142 @@
+package io.cairn.coordinator.session;
+
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.leader.CopyBoard;
+import io.cairn.coordinator.leader.JobCopies;
+import io.cairn.coordinator.leader.NewestSnapshots;
+import io.cairn.coordinator.leader.StorePaths;
+import io.cairn.coordinator.leader.TaskKey;
+import io.cairn.coordinator.replication.Term;
+import io.cairn.protocol.FormatLevel;
+import io.cairn.protocol.channel.FramedConnection;
+import io.cairn.protocol.v1.CoordinatorMessage;
+import io.cairn.protocol.v1.Follow;
+import io.cairn.protocol.v1.FollowedSnapshot;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Tells one agent which snapshots it is to copy, as the {@link CopyBoard} says. There is one
+ * message for each job, which is sent again whenever a checkpoint completes or the agent's share
+ * changes.
+ *
+ * <p>Nothing is sent while the connection is not writable. When it becomes writable again, only the
+ * newest message is sent. Only the single thread that runs all sessions may use this class.
+ */
+final class FollowPush {
+  private final FramedConnection<CoordinatorMessage> connection;
+  private final Term term;
+  private final AgentId agent;
+  private final CopyBoard board;
+  private final Map<JobId, Sent> sent = new HashMap<>();
+  private final Set<JobId> postponed = new HashSet<>();
+
+  /** The jobs of which the agent has copies, according to its last heartbeat. */
+  private Set<JobId> reported = Set.of();
+
+  /** Everything that a message depends on. The set is empty if the agent is not to follow. */
+  private record Sent(boolean ended, CheckpointId checkpoint, Set<TaskKey> tasks) {}
+
+  FollowPush(
+      FramedConnection<CoordinatorMessage> connection, Term term, AgentId agent, CopyBoard board) {
+    this.connection = connection;
+    this.term = term;
+    this.agent = agent;
+    this.board = board;
+  }
+
+  /**
+   * Records the jobs of which the agent has copies. The agent gets a message about each of them,
+   * even if it is only to learn that it may delete the copies.
+   */
+  void has(Set<JobId> jobs, ClusterState state) {
+    reported = jobs;
+    sent.entrySet()
+        .removeIf(job -> job.getValue().tasks().isEmpty() && !jobs.contains(job.getKey()));
+    for (JobId job : jobs) {
+      if (!sent.containsKey(job)) {
+        sync(job, state);
+      }
+    }
+  }
+
+  /** Sends the messages of all jobs that have changed. */
+  void syncAll(ClusterState state) {
+    Set<JobId> jobs = new TreeSet<>(board.jobs());
+    jobs.addAll(sent.keySet());
+    jobs.addAll(reported);
+    jobs.forEach(job -> sync(job, state));
+  }
+
+  /** Sends the message of a job, if it has changed. */
+  void sync(JobId id, ClusterState state) {
+    JobCopies copies = board.of(id).orElse(null);
+    if (copies == null || state.members().format() < FormatLevel.STANDBY_COPIES) {
+      return;
+    }
+    JobState job = state.job(id);
+    boolean ended = job == null || job.status().isEnded();
+    Set<TaskKey> tasks = ended ? Set.of() : copies.followers().getOrDefault(agent, Set.of());
+    if (tasks.isEmpty() && !sent.containsKey(id) && !reported.contains(id)) {
+      return;
+    }
+    if (!connection.isWritable()) {
+      postponed.add(id);
+      return;
+    }
+    CheckpointId newest =
+        job == null || tasks.isEmpty() ? CheckpointId.NONE : job.newestCompleted();
+    Sent now = new Sent(ended, newest, tasks);
+    if (!now.equals(sent.put(id, now))) {
+      Follow.Builder follow =
+          Follow.newBuilder().setTerm(term.value()).setJobId(id.value()).setEnded(ended);
+      if (job != null && !tasks.isEmpty()) {
+        addSnapshots(follow, job, tasks);
+      }
+      connection.send(CoordinatorMessage.newBuilder().setFollow(follow).build());
+    }
+  }
+
+  /** Sends the postponed messages, because the connection is writable again. */
+  void resume(ClusterState state) {
+    for (JobId job : new TreeSet<>(postponed)) {
+      postponed.remove(job);
+      sync(job, state);
+    }
+  }
+
+  private static void addSnapshots(Follow.Builder follow, JobState job, Set<TaskKey> tasks) {
+    follow.setJarSha256(job.spec().jarSha256());
+    NewestSnapshots snapshots = new NewestSnapshots(job);
+    CheckpointState checkpoint = snapshots.checkpoint();
+    if (checkpoint == null) {
+      return;
+    }
+    follow
+        .setCheckpointId(checkpoint.id().value())
+        .setRoot(
+            checkpoint.savepoint() == null
+                ? StorePaths.job(job.id())
+                : StorePaths.checkpoint(job.id(), checkpoint));
+    for (TaskKey task : tasks) {
+      SnapshotHandle handle = snapshots.toCopy(task);
+      if (handle != null) {
+        var whole = RecordCodec.encode(handle, io.cairn.protocol.v1.SnapshotHandle.parser());
+        follow.addSnapshots(
+            FollowedSnapshot.newBuilder()
+                .setTask(RecordCodec.encode(task, io.cairn.protocol.v1.TaskKey.parser()))
+                .setHandle(whole.toBuilder().clearSegments().addSegments(whole.getSegment())));
+      }
+    }
+  }
+}
