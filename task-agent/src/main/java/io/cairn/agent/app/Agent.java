@@ -7,6 +7,8 @@ import io.cairn.agent.session.Dialer;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.session.SessionClient;
 import io.cairn.agent.session.SessionClientSettings;
+import io.cairn.agent.snapshot.Follower;
+import io.cairn.agent.snapshot.LocalMirrors;
 import io.cairn.agent.snapshot.LocalSnapshots;
 import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.snapshot.TaskRestorer;
@@ -259,12 +261,9 @@ public final class Agent implements AutoCloseable {
       AgentMeters meters,
       FaultHandler faults)
       throws IOException {
-    WorkerPool workers = new WorkerPool("worker", WORKERS, faults);
-    resources.own(workers, workers::shutdownNow);
-    WorkerPool restorers = new WorkerPool("restore", RESTORERS, faults);
-    resources.own(restorers, restorers::shutdownNow);
-    WorkerPool localStages = new WorkerPool("local-stage", LOCAL_STAGES, faults);
-    resources.own(localStages, localStages::shutdownNow);
+    WorkerPool workers = pool("worker", WORKERS, faults);
+    WorkerPool restorers = pool("restore", RESTORERS, faults);
+    WorkerPool localStages = pool("local-stage", LOCAL_STAGES, faults);
     DiskSpace room = DiskSpace.of(config.dataDir());
     var unused =
         thread.scheduleWithFixedDelay(
@@ -275,6 +274,9 @@ public final class Agent implements AutoCloseable {
                 store, UploadSettings.ofBytesPerSecond(config.uploadBytesPerSecond())));
     uploader.start();
     LocalSnapshots local = LocalSnapshots.open(directory.snapshots());
+    LocalMirrors mirrors =
+        LocalMirrors.open(directory.copies(), store, local, room::hasRoomForCopies);
+    WorkerPool copiers = pool("copy", Follower.PARALLEL_STEPS, faults);
     StateResources memory = resources.own(new StateResources(config.stateMemory()));
     meters.watch(memory, uploader, config.slots());
     RuntimeServices runtime =
@@ -293,7 +295,8 @@ public final class Agent implements AutoCloseable {
         restorers,
         runtime,
         new JobJars(store, directory.jars()),
-        new TaskRestorer(local, store),
+        new TaskRestorer(local, mirrors, store),
+        new Follower(mirrors, thread, copiers, System::nanoTime, config.copyBytesPerSecond()),
         new SnapshotPipeline(config.id(), local, uploader, reporter, thread, workers),
         local,
         reporter,
@@ -306,6 +309,12 @@ public final class Agent implements AutoCloseable {
         directory.work());
   }
 
+  private WorkerPool pool(String name, int threads, FaultHandler faults) {
+    WorkerPool pool = new WorkerPool(name, threads, faults);
+    resources.own(pool, pool::shutdownNow);
+    return pool;
+  }
+
   private AgentHello hello() {
     return AgentHello.newBuilder()
         .setFormatLevel(FormatLevel.NEWEST)
@@ -315,6 +324,7 @@ public final class Agent implements AutoCloseable {
         .setDataHost(config.advertisedHost())
         .setDataPort(dataPlane.port())
         .setSlots(config.slots())
+        .setZone(config.zone())
         .build();
   }
 

@@ -27,7 +27,9 @@ import java.util.regex.Pattern;
  * @param coordinators the addresses at which the coordinators accept sessions from agents, as
  *     {@code host:port}
  * @param slots how many operator chains may run on this agent
+ * @param zone the name of the agent's failure domain, or empty if that is its host
  * @param uploadBytesPerSecond the limit for all uploads together, or 0 for no limit
+ * @param copyBytesPerSecond the limit for copying other agents' snapshots, or 0 for no limit
  * @param stateMemory the memory for the keyed state of all tasks together
  * @param metrics where the metrics are served
  * @param security the settings for authentication and authorization
@@ -43,8 +45,10 @@ public record AgentConfig(
     String advertisedHost,
     List<String> coordinators,
     int slots,
+    String zone,
     URI blobStore,
     long uploadBytesPerSecond,
+    long copyBytesPerSecond,
     StateMemory stateMemory,
     Map<String, String> hadoop,
     MetricsBind metrics,
@@ -54,6 +58,10 @@ public record AgentConfig(
     Faults faults) {
 
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
+
+  /** The names of zones are those that Kubernetes allows as the value of a label. */
+  private static final Pattern ZONE = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,62})?");
+
   private static final int DEFAULT_SLOTS = 8;
   private static final int MAX_SLOTS = 1_024;
 
@@ -106,8 +114,10 @@ public record AgentConfig(
             host,
             coordinators,
             top.integer("slots", 1, MAX_SLOTS, DEFAULT_SLOTS),
+            zone(top),
             blobStore(top),
             top.number("uploadBytesPerSecond", 0, Long.MAX_VALUE, 0),
+            top.number("copyBytesPerSecond", 0, Long.MAX_VALUE, 0),
             stateMemory(top),
             hadoop(top, dataDir(top)),
             metrics(top),
@@ -178,6 +188,16 @@ public record AgentConfig(
           "'" + id + "' should be 1 to 32 characters from a-z 0-9 -," + " not beginning with -");
     }
     return id;
+  }
+
+  private static String zone(ConfigSection top) {
+    String zone = top.text("zone", "");
+    if (!ZONE.matcher(zone).matches()) {
+      throw top.invalid(
+          "zone",
+          "'" + zone + "' should be up to 63 letters, digits and . _ -, such as eu-west-1a");
+    }
+    return zone;
   }
 
   private static Path dataDir(ConfigSection top) {

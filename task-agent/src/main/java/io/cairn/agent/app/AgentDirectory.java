@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
  * <pre>
  * lock            locked while a process uses the directory
  * identity        the cluster's id and the coordinators' addresses
+ * copies/         copies of snapshots whose tasks run on other agents
  * history.jsonl   the event history
  * jars/           the jars of jobs, by SHA-256
  * snapshots/      local snapshots and their journal
@@ -80,6 +81,10 @@ final class AgentDirectory implements AutoCloseable {
 
   Path snapshots() {
     return root.resolve("snapshots");
+  }
+
+  Path copies() {
+    return root.resolve("copies");
   }
 
   Path work() {

@@ -2,6 +2,7 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.channel.FailedLinks;
 import io.cairn.agent.session.SessionListener;
+import io.cairn.agent.snapshot.Follower;
 import io.cairn.agent.snapshot.SnapshotId;
 import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.process.ExitCode;
@@ -11,7 +12,9 @@ import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.FailedLink;
+import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HostedAttempt;
+import io.cairn.protocol.v1.JobCopies;
 import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.KeptSnapshots;
@@ -63,6 +66,8 @@ final class AgentSessionListener implements SessionListener {
   private final Consumer<AgentEnd> end;
   private final ProgressToReport activity;
   private final JobQuestions questions;
+  private final Follower follower;
+  private final JarPrefetch prefetch;
 
   /**
    * Why the process must exit.
@@ -97,6 +102,8 @@ final class AgentSessionListener implements SessionListener {
     this.end = end;
     this.activity = new ProgressToReport(System::nanoTime, jobs::activity);
     this.questions = new JobQuestions(services.jars());
+    this.follower = services.follower();
+    this.prefetch = new JarPrefetch(services.jars(), services.workers());
   }
 
   @Override
@@ -150,6 +157,17 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public void view(JobView view) {
     jobs.view(view);
+  }
+
+  @Override
+  public void follow(Follow follow) {
+    prefetch.follow(follow);
+    follower.follow(follow);
+  }
+
+  @Override
+  public List<JobCopies> copies() {
+    return follower.report();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.cairn.agent.Thrown;
 import io.cairn.agent.runtime.AttemptRuntime;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.snapshot.AttemptDirectories;
+import io.cairn.agent.snapshot.CopyId;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AligningTask;
 import io.cairn.process.logging.LogFields;
@@ -336,11 +337,24 @@ final class AttemptHost implements HostedJobs.Host {
                   services.grace().millis(),
                   TimeUnit.MILLISECONDS);
     } else {
+      distrustLocalFiles();
       services
           .reporter()
           .reportFailed(blamed, failure.reason(), damagedCheckpoint, failure.incurable());
     }
     clear();
+  }
+
+  private void distrustLocalFiles() {
+    for (OperatorNode operator : deploy.getSpec().getGraph().getOperatorsList()) {
+      for (HostedTask task : tasks.values()) {
+        if (task.operator().equals(operator.getId())) {
+          CopyId named =
+              new CopyId(jobId(), task.operator(), task.instance(), operator.getParallelism());
+          services.restorer().distrust(task.task(), named);
+        }
+      }
+    }
   }
 
   private void reportIfStillFailed(HostedTask blamed, String reason) {

@@ -95,6 +95,18 @@ final class DiskSpace {
     }
   }
 
+  /**
+   * Returns whether the disk has at least twice the space below which it counts as full. Copies of
+   * other agents' snapshots stop growing there, so that they never fill the disk.
+   */
+  boolean hasRoomForCopies() {
+    try {
+      return disk.free() >= 2 * Math.min(LEAST_BYTES, disk.total() / LEAST_FRACTION);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /** Returns whether the disk is full or was full recently. It never blocks. */
   boolean isFull() {
     return known && nanoClock.getAsLong() - fullNanos < REMEMBERED_NANOS;

@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.runtime.RuntimeServices;
+import io.cairn.agent.snapshot.Follower;
 import io.cairn.agent.snapshot.LocalSnapshots;
 import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.snapshot.TaskRestorer;
@@ -26,6 +27,7 @@ record HostServices(
     RuntimeServices runtime,
     JobJars jars,
     TaskRestorer restorer,
+    Follower follower,
     SnapshotPipeline pipeline,
     LocalSnapshots local,
     AgentReporter reporter,

@@ -17,6 +17,7 @@ final class CoordinatorMessages {
     return switch (message.getMessageCase()) {
       case DEPLOY -> message.getDeploy().getTerm();
       case VIEW -> message.getView().getTerm();
+      case FOLLOW -> message.getFollow().getTerm();
       case CONFIRMED -> message.getConfirmed().getTerm();
       case HEARTBEAT_REPLY -> message.getHeartbeatReply().getTerm();
       default -> 0;

@@ -253,6 +253,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     silence.received(now());
     switch (message.getMessageCase()) {
       case DEPLOY -> listener.deploy(message.getDeploy());
+      case FOLLOW -> listener.follow(message.getFollow());
       case VIEW -> {
         outbox.drop(message.getView());
         listener.view(message.getView());
@@ -388,6 +389,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
             .addAllProgress(listener.progress())
             .addAllAligning(listener.aligning())
             .addAllKept(listener.kept())
+            .addAllCopies(listener.copies())
             .addAllActivity(listener.activity())
             .addAllLines(listener.lines(welcome.getTerm()))
             .setStuckTasks(listener.stuckTasks())

@@ -4,7 +4,9 @@ import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.FailedLink;
+import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HostedAttempt;
+import io.cairn.protocol.v1.JobCopies;
 import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.KeptSnapshots;
@@ -51,6 +53,17 @@ public interface SessionListener {
    * The leader repeats the view in each new session.
    */
   void view(JobView view);
+
+  /**
+   * Called with the snapshots of a job that this agent is to keep copies of. Each message replaces
+   * the earlier ones about that job.
+   */
+  default void follow(Follow follow) {}
+
+  /** Returns the copies that this agent has of snapshots whose tasks run elsewhere. */
+  default List<JobCopies> copies() {
+    return List.of();
+  }
 
   /** Called each time a checkpoint ack is sent, including when it is sent again. */
   void ackSent(CheckpointComplete ack, long term);

@@ -3,6 +3,7 @@ package io.cairn.agent.snapshot;
 import io.cairn.agent.OneLine;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.snapshot.DurableFiles;
+import io.cairn.storage.snapshot.LocalFiles;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,9 @@ public final class LocalSnapshots {
 
   private final Path root;
   private final ConcurrentMap<SnapshotId, JournalEntry> entries = new ConcurrentHashMap<>();
+
+  /** The files of the snapshots that have a directory. */
+  private final ConcurrentMap<SnapshotId, LocalFiles> files = new ConcurrentHashMap<>();
 
   private final SmallSnapshots small;
 
@@ -85,6 +89,7 @@ public final class LocalSnapshots {
       JournalEntry entry = JournalEntry.read(journal, directory);
       if (Files.isDirectory(directory) && directory.equals(directoryOf(entry.id()))) {
         entries.put(entry.id(), entry);
+        files.put(entry.id(), LocalFiles.ofSnapshot(directory, false));
         return;
       }
       log.warn(
@@ -132,6 +137,7 @@ public final class LocalSnapshots {
   void record(SnapshotId id) throws IOException {
     JournalEntry entry = new JournalEntry(id, directoryOf(id), Optional.empty());
     DurableFiles.write(journalOf(entry.directory()), entry.seal());
+    files.put(id, LocalFiles.ofSnapshot(entry.directory(), true));
     entries.put(id, entry);
   }
 
@@ -164,6 +170,35 @@ public final class LocalSnapshots {
         .findFirst();
   }
 
+  /**
+   * Returns the files of one snapshot. A small snapshot has none, and needs none: it is either
+   * contained in the checkpoint's metadata, or quick to download.
+   */
+  LocalFiles filesOf(SnapshotId id) {
+    return files.getOrDefault(id, LocalFiles.NONE);
+  }
+
+  /** Returns the immutable files of all snapshots of a job, whichever task has taken them. */
+  LocalFiles filesOfJob(long jobId) {
+    List<LocalFiles> found = new ArrayList<>();
+    files.forEach(
+        (id, ofSnapshot) -> {
+          if (id.jobId() == jobId) {
+            found.add(ofSnapshot);
+          }
+        });
+    return LocalFiles.firstOf(found).immutableOnly();
+  }
+
+  /** Has the files of a task's present snapshots checked again whenever they are used. */
+  void distrust(long jobId, int task) {
+    files.replaceAll(
+        (id, ofSnapshot) ->
+            id.jobId() == jobId && id.task() == task
+                ? LocalFiles.ofSnapshot(directoryOf(id), false)
+                : ofSnapshot);
+  }
+
   /** Returns the journal's entry for a snapshot, if it is on this disk. */
   Optional<JournalEntry> entry(SnapshotId id) {
     return Optional.ofNullable(entries.get(id));
@@ -187,6 +222,7 @@ public final class LocalSnapshots {
    */
   public void delete(SnapshotId id) {
     JournalEntry entry = entries.remove(id);
+    files.remove(id);
     if (entry != null && entry.small() != null) {
       forget(entry);
       return;

@@ -2,7 +2,7 @@ package io.cairn.agent.snapshot;
 
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
-import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.snapshot.LocalFiles;
 import io.cairn.storage.snapshot.OperatorStateRestore;
 import io.cairn.storage.snapshot.RestoreRequest;
 import io.cairn.storage.snapshot.RestoreResult;
@@ -17,31 +17,40 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restores the state of a task. If this agent has a local copy of the snapshot, the restorer reuses
- * those parts of it whose checksums match. It downloads the rest from the blob store. If the blob
- * store has lost the snapshot, the state is restored from the local copy alone. This class is
- * thread-safe, and its methods block.
+ * Restores the state of a task. It links every file that is on this agent's disk already, and
+ * downloads the rest from the blob store. The files may come from the task's own local snapshot,
+ * from a copy that this agent has kept for the task, or from any other snapshot of the job. If the
+ * blob store has lost the snapshot, the state is restored from the task's local snapshot alone.
+ * This class is thread-safe, and its methods block.
  */
 public final class TaskRestorer {
 
   private static final Logger log = LoggerFactory.getLogger(TaskRestorer.class);
 
   private final LocalSnapshots local;
+  private final @Nullable LocalMirrors mirrors;
   private final SnapshotRestore restore;
   private final OperatorStateRestore operatorStates;
 
   /**
-   * Creates a restorer.
+   * Creates a restorer that uses no copies of other agents' snapshots.
    *
    * @param local the snapshots on this machine
    * @param store the blob store with the uploaded snapshots
    */
   public TaskRestorer(LocalSnapshots local, BlobStore store) {
+    this(local, null, store);
+  }
+
+  /** Creates a restorer that also uses this agent's copies of other agents' snapshots. */
+  public TaskRestorer(LocalSnapshots local, @Nullable LocalMirrors mirrors, BlobStore store) {
     this.local = local;
+    this.mirrors = mirrors;
     this.restore = new SnapshotRestore(store);
     this.operatorStates = new OperatorStateRestore(store);
   }
@@ -133,9 +142,13 @@ public final class TaskRestorer {
 
   private RestoreResult fetch(Cut cut, int task, String taskName, StoredSnapshot from, Path target)
       throws IOException {
-    Path copy = localCopy(cut, task).orElse(null);
+    if (mirrors != null) {
+      mirrors.restoreBegins(cut.jobId());
+    }
     try {
-      return restore.restore(new RestoreRequest(cut.root(), taskName, from, target, copy));
+      return restore.restore(
+          new RestoreRequest(cut.root(), taskName, from, target, null),
+          localFiles(cut, task, taskName));
     } catch (CorruptSnapshotException e) {
       RestoreResult whole = wholeCopy(cut, task, target).orElseThrow(() -> e);
       log.warn(
@@ -144,6 +157,10 @@ public final class TaskRestorer {
           cut.jobId(),
           e.getMessage());
       return whole;
+    } finally {
+      if (mirrors != null) {
+        mirrors.restoreEnds(cut.jobId());
+      }
     }
   }
 
@@ -166,26 +183,33 @@ public final class TaskRestorer {
     }
   }
 
-  private Optional<Path> localCopy(Cut cut, int task) {
-    return cut.ofOtherJob()
-        ? Optional.empty()
-        : local.find(cut.jobId(), cut.checkpointId(), task).flatMap(TaskRestorer::usable);
+  private LocalFiles localFiles(Cut cut, int task, String taskName) {
+    if (cut.ofOtherJob()) {
+      return LocalFiles.NONE;
+    }
+    List<LocalFiles> sources = new ArrayList<>();
+    local
+        .find(cut.jobId(), cut.checkpointId(), task)
+        .ifPresent(own -> sources.add(local.filesOf(own.id())));
+    if (mirrors != null) {
+      sources.add(mirrors.filesOf(cut.jobId(), taskName.split("/", 2)[0]));
+    }
+    sources.add(local.filesOfJob(cut.jobId()));
+    return LocalFiles.firstOf(sources);
   }
 
   /**
-   * Returns the directory of a local copy. A small snapshot has none, and needs none: it is either
-   * contained in the checkpoint's metadata, or quick to download.
+   * Stops trusting the local files that a task has used, because the task has failed and a damaged
+   * file may be the cause. The next restore checks them, and downloads those that are damaged. This
+   * method does not block.
+   *
+   * @param task the task's number
+   * @param named the same task, by its operator and instance
    */
-  private static Optional<Path> usable(JournalEntry entry) {
-    if (entry.small() != null) {
-      return Optional.empty();
-    }
-    try {
-      LocalSnapshot snapshot = entry.snapshot();
-      return Optional.of(snapshot.directory());
-    } catch (IOException e) {
-      log.warn("the local copy is not used: {}", e.getMessage());
-      return Optional.empty();
+  public void distrust(int task, CopyId named) {
+    local.distrust(named.jobId(), task);
+    if (mirrors != null) {
+      mirrors.distrust(named);
     }
   }
 }
