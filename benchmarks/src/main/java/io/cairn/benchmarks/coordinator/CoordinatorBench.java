@@ -48,7 +48,8 @@ public final class CoordinatorBench implements Callable<Integer> {
     GONE(0),
     ELECTIONS(0),
     PRESSURE(0),
-    HEAP(5);
+    HEAP(5),
+    AGENTS(5);
 
     private final int warmupSeconds;
 
@@ -81,6 +82,19 @@ public final class CoordinatorBench implements Callable<Integer> {
 
   @Option(names = "--failovers", defaultValue = "15", description = "How often to kill the leader.")
   private int failovers;
+
+  @Option(
+      names = "--agents",
+      split = ",",
+      defaultValue = "100,300,1000",
+      description = "The numbers of agents that AGENTS measures (${DEFAULT-VALUE}).")
+  private List<Integer> agents = List.of();
+
+  @Option(
+      names = "--agent-rounds",
+      defaultValue = "3",
+      description = "How often AGENTS kills the leader, and how often it loses a zone (3).")
+  private int agentRounds;
 
   @Option(
       names = "--election-seconds",
@@ -131,7 +145,7 @@ public final class CoordinatorBench implements Callable<Integer> {
         Duration.ofSeconds(electionSeconds));
   }
 
-  private static void measure(Benchmark benchmark, BenchPlan plan, BenchReport report)
+  private void measure(Benchmark benchmark, BenchPlan plan, BenchReport report)
       throws IOException, InterruptedException, TimeoutException {
     switch (benchmark) {
       case LIMITS -> MachineLimits.measure(plan, report);
@@ -145,6 +159,7 @@ public final class CoordinatorBench implements Callable<Integer> {
       case PRESSURE -> OverloadBenchmark.measure(plan, report);
       case ELECTIONS -> ElectionBenchmark.measure(plan, report);
       case HEAP -> HeapBenchmark.measure(plan, report);
+      case AGENTS -> ManyAgentsBenchmark.measure(plan, agents, agentRounds, report);
     }
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.agent.session.Dialer;
 import io.cairn.cli.admin.AdminClient;
+import io.cairn.process.HostPort;
 import io.cairn.protocol.channel.FramedClient;
 import io.cairn.protocol.channel.FramedPreamble;
 import java.util.ArrayList;
@@ -29,23 +30,29 @@ final class Fleet implements AutoCloseable {
    */
   static final int SLOTS = 10_000;
 
+  /** The data address of the agents, on which nothing listens. */
+  private static final HostPort NO_PORT = new HostPort("127.0.0.1", 1);
+
   private static final long BOUND_MILLIS = 60_000;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final AdminClient admin;
   private final LoadWatch watch = new LoadWatch();
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            Thread made = new Thread(work, "load");
-            made.setDaemon(true);
-            return made;
-          });
+      Executors.newSingleThreadScheduledExecutor(Fleet::daemon);
   private final FramedClient frames = new FramedClient(FramedPreamble.SESSION);
   private final List<LoadAgent> agents = new ArrayList<>();
 
-  private Fleet(AdminClient admin) {
+  /** Creates a fleet without agents of its own. A {@link Zone} can supply them. */
+  Fleet(AdminClient admin) {
     this.admin = admin;
+  }
+
+  /** Creates a thread for simulated agents. */
+  static Thread daemon(Runnable work) {
+    Thread made = new Thread(work, "load");
+    made.setDaemon(true);
+    return made;
   }
 
   /** Connects the agents, and waits until each has a session. */
@@ -54,7 +61,12 @@ final class Fleet implements AutoCloseable {
     Dialer dialer = Dialer.of(fleet.frames);
     for (int i = 1; i <= AGENTS; i++) {
       LoadAgent agent =
-          new LoadAgent("a" + i, SLOTS, coordinators.sessions(), dialer, fleet.thread, fleet.watch);
+          new LoadAgent(
+              LoadAgent.hello("a" + i, NO_PORT, SLOTS),
+              coordinators.sessions(),
+              dialer,
+              fleet.thread,
+              fleet.watch);
       fleet.agents.add(agent);
       agent.start();
     }

@@ -5,6 +5,7 @@ import io.cairn.agent.session.Report;
 import io.cairn.agent.session.SessionClient;
 import io.cairn.agent.session.SessionClientSettings;
 import io.cairn.agent.session.SessionListener;
+import io.cairn.process.HostPort;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.CheckpointComplete;
@@ -44,26 +45,32 @@ final class LoadAgent implements SessionListener, AutoCloseable {
    *     connection
    */
   LoadAgent(
-      String id,
-      int slots,
+      AgentHello hello,
       List<String> coordinators,
       Dialer dialer,
       ScheduledExecutorService thread,
       LoadWatch watch) {
-    this.id = id;
+    this.id = hello.getAgentId();
     this.watch = watch;
-    AgentHello hello =
-        AgentHello.newBuilder()
-            .setProtocolVersion(SessionClientSettings.PROTOCOL_VERSION)
-            .setFormatLevel(FormatLevel.NEWEST)
-            .setAgentId(id)
-            .setNonce(UUID.randomUUID().toString())
-            .setDataHost("127.0.0.1")
-            .setDataPort(1)
-            .setSlots(slots)
-            .build();
     SessionClientSettings settings = new SessionClientSettings(hello, coordinators, List.of());
     this.session = new SessionClient(settings, dialer, thread, System::nanoTime, this);
+  }
+
+  /** Returns the message with which a new agent introduces itself. */
+  static AgentHello hello(String id, HostPort data, int slots) {
+    return AgentHello.newBuilder()
+        .setProtocolVersion(SessionClientSettings.PROTOCOL_VERSION)
+        .setFormatLevel(FormatLevel.NEWEST)
+        .setAgentId(id)
+        .setNonce(UUID.randomUUID().toString())
+        .setDataHost(data.host())
+        .setDataPort(data.port())
+        .setSlots(slots)
+        .build();
+  }
+
+  String id() {
+    return id;
   }
 
   void start() {
@@ -115,7 +122,7 @@ final class LoadAgent implements SessionListener, AutoCloseable {
 
   @Override
   public void welcomed(Welcome welcome, String coordinator) {
-    watch.welcomed(id);
+    watch.welcomed(id, welcome.getTerm());
   }
 
   @Override

@@ -16,6 +16,11 @@ import java.util.function.BooleanSupplier;
 final class LoadWatch {
   private final Map<Long, Long> completed = new HashMap<>();
   private final Set<String> connected = new HashSet<>();
+
+  /** The agents that have had a session with the leader of {@link #newestTerm}. */
+  private final Set<String> inNewestTerm = new HashSet<>();
+
+  private long newestTerm;
   private String broken = "";
   private int lost;
 
@@ -24,7 +29,14 @@ final class LoadWatch {
     notifyAll();
   }
 
-  synchronized void welcomed(String agent) {
+  synchronized void welcomed(String agent, long term) {
+    if (term > newestTerm) {
+      newestTerm = term;
+      inNewestTerm.clear();
+    }
+    if (term == newestTerm) {
+      inNewestTerm.add(agent);
+    }
     connected.add(agent);
     notifyAll();
   }
@@ -47,6 +59,15 @@ final class LoadWatch {
   /** Waits until at least {@code count} agents have a session. */
   void awaitConnected(int count, long boundMillis) throws InterruptedException, TimeoutException {
     await(() -> connected.size() >= count, boundMillis, count + " agents with a session");
+  }
+
+  /** Waits until {@code count} agents have had a session with one leader of a later term. */
+  void awaitTermAfter(long term, int count, long boundMillis)
+      throws InterruptedException, TimeoutException {
+    await(
+        () -> newestTerm > term && inNewestTerm.size() >= count,
+        boundMillis,
+        count + " agents with a new leader");
   }
 
   /** Waits until an agent has learned that this checkpoint, or a newer one, is complete. */
