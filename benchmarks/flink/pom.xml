@@ -12,7 +12,7 @@
   </parent>
   <artifactId>cairn-benchmarks-flink</artifactId>
   <name>Cairn: benchmarks of Apache Flink</name>
-  <description>The queries of bin/bench nexmark as jobs of Apache Flink, to compare with.</description>
+  <description>The queries of bin/bench nexmark and the workload of takeover as jobs of Apache Flink, to compare with.</description>
 
   <properties>
     <flink.version>2.3.0</flink.version>
@@ -31,6 +31,23 @@
           <artifactId>cairn-formats</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Only for the workload and the store's limit of the benchmark takeover. -->
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-benchmarks</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-connector-files</artifactId>
+      <version>${flink.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.flink</groupId>

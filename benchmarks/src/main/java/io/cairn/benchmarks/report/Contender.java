@@ -16,6 +16,8 @@ public final class Contender {
           .map(name -> "--add-opens=java.base/java." + name + "=ALL-UNNAMED")
           .toList();
 
+  private static final List<String> HEAP = List.of("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch");
+
   private Contender() {}
 
   /**
@@ -23,20 +25,29 @@ public final class Contender {
    * go to the directory {@code work}.
    */
   public static List<String> cairn(Class<?> main, Path work) {
-    return of(List.of(), System.getProperty("java.class.path"), main.getName(), work);
+    return of(HEAP, System.getProperty("java.class.path"), main.getName(), work);
   }
 
   /** Returns the command that runs a benchmark class on the jars of an older release. */
   public static List<String> older(Path jars, Class<?> main, Path work) {
-    return of(List.of(), built("").resolve("classes") + ":" + jars + "/*", main.getName(), work);
+    return of(HEAP, built("").resolve("classes") + ":" + jars + "/*", main.getName(), work);
   }
 
   /**
    * Returns the command that runs a class from one of the Flink modules below {@code benchmarks}.
    */
   public static List<String> flink(String module, String main, Path work) {
+    return flink(module, main, work, HEAP);
+  }
+
+  /** Works like {@link #flink(String, String, Path)}, with these options instead of the heap's. */
+  public static List<String> flink(String module, String main, Path work, List<String> options) {
     String path = built(module).resolve("classes") + ":" + built(module).resolve("lib") + "/*";
-    return of(OPEN, path, "io.cairn.benchmarks.flink." + main, work);
+    return of(
+        Stream.concat(OPEN.stream(), options.stream()).toList(),
+        path,
+        "io.cairn.benchmarks.flink." + main,
+        work);
   }
 
   private static Path built(String module) {
@@ -45,7 +56,7 @@ public final class Contender {
 
   private static List<String> of(List<String> options, String path, String main, Path work) {
     return Jvm.plain()
-        .with("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-Djava.io.tmpdir=" + work)
+        .with("-Djava.io.tmpdir=" + work)
         .with(options)
         .classPath(path)
         .command(main, List.of());

@@ -58,6 +58,12 @@ final class MeasuredCluster implements Closeable {
     boolean holds() throws InterruptedException;
   }
 
+  /** A way to start the processes of a cluster. */
+  @FunctionalInterface
+  private interface Start {
+    void processes(LocalCluster cluster) throws IOException, InterruptedException;
+  }
+
   /**
    * Starts the cluster on the loopback address.
    *
@@ -80,17 +86,24 @@ final class MeasuredCluster implements Closeable {
       RuntimeSettings settings,
       Surroundings surroundings)
       throws IOException, InterruptedException {
-    List<String> jvm =
-        new ArrayList<>(List.of("-Xmx" + settings.heapMegabytes() + "m", "-XX:+UseSerialGC"));
-    if (!settings.agentOption().isEmpty()) {
-      jvm.add(settings.agentOption());
-    }
     List<String> ids = IntStream.rangeClosed(1, agents).mapToObj(i -> "a" + i).toList();
-    ClusterPlan plan = ClusterPlan.small("cairn-bench", store, false).withAgents(ids, slots, jvm);
+    ClusterPlan plan =
+        ClusterPlan.small("cairn-bench", store, false).withAgents(ids, slots, settings.agentJvm());
+    return start(plan, surroundings, LocalCluster::start);
+  }
+
+  /** Starts a cluster on a store that the caller has prepared, and that is given as a URI. */
+  static MeasuredCluster startOn(String store, ClusterPlan plan, Surroundings surroundings)
+      throws IOException, InterruptedException {
+    return start(plan, surroundings, cluster -> cluster.startOn(store));
+  }
+
+  private static MeasuredCluster start(ClusterPlan plan, Surroundings surroundings, Start start)
+      throws IOException, InterruptedException {
     LocalCluster cluster =
         LocalCluster.create(plan, surroundings, line -> System.err.println("  " + line));
     try {
-      cluster.start();
+      start.processes(cluster);
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
       throw e;
@@ -123,15 +136,25 @@ final class MeasuredCluster implements Closeable {
     arguments.put(KeyedCount.KEYS, Long.toString(keys));
     arguments.put(KeyedCount.RATE, Long.toString(rate));
     arguments.put(KeyedCount.PROGRESS, directory.toString());
-    JobSubmission submission =
-        new JobSubmission(
-            JobJar.of(job, cluster.directory()),
-            job.getName(),
-            NAME,
-            arguments,
-            new JobSubmission.Policy(intervalMillis, TIMEOUT_MILLIS, 3, RESTART_DELAY_MILLIS));
-    jobId = submission.send(admin).path("jobId").asLong();
+    submit(
+        job,
+        arguments,
+        new JobSubmission.Policy(intervalMillis, TIMEOUT_MILLIS, 3, RESTART_DELAY_MILLIS));
     await("every task to process", () -> progress.stream().allMatch(p -> p.records() > 0));
+  }
+
+  /** Submits any job, without waiting for it to run. */
+  void submit(Class<? extends Job> job, Map<String, String> arguments, JobSubmission.Policy policy)
+      throws IOException, InterruptedException {
+    Path jar = JobJar.of(job, cluster.directory());
+    JobSubmission submission = new JobSubmission(jar, job.getName(), NAME, arguments, policy);
+    jobId = submission.send(admin).path("jobId").asLong();
+  }
+
+  /** Returns the body of a new command, with the fields that every command needs. */
+  static ObjectNode command() {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    return body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
   }
 
   /** Returns the progress file of each counting task. */
@@ -149,8 +172,7 @@ final class MeasuredCluster implements Closeable {
 
   /** Switches periodic checkpoints on or off. */
   void checkpointing(boolean on) throws InterruptedException {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
+    ObjectNode body = command();
     var unused = admin.post("jobs/" + NAME + "/checkpointing/" + (on ? "resume" : "pause"), body);
   }
 
@@ -161,8 +183,7 @@ final class MeasuredCluster implements Closeable {
 
   /** Changes one of the job's settings. */
   void set(String setting, long value) throws InterruptedException {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
+    ObjectNode body = command();
     body.putObject("settings").put(setting, value);
     var unused = admin.post("jobs/" + jobId + "/settings", body);
   }

@@ -45,13 +45,15 @@ public final class RuntimeCommand implements Callable<Integer> {
           "large",
           "reads",
           "windows",
-          "count");
+          "count",
+          "takeover");
 
   @Spec
   @SuppressWarnings("NullAway.Init") // picocli sets this field.
   private CommandSpec spec;
 
   @Mixin private final ReportOptions output = new ReportOptions();
+  @Mixin private final TakeoverOptions takeover = new TakeoverOptions();
 
   @Option(
       names = "--only",
@@ -59,7 +61,8 @@ public final class RuntimeCommand implements Callable<Integer> {
       paramLabel = "BENCHMARK",
       description =
           "Any of: file, hdfs, shuffle, leader, agent, backpressure, overtaking, goal, large, "
-              + "reads, windows, count. The benchmark 'overtaking' tests unaligned checkpoints.")
+              + "reads, windows, count, takeover. The benchmark 'overtaking' tests unaligned"
+              + " checkpoints. The benchmark 'takeover' runs only if it is named.")
   private List<String> only = List.of();
 
   @Option(
@@ -172,13 +175,18 @@ public final class RuntimeCommand implements Callable<Integer> {
             heap,
             agentOption);
     BenchReport report = new BenchReport("runtime");
-    report.setting("keys", keys);
-    report.setting("parallelism", 2);
-    report.setting("agents", agents);
-    report.setting("windows", rounds + " pairs of " + seconds + " s");
+    if (!selected.equals(Set.of("takeover"))) {
+      report.setting("keys", keys);
+      report.setting("parallelism", 2);
+      report.setting("agents", agents);
+      report.setting("windows", rounds + " pairs of " + seconds + " s");
+    }
     measure(report, selected, settings);
+    // bin/bench builds the job for Flink only if the command line names this benchmark.
+    boolean worked =
+        !only.contains("takeover") || new Takeover(takeover, settings, report).measure();
     output.publish(report);
-    return 0;
+    return worked ? 0 : 1;
   }
 
   private void measure(BenchReport report, Set<String> selected, RuntimeSettings settings)

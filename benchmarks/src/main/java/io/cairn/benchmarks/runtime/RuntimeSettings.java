@@ -1,5 +1,8 @@
 package io.cairn.benchmarks.runtime;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The settings of a run of the runtime suite. A <em>window</em> here is a period in which
  * throughput is measured.
@@ -29,4 +32,14 @@ record RuntimeSettings(
     int kills,
     int checkpoints,
     int heapMegabytes,
-    String agentOption) {}
+    String agentOption) {
+
+  /** Returns the options of the agents' JVMs. */
+  List<String> agentJvm() {
+    List<String> jvm = new ArrayList<>(List.of("-Xmx" + heapMegabytes + "m", "-XX:+UseSerialGC"));
+    if (!agentOption.isEmpty()) {
+      jvm.add(agentOption);
+    }
+    return jvm;
+  }
+}

@@ -1,0 +1,238 @@
+package io.cairn.benchmarks.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.benchmarks.report.WorkOptions;
+import io.cairn.benchmarks.takeover.LimitedFileSystem;
+import io.cairn.benchmarks.takeover.TakeoverJob;
+import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.cli.cluster.Loopback;
+import io.cairn.process.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Runs the job of the benchmark {@code takeover} on Cairn. Apart from its checkpoint interval and
+ * its standby copies, the job has the default settings. This class is not thread-safe.
+ */
+final class CairnTakeover implements TakeoverCluster {
+  private static final int SLOTS = 8;
+  private static final int POLL_MILLIS = 200;
+  private static final String SPARE = "a" + WORKERS;
+
+  private final MeasuredCluster cluster;
+  private final Zones surroundings;
+  private final TakeoverRun run;
+  private final boolean phases;
+  private boolean standbys;
+
+  /** The job's attempt before the latest fault. */
+  private long attempt;
+
+  /** Gives each agent its own loopback address, and so its own zone. */
+  private static final class Zones extends Loopback {
+    private final Path bandwidthFile;
+    private final List<String> coordinatorSettings;
+    private boolean shortLease;
+
+    Zones(Path bandwidthFile, List<String> coordinatorSettings) {
+      this.bandwidthFile = bandwidthFile;
+      this.coordinatorSettings = coordinatorSettings;
+    }
+
+    @Override
+    public Address ofAgent(String id) {
+      HostPort address = new HostPort("127.0.0." + id.substring(1), 0);
+      return new Address(address, address);
+    }
+
+    @Override
+    public String settings() {
+      StringBuilder yaml = new StringBuilder("hadoop:\n");
+      LimitedFileSystem.settings(bandwidthFile)
+          .forEach((key, value) -> yaml.append("  %s: \"%s\"\n".formatted(key, value)));
+      return yaml.toString();
+    }
+
+    @Override
+    public String patience() {
+      String lease = shortLease ? "shortestAgentLeaseMillis: " + SHORT_LEASE_MILLIS + "\n" : "";
+      return lease + String.join("\n", coordinatorSettings) + "\n";
+    }
+  }
+
+  private CairnTakeover(
+      MeasuredCluster cluster, Zones surroundings, TakeoverRun run, boolean phases) {
+    this.cluster = cluster;
+    this.surroundings = surroundings;
+    this.run = run;
+    this.phases = phases;
+  }
+
+  /** Starts the cluster, without a job. */
+  static CairnTakeover start(TakeoverRun run, TakeoverOptions options, RuntimeSettings settings)
+      throws IOException, InterruptedException {
+    ClusterPlan plan =
+        ClusterPlan.small("cairn-bench", ClusterPlan.Store.FILE, options.keep)
+            .withCoordinators(ids("c", options.coordinators))
+            .withAgents(ids("a", WORKERS), SLOTS, settings.agentJvm());
+    Zones zones = new Zones(run.bandwidthFile(), options.coordinatorSettings);
+    MeasuredCluster cluster =
+        MeasuredCluster.startOn(LimitedFileSystem.uriOf(run.store()), plan, zones);
+    if (options.keep) {
+      TakeoverRun.say("kept: %s", cluster.processes().directory());
+    }
+    return new CairnTakeover(cluster, zones, run, options.phases);
+  }
+
+  private static List<String> ids(String prefix, int count) {
+    return IntStream.rangeClosed(1, count).mapToObj(number -> prefix + number).toList();
+  }
+
+  /** Submits the job without standby copies, and waits until its state is full. */
+  void fill() throws IOException, InterruptedException {
+    // The spare is drained during the submission, because it would otherwise get a task.
+    drain(SPARE);
+    cluster.submit(
+        TakeoverJob.class,
+        TakeoverJob.arguments(run.workload(), run.tasks(), run.sink()),
+        JobSubmission.Policy.every(INTERVAL_MILLIS));
+    run.awaitFilled();
+    undrain(SPARE);
+  }
+
+  /** Switches the job's standby copies on or off. */
+  void standbys(boolean on) throws InterruptedException {
+    if (on != standbys) {
+      cluster.set("standbyCopies", on ? 1 : 0);
+      standbys = on;
+    }
+  }
+
+  /** Selects the short lease or the default one. A change restarts the coordinators. */
+  void shortLease(boolean on) throws IOException, InterruptedException {
+    if (on == surroundings.shortLease) {
+      return;
+    }
+    surroundings.shortLease = on;
+    LocalCluster processes = cluster.processes();
+    processes.coordinators().forEach(processes::kill);
+    processes.coordinators().forEach(processes::restart);
+    await("the coordinators", () -> processes.coordinators().stream().allMatch(processes::ready));
+  }
+
+  void drain(String agent) throws InterruptedException {
+    var unused = cluster.admin().post("agents/" + agent + "/drain", MeasuredCluster.command());
+  }
+
+  private void undrain(String agent) throws InterruptedException {
+    var unused = cluster.admin().post("agents/" + agent + "/undrain", MeasuredCluster.command());
+  }
+
+  /** Changes the number of keyed tasks, and of the sinks that are chained to them. */
+  void rescale(int tasks) throws InterruptedException {
+    ObjectNode body = MeasuredCluster.command();
+    body.putObject("operators").put(TakeoverJob.KEYED, tasks).put(TakeoverJob.SINK, tasks);
+    var unused = cluster.admin().post("jobs/" + cluster.jobId() + "/rescale", body);
+  }
+
+  MeasuredCluster measured() {
+    return cluster;
+  }
+
+  /** Asks the leader about the job, because only the leader knows the standby copies. */
+  private JsonNode job() throws InterruptedException {
+    HostPort leader = cluster.processes().adminAddress(cluster.leader());
+    return cluster.admin().preferring(leader).get("jobs/" + cluster.jobId());
+  }
+
+  private JsonNode agent(String id) throws InterruptedException {
+    JsonNode agents = cluster.admin().get("cluster").path("agents");
+    for (JsonNode agent : agents) {
+      if (agent.path("id").asText().equals(id)) {
+        return agent;
+      }
+    }
+    throw new IllegalStateException("the cluster has no agent " + id + ": " + agents);
+  }
+
+  @Override
+  public void awaitReady() throws IOException, InterruptedException {
+    await(
+        standbys ? "the standby copies to be in step" : "the job to run",
+        () -> {
+          if (cluster.leader().isEmpty()) {
+            return false;
+          }
+          JsonNode job = job();
+          attempt = job.path("attempt").asLong();
+          return job.path("state").asText().equals("RUNNING")
+              && (!standbys || job.path("standby").path("inStep").asBoolean());
+        });
+  }
+
+  @Override
+  public Victim victim() throws InterruptedException {
+    Map<String, List<String>> tasks = new TreeMap<>();
+    for (JsonNode task : job().path("placement")) {
+      String operator = task.path("operator").asText();
+      if (!operator.equals(TakeoverJob.SINK)) {
+        tasks
+            .computeIfAbsent(task.path("agent").asText(), agent -> new ArrayList<>())
+            .add(operator + "/" + task.path("instance").asInt());
+      }
+    }
+    Map.Entry<String, List<String>> chosen =
+        tasks.entrySet().stream()
+            .filter(agent -> !agent.getValue().equals(List.of(TakeoverJob.SOURCE + "/0")))
+            .min(Comparator.comparingInt(agent -> agent.getValue().size()))
+            .orElseThrow();
+    return new Victim(
+        cluster.processes().child(chosen.getKey()), String.join(" and ", chosen.getValue()));
+  }
+
+  @Override
+  public void explain(long fromMillis, long toMillis) throws IOException, InterruptedException {
+    long attempts = job().path("attempt").asLong() - attempt;
+    if (attempts > 1) {
+      TakeoverRun.say("  this took %d attempts", attempts);
+    }
+    if (phases) {
+      HistoryTimeline.of(cluster.processes(), fromMillis, toMillis).forEach(System.err::println);
+    }
+  }
+
+  @Override
+  public void replace(Victim victim) throws IOException, InterruptedException {
+    String id = victim.process().name();
+    LocalCluster processes = cluster.processes();
+    long incarnation = agent(id).path("incarnation").asLong();
+    processes.kill(id);
+    WorkOptions.delete(processes.dataDir(id));
+    processes.restart(id);
+    await(
+        id + " to register",
+        () -> processes.ready(id) && agent(id).path("incarnation").asLong() > incarnation);
+    if (agent(id).has("drain")) {
+      undrain(id);
+    }
+  }
+
+  private void await(String what, MeasuredCluster.Condition condition)
+      throws IOException, InterruptedException {
+    cluster.await(what, POLL_MILLIS, condition, run.bound().toSeconds());
+  }
+
+  @Override
+  public void close() throws IOException {
+    cluster.close();
+  }
+}
