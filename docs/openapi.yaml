@@ -562,6 +562,33 @@ paths:
           description: The newest lines, in chronological order. A follower gets them from the leader
           content: {application/json: {schema: {type: object, required: [lines], properties: {lines: {type: array, items: {$ref: "#/components/schemas/JobLine"}}}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /copies:
+    get:
+      operationId: copies
+      x-role: viewer
+      tags: [jobs]
+      summary: List the jobs that have standbys or are moving, and how far their copies are
+      responses:
+        "200":
+          description: What the leader has learned from recent heartbeats. In `standby.tasks`, each job lists only its worst standby
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [jobs]
+                properties:
+                  jobs:
+                    type: array
+                    items:
+                      type: object
+                      required: [id, name, state]
+                      properties:
+                        id: {$ref: "#/components/schemas/Id"}
+                        name: {type: string}
+                        state: {$ref: "#/components/schemas/JobState"}
+                        standby: {$ref: "#/components/schemas/Standbys"}
+                        move: {$ref: "#/components/schemas/Move"}
+        default: {$ref: "#/components/responses/Problem"}
   /movement:
     get:
       operationId: allMovement
@@ -917,6 +944,7 @@ components:
         state: {type: string, enum: [REGISTERED, LOST, DRAINING, RETURNED, FENCED]}
         host: {type: string}
         port: {type: integer}
+        zone: {type: string, description: "The failure domain that the agent names. If it is absent, the agent's host counts as its zone"}
         slots: {$ref: "#/components/schemas/Count"}
         usedSlots: {type: integer, minimum: 0, description: "The slots that are taken. From format level 8 on, an operator chain takes one slot; below it, every task takes one"}
         tasks: {type: integer, minimum: 0, description: The tasks that run on the agent or are being deployed there}
@@ -1174,6 +1202,8 @@ components:
             phase: {type: string}
             operators: {type: object, additionalProperties: {type: integer}}
             who: {type: string}
+        standby: {$ref: "#/components/schemas/Standbys"}
+        move: {$ref: "#/components/schemas/Move"}
         lastCompletedAt: {type: integer, format: int64, description: "When the last checkpoint completed, in milliseconds since 1970. It is absent if there was none"}
         edges:
           type: array
@@ -1211,6 +1241,53 @@ components:
               agent: {type: string}
               phase: {type: string, enum: [DEPLOYING, RUNNING, END_OF_INPUT]}
     Checkpointing: {type: string, enum: ["ON", "OFF", PAUSED], description: "OFF means that the interval is 0 and there is no goal"}
+    Standbys:
+      type: object
+      description: The standbys of a job that wants any and has not ended. The list of all jobs does not have this field
+      required: [copies, inStep, known, counts, missingBytes, behindMillis, tasks]
+      properties:
+        copies: {type: integer, minimum: 1, description: The setting standbyCopies}
+        inStep: {type: boolean, description: Whether the job is RUNNING and the standby of every operator chain is IN_STEP}
+        known: {type: boolean, description: "False if the job is not RUNNING, or the leader cannot describe its standbys at the moment. All counts are then 0"}
+        counts:
+          type: object
+          description: The number of operator chains whose standby is in each state
+          required: [inStep, copying, behind, missing]
+          properties:
+            inStep: {$ref: "#/components/schemas/Count"}
+            copying: {$ref: "#/components/schemas/Count"}
+            behind: {$ref: "#/components/schemas/Count"}
+            missing: {$ref: "#/components/schemas/Count"}
+        missingBytes: {type: integer, minimum: 0, description: How much all standbys must still download}
+        behindMillis: {type: integer, minimum: 0, description: The longest time for which any standby has lacked a completed checkpoint}
+        tasks:
+          type: array
+          maxItems: 100
+          description: One element for each operator chain, those with problems first
+          items:
+            type: object
+            required: [task, owner, state, sameZone, behindMillis, missingBytes, trouble]
+            properties:
+              task: {type: string, description: "The first task of the chain, such as count/3"}
+              owner: {type: string, description: The agent that runs the chain}
+              agent: {type: string, description: The standby; absent if it is MISSING}
+              zone: {type: string, description: The zone that the standby names; absent if it names none}
+              state: {type: string, enum: [IN_STEP, COPYING, BEHIND, MISSING]}
+              sameZone: {type: boolean, description: Whether the standby is in the owner's zone}
+              behindMillis: {$ref: "#/components/schemas/Millis"}
+              missingBytes: {type: integer, minimum: 0, description: How much a takeover would have to download}
+              trouble: {type: string, description: Why the standby cannot copy; empty if it can}
+    Move:
+      type: object
+      description: Present while a drain or a rescale copies state or waits for slots. The list of all jobs does not have this field
+      required: [kind, fits, targets, missingBytes, totalBytes, trouble]
+      properties:
+        kind: {type: string, enum: [DRAIN, RESCALE]}
+        fits: {type: boolean, description: False while the move waits for free slots}
+        targets: {type: array, maxItems: 100, items: {type: string}, description: The agents that copy state}
+        missingBytes: {type: integer, minimum: 0, description: How much the targets must still download}
+        totalBytes: {type: integer, minimum: 0, description: The size of all state that the targets need}
+        trouble: {type: string, description: Why a target cannot copy; empty if all can}
     Counts:
       type: object
       description: Counts since the job was submitted. The last four are as in Flink
@@ -1239,6 +1316,7 @@ components:
         alignmentTimeoutMillis: {type: integer, minimum: -1}
         recoveryGoalMillis: {$ref: "#/components/schemas/Millis"}
         overheadPercent: {type: integer, minimum: 0, maximum: 100}
+        standbyCopies: {type: integer, minimum: 0, maximum: 1}
     Graph:
       type: object
       required: [operators, edges]
@@ -1604,7 +1682,7 @@ components:
         leftOut: {$ref: "#/components/schemas/Count"}
     Settings:
       type: object
-      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent]
+      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies]
       properties:
         intervalMillis: {$ref: "#/components/schemas/Millis"}
         timeoutMillis: {$ref: "#/components/schemas/Millis"}
@@ -1620,6 +1698,7 @@ components:
         alignmentTimeoutMillis: {type: integer, minimum: -1}
         recoveryGoalMillis: {$ref: "#/components/schemas/Millis"}
         overheadPercent: {type: integer, minimum: 0, maximum: 100}
+        standbyCopies: {type: integer, minimum: 0, maximum: 1}
     Orphan:
       type: object
       required: [path, why, bytes, detail]

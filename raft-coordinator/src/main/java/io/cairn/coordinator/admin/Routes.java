@@ -101,7 +101,7 @@ final class Routes {
     add(VIEWER, "GET leaders", of.reads::leaders);
     add(VIEWER, "GET agents", of.reads::agents);
     add(VIEWER, "GET jobs", of.reads::jobs);
-    add(VIEWER, "GET jobs/*", of.reads::job);
+    add(VIEWER, "GET jobs/*", call -> of.reads.job(call, leader));
     add(VIEWER, "GET jobs/*/checkpoints", of.reads::checkpoints);
     add(VIEWER, "GET jobs/*/checkpoints/*", of.reads::checkpoint);
     add(VIEWER, "GET jobs/*/savepoints", of.reads::savepoints);
@@ -110,6 +110,7 @@ final class Routes {
     add(VIEWER, "GET jobs/*/settings", of.reads::settings);
     add(VIEWER, "GET jobs/*/movement", call -> of.progressQueries.progress(call, of.paces::recent));
     add(VIEWER, "GET movement", of.paces::all);
+    add(VIEWER, "GET copies", call -> leader.onLeader(call, term -> of.reads.copies(call)));
     add(VIEWER, "GET replica", of.self::replica);
     add(VIEWER, "GET health", of.health::health);
     add(VIEWER, "GET members", of.health::members);

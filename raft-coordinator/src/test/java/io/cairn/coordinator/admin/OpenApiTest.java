@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.leader.JobPlans;
+import io.cairn.coordinator.leader.Standby;
 import io.cairn.protocol.FormatLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,6 +167,17 @@ class OpenApiTest {
         "post",
         "/jobs/{job}/stop",
         admin.post("jobs/1/stop", "{\"requestId\":\"s\",\"mode\":\"cancel\"}"));
+  }
+
+  @Test
+  void answersAboutStandbysAndMovesAreAsDescribed() throws Exception {
+    PlayedCopies copies = new PlayedCopies(admin, 2);
+    copies.drain("a1");
+    copies.publish(PlayedCopies.COPYING_MOVE, Standby.State.MISSING, Standby.State.BEHIND);
+    assertTrue(admin.get("jobs/1").json().has("move"));
+    valid("get", "/jobs/{job}", admin.get("jobs/1"));
+    valid("get", "/copies", admin.get("copies"));
+    valid("get", "/agents", admin.get("agents"));
   }
 
   @Test

@@ -64,6 +64,7 @@ public record ClusterJson(
    *
    * @param since when the agent registered, in milliseconds since 1970. For a LOST agent, it is the
    *     time when the agent was lost
+   * @param zone the failure domain that the agent names; absent if it names none
    * @param usedSlots the number of slots that are taken. From format level 8 on, a whole operator
    *     chain takes only one slot
    * @param tasks the number of tasks that run on the agent or are being deployed there
@@ -74,6 +75,7 @@ public record ClusterJson(
       String state,
       String host,
       int port,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String zone,
       int slots,
       int usedSlots,
       int tasks,
@@ -167,6 +169,7 @@ public record ClusterJson(
               agent.shownStatus().name(),
               agent.dataHost(),
               agent.dataPort(),
+              agent.zone(),
               agent.slots(),
               used.getOrDefault(place, 0),
               tasks.getOrDefault(place, 0),

@@ -51,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  *     without state. If that checkpoint belongs to another cluster, the origin also names that
  *     cluster's blob store
  * @param rescale the pending rescale; absent if there is none
+ * @param standby the job's standbys; only in the answer about a single job that wants standbys
+ * @param move the progress of a drain or a rescale that is copying state or waiting for slots; only
+ *     in the answer about a single job
  * @param operators the operators in graph order, with their current parallelism. An operator can
  *     have a fixed parallelism, which a rescale does not change. Operators that are connected to
  *     such an operator by forward edges are shown as fixed too
@@ -82,6 +85,8 @@ public record JobJson(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PaceJson pace,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OriginJson origin,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScaleJson rescale,
+    @JsonInclude(JsonInclude.Include.NON_NULL) CopiesJson.@Nullable StandbysJson standby,
+    @JsonInclude(JsonInclude.Include.NON_NULL) CopiesJson.@Nullable MoveJson move,
     List<OperatorNode> operators,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Edge> edges,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Json placement) {
@@ -161,7 +166,8 @@ public record JobJson(
    * A rescale that has not finished. A rescale first takes a checkpoint, and then deploys the job
    * from that checkpoint with the new parallelism.
    *
-   * @param phase CUT during the first of these steps, and DEPLOYING during the second
+   * @param phase CUT until that checkpoint has completed, which includes the time in which state is
+   *     copied, and then DEPLOYING
    * @param operators the new parallelism of each operator
    * @param who the user who asked for the rescale; empty in the phase DEPLOYING
    */
@@ -183,7 +189,7 @@ public record JobJson(
   record PlacementJson(int task, String operator, int instance, String agent, String phase) {}
 
   /** Builds the cacheable JSON of a job. */
-  static final JsonCache.View<Inputs> VIEW = new JsonCache.View<>(JobJson::of);
+  static final JsonCache.View<Inputs> VIEW = new JsonCache.View<>(inputs -> of(inputs, null));
 
   private static final JsonCache.View<PlacementInputs> PLACEMENT =
       new JsonCache.View<>(JobJson::placementOf);
@@ -236,7 +242,8 @@ public record JobJson(
     return Inputs.of(state, job, kept.of(PLACEMENT, what, placed));
   }
 
-  private static JobJson of(Inputs inputs) {
+  /** Builds a job's JSON. The copies come from heartbeats, so JSON with them must not be cached. */
+  static JobJson of(Inputs inputs, @Nullable CopiesJson copies) {
     JobState job = inputs.job();
     ClusterState state = inputs.state();
     Set<String> fixed = job.spec().graph().fixedOperators();
@@ -262,6 +269,8 @@ public record JobJson(
         PaceJson.of(job, state == null ? 0 : state.elapsedMillis()),
         OriginJson.of(job),
         ScaleJson.of(job),
+        copies == null ? null : copies.standby(),
+        copies == null ? null : copies.move(),
         job.spec().graph().operators().stream()
             .map(node -> node.withFixed(fixed.contains(node.id())))
             .toList(),

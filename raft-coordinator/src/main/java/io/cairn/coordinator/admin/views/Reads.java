@@ -7,7 +7,9 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.cluster.AgeWatch;
 import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.health.Churn;
+import io.cairn.coordinator.health.CopyStatus;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.Json;
@@ -24,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the HTTP queries about the replicated state. This class is thread-safe. */
 public final class Reads {
@@ -77,16 +80,70 @@ public final class Reads {
     return rows;
   }
 
+  /** Answers {@code GET /jobs/{job}} from what this coordinator knows. */
   public CompletableFuture<Reply> job(Call call) {
+    return read(call, state -> job(call, state));
+  }
+
+  /**
+   * Answers {@code GET /jobs/{job}} like {@link #job(Call)}, but lets the leader answer if the job
+   * has standbys or is moving, because only the leader knows of those. If the leader gives no
+   * answer, this coordinator's own answer is used.
+   */
+  public CompletableFuture<Reply> job(Call call, LeaderRoute leader) {
+    return job(call)
+        .thenCompose(
+            own ->
+                needsLeader(call)
+                    ? leader
+                        .onLeader(call, term -> job(call))
+                        .handle((reply, failure) -> isOk(reply) ? reply : own)
+                    : CompletableFuture.completedFuture(own));
+  }
+
+  private static boolean isOk(@Nullable Reply reply) {
+    return reply != null && reply.status() == 200;
+  }
+
+  private boolean needsLeader(Call call) {
+    if (call.wantsStale() || call.forwarded() || replica.leadership().isReady()) {
+      return false;
+    }
+    ClusterState state = replica.state();
+    return CopyStatus.concerns(state, JobLookup.asked(state, call));
+  }
+
+  private Reply job(Call call, ClusterState state) {
+    JobState job = JobLookup.asked(state, call);
+    Predicate<OperatorNode> shown = JobLookup.operators(call, job.spec().graph());
+    JobJson.Inputs inputs = JobJson.detailed(state, job, shown, kept);
+    if (CopyStatus.concerns(state, job)) {
+      return Reply.ok(JobJson.of(inputs, copies(state, job, CopiesJson.MAX_LISTED)));
+    }
+    String what = job.id() + " with " + call.query().getOrDefault("operator", "");
+    return Reply.ok(kept.of(JobJson.VIEW, what, inputs));
+  }
+
+  /**
+   * Answers {@code GET /copies} with all jobs that have standbys or are moving. Each job lists only
+   * its worst standby. This method must run on the leader.
+   */
+  public CompletableFuture<Reply> copies(Call call) {
     return read(
         call,
         state -> {
-          JobState job = JobLookup.asked(state, call);
-          Predicate<OperatorNode> shown = JobLookup.operators(call, job.spec().graph());
-          JobJson.Inputs inputs = JobJson.detailed(state, job, shown, kept);
-          String what = job.id() + " with " + call.query().getOrDefault("operator", "");
-          return Reply.ok(kept.of(JobJson.VIEW, what, inputs));
+          List<CopiesJson> rows = new ArrayList<>();
+          for (JobState job : state.jobs().values()) {
+            if (CopyStatus.concerns(state, job)) {
+              rows.add(copies(state, job, 1));
+            }
+          }
+          return Reply.ok(Map.of("jobs", rows));
         });
+  }
+
+  private CopiesJson copies(ClusterState state, JobState job, int chains) {
+    return CopiesJson.of(state, job, CopyStatus.of(state, job, live.copies()), chains);
   }
 
   public CompletableFuture<Reply> settings(Call call) {
