@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Measures the coordinators with many simulated agents in three zones, and one job of 10,000 tasks:
- * the job's deployment, its checkpoints, the death of the leader, and the loss of a zone. The job
+ * the job's deployment, its checkpoints, the loss of a zone, and the death of the leader. The job
  * is the same for each number of agents, so the results show what grows with the agents alone.
  *
  * <p>The simulated agents share the machine with the coordinators, and a real cluster would spread
@@ -29,6 +29,10 @@ final class ManyAgentsBenchmark implements Closeable {
   private static final int TASKS = 10_000;
   private static final int ZONES = 3;
   private static final int CHECKPOINTS = 15;
+
+  /** This is more than the job retains, so that the checkpoint of its last restart is discarded. */
+  private static final int FEW_CHECKPOINTS = 4;
+
   private static final int IDLE_SECONDS = 3;
   private static final long POLL_MILLIS = 50;
   private static final Duration BOUND = Duration.ofMinutes(1);
@@ -99,20 +103,24 @@ final class ManyAgentsBenchmark implements Closeable {
     for (long end = System.nanoTime() + warmup.toNanos(); System.nanoTime() - end < 0; ) {
       fleet.checkpoint(job);
     }
-    Stopwatch checkpoints = new Stopwatch();
-    for (int i = 0; i < CHECKPOINTS; i++) {
-      fleet.checkpoint(job);
-    }
-    checkpoints.record("Checkpoint", CHECKPOINTS);
+    checkpoints("Checkpoint", CHECKPOINTS);
     Stopwatch idle = new Stopwatch();
     TimeUnit.SECONDS.sleep(IDLE_SECONDS);
     idle.record("IdleSecond", IDLE_SECONDS);
     for (int round = 0; round < rounds; round++) {
+      // The zone is lost first, so that each new leader finds a job that has restarted, as most jobs
+      // have.
+      loseZone(round % ZONES);
       killLeader();
     }
-    for (int round = 0; round < rounds; round++) {
-      loseZone(round % ZONES);
+  }
+
+  private void checkpoints(String name, int count) throws InterruptedException, TimeoutException {
+    Stopwatch watch = new Stopwatch();
+    for (int i = 0; i < count; i++) {
+      fleet.checkpoint(job);
     }
+    watch.record(name, count);
   }
 
   /** Returns the number of agents in a zone. The last zone gets the remainder. */
@@ -137,8 +145,8 @@ final class ManyAgentsBenchmark implements Closeable {
     fleet.checkpoint(job);
     watch.record("Failover", 1);
     count("FailoverRestarts", attempt() - attempt);
+    checkpoints("NewLeaderCheckpoint", FEW_CHECKPOINTS);
     cluster.restart(leader.index());
-    fleet.checkpoint(job);
     TimeUnit.SECONDS.sleep(IDLE_SECONDS); // The restarted coordinator is still compiling its code.
   }
 
@@ -157,7 +165,9 @@ final class ManyAgentsBenchmark implements Closeable {
     zones.set(zone, new Zone(fleet.watch()));
     start(zone);
     fleet.watch().awaitConnected(agents, BOUND.toMillis());
-    fleet.checkpoint(job);
+    for (int i = 0; i < FEW_CHECKPOINTS; i++) {
+      fleet.checkpoint(job);
+    }
   }
 
   /** Returns the job from the list of jobs, which unlike the job's details lists no tasks. */

@@ -26,6 +26,10 @@ import java.util.stream.IntStream;
 final class CairnTakeover implements TakeoverCluster {
   private static final int SLOTS = 8;
   private static final int POLL_MILLIS = 200;
+
+  /** A new leader uses the short lease only after it has led for two default leases of 3 s. */
+  private static final long STABLE_LEADER_MILLIS = 6_000;
+
   private static final String SPARE = "a" + WORKERS;
 
   private final MeasuredCluster cluster;
@@ -126,7 +130,14 @@ final class CairnTakeover implements TakeoverCluster {
     LocalCluster processes = cluster.processes();
     processes.coordinators().forEach(processes::kill);
     processes.coordinators().forEach(processes::restart);
-    await("the coordinators", () -> processes.coordinators().stream().allMatch(processes::ready));
+    await(
+        "a new leader",
+        () ->
+            processes.coordinators().stream().allMatch(processes::ready)
+                && !cluster.leader().isEmpty());
+    if (on) {
+      Thread.sleep(STABLE_LEADER_MILLIS);
+    }
   }
 
   void drain(String agent) throws InterruptedException {

@@ -47,9 +47,9 @@ final class MeasuredCluster implements Closeable {
   private final List<ProgressFile> progress = new ArrayList<>();
   private long jobId;
 
-  private MeasuredCluster(LocalCluster cluster) {
+  private MeasuredCluster(LocalCluster cluster, AdminClient admin) {
     this.cluster = cluster;
-    this.admin = cluster.admin();
+    this.admin = admin;
   }
 
   /** A condition to poll. */
@@ -89,16 +89,21 @@ final class MeasuredCluster implements Closeable {
     List<String> ids = IntStream.rangeClosed(1, agents).mapToObj(i -> "a" + i).toList();
     ClusterPlan plan =
         ClusterPlan.small("cairn-bench", store, false).withAgents(ids, slots, settings.agentJvm());
-    return start(plan, surroundings, LocalCluster::start);
+    LocalCluster cluster = start(plan, surroundings, LocalCluster::start);
+    return new MeasuredCluster(cluster, cluster.admin());
   }
 
-  /** Starts a cluster on a store that the caller has prepared, and that is given as a URI. */
+  /**
+   * Starts a cluster on a store that the caller has prepared, and that is given as a URI. Its admin
+   * client waits long for an answer, so that a busy moment does not end a long measurement.
+   */
   static MeasuredCluster startOn(String store, ClusterPlan plan, Surroundings surroundings)
       throws IOException, InterruptedException {
-    return start(plan, surroundings, cluster -> cluster.startOn(store));
+    LocalCluster cluster = start(plan, surroundings, created -> created.startOn(store));
+    return new MeasuredCluster(cluster, cluster.admin().within(BOUND));
   }
 
-  private static MeasuredCluster start(ClusterPlan plan, Surroundings surroundings, Start start)
+  private static LocalCluster start(ClusterPlan plan, Surroundings surroundings, Start start)
       throws IOException, InterruptedException {
     LocalCluster cluster =
         LocalCluster.create(plan, surroundings, line -> System.err.println("  " + line));
@@ -108,7 +113,7 @@ final class MeasuredCluster implements Closeable {
       cluster.close();
       throw e;
     }
-    return new MeasuredCluster(cluster);
+    return cluster;
   }
 
   /**
