@@ -11,9 +11,9 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +50,9 @@ final class AttemptDuties {
         || isCommitting(job)
         || !plan.isDue(RestartPause.dueElapsedMillis(plan.view(), job))) {
       return;
+    }
+    if (plan.memory().underWay().contains(ActionKey.of(ActionKey.Kind.START, job.id()))) {
+      return; // placing a large job takes a while, and the result would not be used
     }
     if (isAnyInDoubt(plan.view(), job)) {
       plan.wakeIn(DOUBT_POLL_MILLIS);
@@ -127,36 +130,32 @@ final class AttemptDuties {
    * repeatedly removing the agent with the most failed connections.
    */
   private static List<AgentState> linked(LeaderView view, List<AgentState> agents) {
+    Set<AgentId> left = new LinkedHashSet<>();
+    agents.forEach(agent -> left.add(agent.id()));
     Map<AgentId, Set<AgentId>> cuts = new HashMap<>();
     for (AgentState from : agents) {
-      Set<AgentId> unreachable = view.troubles().unreachable(from, view.state());
-      if (!unreachable.isEmpty()) {
-        cuts.put(from.id(), unreachable);
+      for (AgentId to : view.troubles().unreachable(from, view.state())) {
+        if (left.contains(to)) {
+          cuts.computeIfAbsent(from.id(), absent -> new HashSet<>()).add(to);
+          cuts.computeIfAbsent(to, absent -> new HashSet<>()).add(from.id());
+        }
       }
     }
-    List<AgentState> left = new ArrayList<>(agents);
-    AgentState worst = cuts.isEmpty() ? null : worst(left, cuts);
-    while (worst != null) {
+    for (AgentId worst = worst(left, cuts); worst != null; worst = worst(left, cuts)) {
       left.remove(worst);
-      worst = worst(left, cuts);
+      for (AgentId other : List.copyOf(cuts.getOrDefault(worst, Set.of()))) {
+        cuts.getOrDefault(other, new HashSet<>()).remove(worst);
+      }
     }
-    return left;
+    return agents.stream().filter(agent -> left.contains(agent.id())).toList();
   }
 
-  private static @Nullable AgentState worst(
-      List<AgentState> agents, Map<AgentId, Set<AgentId>> cuts) {
-    AgentState worst = null;
-    long most = 1;
-    for (AgentState agent : agents) {
-      AgentId id = agent.id();
-      long count =
-          agents.stream()
-              .map(AgentState::id)
-              .filter(
-                  other ->
-                      cuts.getOrDefault(id, Set.of()).contains(other)
-                          || cuts.getOrDefault(other, Set.of()).contains(id))
-              .count();
+  /** Returns the agent with the most failed connections, or null if no agent has any. */
+  private static @Nullable AgentId worst(Set<AgentId> agents, Map<AgentId, Set<AgentId>> cuts) {
+    AgentId worst = null;
+    int most = 1;
+    for (AgentId agent : agents) {
+      int count = cuts.getOrDefault(agent, Set.of()).size();
       if (count >= most) {
         worst = agent;
         most = count;

@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -32,13 +33,7 @@ public final class FailedLinks {
       @Field(2) int port,
       @Field(3) long forMillis,
       @Field(4) long lastMillis,
-      @Field(5) String why) {
-    private boolean leadsTo(AgentState agent) {
-      return agent.status() == AgentStatus.REGISTERED
-          && port == agent.dataPort()
-          && host.equals(agent.dataHost());
-    }
-  }
+      @Field(5) String why) {}
 
   private record Reported(Incarnation incarnation, long nanos, List<Link> links) {}
 
@@ -72,11 +67,15 @@ public final class FailedLinks {
     SortedMap<AgentId, Link> found = new TreeMap<>();
     Reported report = rows.get(from.id());
     if (report != null && report.incarnation().equals(from.incarnation())) {
+      Map<Map.Entry<String, Integer>, Link> links = new HashMap<>();
+      report.links().forEach(link -> links.putIfAbsent(Map.entry(link.host(), link.port()), link));
       for (AgentState agent : state.agents().values()) {
-        report.links().stream()
-            .filter(link -> link.leadsTo(agent) && wasThere(agent.id(), report, link))
-            .findFirst()
-            .ifPresent(link -> found.put(agent.id(), link));
+        Link link = links.get(Map.entry(agent.dataHost(), agent.dataPort()));
+        if (link != null
+            && agent.status() == AgentStatus.REGISTERED
+            && wasThere(agent.id(), report, link)) {
+          found.put(agent.id(), link);
+        }
       }
     }
     return found;

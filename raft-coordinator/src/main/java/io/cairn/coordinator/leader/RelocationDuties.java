@@ -1,11 +1,14 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.rules.DrainRules;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.AgentId;
 import java.util.Map;
 
 /**
@@ -35,8 +38,12 @@ final class RelocationDuties {
   }
 
   private static boolean hasRoomElsewhere(LeaderView view, JobState job) {
-    return TaskPlacement.place(view, job, job.spec().graph(), view.available(), Map.of())
-        .isPresent();
+    Map<AgentId, Integer> taken = view.takenExcept(job.id());
+    long free = 0;
+    for (AgentState agent : view.available()) {
+      free += Math.max(0, agent.slots() - taken.getOrDefault(agent.id(), 0));
+    }
+    return free >= Slots.needed(view.state(), job.spec().graph());
   }
 
   /**

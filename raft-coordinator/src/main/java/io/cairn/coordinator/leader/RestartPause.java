@@ -10,7 +10,6 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +73,7 @@ final class RestartPause {
         || attempt == null) {
       return false;
     }
-    for (Placement place : new HashSet<>(attempt.placement())) {
+    for (Placement place : attempt.placement()) {
       AgentState agent = state.agent(place.agent());
       if (agent == null
           || agent.status() == AgentStatus.LOST

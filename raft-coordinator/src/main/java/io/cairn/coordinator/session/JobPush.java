@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -69,7 +70,7 @@ final class JobPush {
       return;
     }
     if (placedNow) {
-      deploy(state, job);
+      deploy(state, job, cache);
     }
     JobView view =
         job == null ? JobViews.unknown(term, id) : cache.view(term, job, state.members().format());
@@ -86,11 +87,20 @@ final class JobPush {
     }
   }
 
-  private void deploy(ClusterState state, @Nullable JobState job) {
-    if (job == null || job.attemptNumber().equals(deployed.get(job.id()))) {
+  /**
+   * Sends the deployment, unless all tasks run already. Every agent must have had it then, so a new
+   * leader need not send it again. It can be large, because it lists all tasks of the job.
+   */
+  private void deploy(ClusterState state, @Nullable JobState job, JobViewCache cache) {
+    if (job == null
+        || job.attemptNumber().equals(deployed.get(job.id()))
+        || Slots.running(job) == job.spec().graph().taskCount()) {
       return;
     }
-    Optional<Deploy> deploy = JobViews.deploy(term, state, job, self);
+    Optional<Deploy> deploy =
+        cache
+            .deployment(term, state, job)
+            .flatMap(common -> JobViews.deploy(common, state, job, self));
     if (deploy.isPresent()) {
       deployed.put(job.id(), job.attemptNumber());
       connection.send(CoordinatorMessage.newBuilder().setDeploy(deploy.get()).build());

@@ -1,20 +1,25 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobView;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Caches two values for each job: its view, and the set of agents on which its tasks are placed. A
- * job's view is the message that tells agents the job's current attempt and the progress of its
- * checkpoints. An attempt is one deployment of a job, and each restart begins a new one.
+ * Caches the newest deployment, and two values for each job: its view, and the set of agents on
+ * which its tasks are placed. A job's view is the message that tells agents the job's current
+ * attempt and the progress of its checkpoints. An attempt is one deployment of a job, and each
+ * restart begins a new one.
  *
  * <p>The cache saves time, because every session needs both values whenever the job changes, and
  * computing the set means scanning all tasks. Only the single thread that runs all sessions may use
@@ -27,6 +32,11 @@ final class JobViewCache {
 
   private final Map<JobId, Places> places = new HashMap<>();
   private final Map<JobId, Viewed> views = new HashMap<>();
+
+  /** The deployment that was needed last. Sessions are served job by job, so one is enough. */
+  private @Nullable Deployed deployed;
+
+  private record Deployed(Term term, ClusterState state, JobId job, Optional<Deploy> common) {}
 
   /**
    * Returns whether a task of the job's newest attempt is placed on this incarnation of the agent.
@@ -42,6 +52,21 @@ final class JobViewCache {
       places.put(job.id(), known);
     }
     return known.agents().contains(agent);
+  }
+
+  /** Returns the part of the job's deployment that is the same for all agents. */
+  // compares by identity, because equals would scan all tasks
+  @SuppressWarnings("ReferenceEquality")
+  Optional<Deploy> deployment(Term term, ClusterState state, JobState job) {
+    Deployed known = deployed;
+    if (known == null
+        || known.state() != state
+        || !known.job().equals(job.id())
+        || !known.term().equals(term)) {
+      known = new Deployed(term, state, job.id(), JobViews.common(term, state, job));
+      deployed = known;
+    }
+    return known.common();
   }
 
   /** Returns the job's view, which is the same for all agents. */

@@ -128,6 +128,20 @@ final class JobViews {
    *     longer exists. In that case every agent received its deployment long ago
    */
   static Optional<Deploy> deploy(Term term, ClusterState state, JobState job, Placement to) {
+    return common(term, state, job).flatMap(common -> deploy(common, state, job, to));
+  }
+
+  /** Adds one agent's snapshots to the part of a deployment that is the same for all agents. */
+  static Optional<Deploy> deploy(Deploy common, ClusterState state, JobState job, Placement to) {
+    AttemptState attempt = job.attempt();
+    Deploy.Builder deploy = common.toBuilder();
+    return attempt != null && TaskRestores.add(deploy, state, job, attempt, to)
+        ? Optional.of(deploy.build())
+        : Optional.empty();
+  }
+
+  /** Returns the part of a deployment that is the same for all agents, if there is a deployment. */
+  static Optional<Deploy> common(Term term, ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
     if (attempt == null || !job.status().hasLiveAttempt()) {
       return Optional.empty();
@@ -146,9 +160,7 @@ final class JobViews {
               .setActionValue(override.action().code())
               .setLimit(override.limit()));
     }
-    boolean whole =
-        addPlaces(deploy, state, job, attempt) && TaskRestores.add(deploy, state, job, attempt, to);
-    return whole ? Optional.of(deploy.build()) : Optional.empty();
+    return addPlaces(deploy, state, job, attempt) ? Optional.of(deploy.build()) : Optional.empty();
   }
 
   private static boolean addPlaces(

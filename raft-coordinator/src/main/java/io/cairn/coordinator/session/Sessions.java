@@ -277,13 +277,17 @@ final class Sessions {
   /** Sends the changes of the state to the agents that they concern. */
   void changed(PendingChanges.Changes changes) {
     ClusterState state = replicated.state();
+    List<AgentSession> staying = new ArrayList<>();
     for (ConnectedAgent agent : new ArrayList<>(active.values())) {
       AgentSession session = agent.session();
       if (session != null && (!changes.agents() || mayStay(agent, session, state))) {
-        for (JobId job : changes.jobs()) {
-          session.push().sync(job, state, cache);
-          session.follows().sync(job, state);
-        }
+        staying.add(session);
+      }
+    }
+    for (JobId job : changes.jobs()) {
+      for (AgentSession session : staying) {
+        session.push().sync(job, state, cache);
+        session.follows().sync(job, state);
       }
     }
   }

@@ -43,8 +43,8 @@ public interface SessionListener {
   void lost(long term, String coordinator, String reason);
 
   /**
-   * Called with tasks to run. The leader repeats the deployment in each new session while the
-   * attempt lasts.
+   * Called with tasks to run. The leader repeats the deployment in each new session until all tasks
+   * of the attempt run.
    */
   void deploy(Deploy deploy);
 

@@ -12,7 +12,10 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,12 +56,13 @@ public final class DrainRules {
     if (attempt.relocating()) {
       return true;
     }
+    Set<Placement> draining = new HashSet<>();
     for (AgentState agent : state.agents().values()) {
-      if (agent.drain() != null && attempt.uses(agent.id(), agent.incarnation())) {
-        return true;
+      if (agent.drain() != null) {
+        draining.add(new Placement(agent.id(), agent.incarnation()));
       }
     }
-    return false;
+    return !draining.isEmpty() && attempt.placement().stream().anyMatch(draining::contains);
   }
 
   /** Returns why draining forbids a checkpoint of this kind now, or null if it does not. */

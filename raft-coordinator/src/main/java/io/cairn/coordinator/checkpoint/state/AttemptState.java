@@ -3,7 +3,6 @@ package io.cairn.coordinator.checkpoint.state;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
-import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -12,7 +11,6 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
-import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
@@ -149,11 +147,6 @@ public record AttemptState(
       hash.add(place.agent().value()).add(place.incarnation().value());
     }
     return hash.add(placement.size()).end();
-  }
-
-  /** Returns whether a task is placed on this incarnation of the agent. */
-  public boolean uses(AgentId agent, Incarnation incarnation) {
-    return placement.contains(new Placement(agent, incarnation));
   }
 
   /**
