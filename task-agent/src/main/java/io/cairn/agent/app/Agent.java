@@ -14,6 +14,7 @@ import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.snapshot.TaskRestorer;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
+import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.history.HistoryWriter;
 import io.cairn.process.logging.JobLines;
 import io.cairn.process.metrics.Metrics;
@@ -93,6 +94,7 @@ public final class Agent implements AutoCloseable {
   private final StuckTasks stuck = new StuckTasks();
   private final SnapshotPipeline pipeline;
   private final MetricsPort metricsServer;
+  private final HostServices services;
   private boolean closed;
   private boolean stoppedWell;
 
@@ -118,7 +120,7 @@ public final class Agent implements AutoCloseable {
     BlobStore store = openStore();
     StoreOwnerCheck whose = resources.own(new StoreOwnerCheck(store));
     whose.start();
-    HostServices services = hostServices(store, cluster, directory, reporter, meters, faults);
+    services = hostServices(store, cluster, directory, reporter, meters, faults);
     pipeline = services.pipeline();
     resources.own(metrics); // The metrics are closed before the objects that their gauges read.
     jobs = new HostedJobs(deploy -> AttemptHost.of(deploy, services), services.pipeline()::view);
@@ -326,6 +328,17 @@ public final class Agent implements AutoCloseable {
         .setSlots(config.slots())
         .setZone(config.zone())
         .build();
+  }
+
+  /**
+   * Runs the {@link WarmUp} in the background. It is skipped if a test has armed a failpoint, which
+   * the built-in job would reach before the test's job does.
+   */
+  synchronized void warmUp() {
+    if (!closed && !Failpoint.isAnyArmed()) {
+      var unused =
+          resources.own(WarmUp.start(services.runtime(), services.work().resolve("warm-up")));
+    }
   }
 
   /** Returns the address at which other agents reach this agent's tasks, as {@code host:port}. */

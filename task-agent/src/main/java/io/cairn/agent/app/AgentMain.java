@@ -39,6 +39,7 @@ public final class AgentMain {
                 + " metrics="
                 + agent.metricsAddress());
         System.out.flush();
+        agent.warmUp();
         AgentSessionListener.AgentEnd end = agent.ended().get();
         LastLine.print("agent " + config.id() + " ends: " + end.reason());
         return end.exitCode();

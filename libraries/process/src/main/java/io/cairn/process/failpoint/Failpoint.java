@@ -117,6 +117,11 @@ public enum Failpoint {
     plan = Optional.empty();
   }
 
+  /** Returns whether a test has armed any failpoint in this process. */
+  public static boolean isAnyArmed() {
+    return plan.isPresent();
+  }
+
   /**
    * Returns the name by which plans, the documentation and event logs refer to this failpoint, such
    * as {@code after-local}.
