@@ -5,6 +5,7 @@ import io.cairn.coordinator.checkpoint.rules.DrainRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -90,6 +91,7 @@ record Move(
     return state.members().format() >= FormatLevel.STANDBY_COPIES
         && attempt != null
         && !attempt.relocating()
+        && job.unfinished().stream().noneMatch(open -> open.kind() == CheckpointKind.RESCALE)
         && new NewestSnapshots(job).isLarge();
   }
 

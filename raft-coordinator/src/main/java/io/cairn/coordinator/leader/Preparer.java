@@ -3,7 +3,6 @@ package io.cairn.coordinator.leader;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -60,7 +59,7 @@ final class Preparer {
       }
       boolean prepares =
           informed && Move.needsPreparation(view.state(), job) && Move.isWanted(view.state(), job);
-      Move move = prepares ? prepared(view, job, renew) : awaitingItsAttempt(job);
+      Move move = prepares ? prepared(view, job, renew) : awaitingItsAttempt(view.state(), job);
       if (move != null) {
         moves.put(job.id(), move);
       }
@@ -97,12 +96,10 @@ final class Preparer {
    * Returns a move whose sources have been stopped. It is kept until the next attempt starts,
    * because that attempt must get the placement for which the state was copied.
    */
-  private @Nullable Move awaitingItsAttempt(JobState job) {
+  private @Nullable Move awaitingItsAttempt(ClusterState state, JobState job) {
     Move move = ofThisAttempt(job);
-    AttemptState attempt = job.attempt();
-    boolean stopped =
-        job.status() == JobStatus.RESTARTING || (attempt != null && attempt.relocating());
-    return move != null && move.ready() && stopped && !job.status().isEnded() ? move : null;
+    boolean pending = job.status() == JobStatus.RESTARTING || Move.isWanted(state, job);
+    return move != null && move.ready() && pending ? move : null;
   }
 
   private @Nullable Move ofThisAttempt(JobState job) {

@@ -40,7 +40,7 @@ public record Standby(
     IN_STEP,
     /** The standby is making its first copy. */
     COPYING,
-    /** The standby has a copy, but does not keep up. */
+    /** The standby has a copy, but has lacked a checkpoint for long, or lacks much of it. */
     BEHIND,
     /** No other agent has a free slot and free disk space. */
     MISSING
@@ -82,7 +82,8 @@ public record Standby(
     if (standby == null) {
       return new Standby(names, owner.id(), null, State.MISSING, false, 0, missing, "");
     }
-    State state = first ? State.COPYING : behind >= BEHIND_MILLIS ? State.BEHIND : State.IN_STEP;
+    boolean lags = behind >= BEHIND_MILLIS || missing >= RestartPause.WORTH_WAITING_BYTES;
+    State state = first ? State.COPYING : lags ? State.BEHIND : State.IN_STEP;
     boolean sameZone = standby.zoneOrHost().equals(owner.zoneOrHost());
     return new Standby(names, owner.id(), standby.id(), state, sameZone, behind, missing, trouble);
   }

@@ -43,6 +43,9 @@ final class StandbyPlacement {
   private final LeaderView view;
   private final SortedMap<AgentId, Candidate> candidates = new TreeMap<>();
 
+  /** The searches that have found no agent. They would find none for the owner's other chains. */
+  private final Set<Map.Entry<AgentId, Boolean>> fruitless = new HashSet<>();
+
   private static final class Candidate {
     private final AgentState agent;
     private final int free;
@@ -142,7 +145,10 @@ final class StandbyPlacement {
               }
               tasks.forEach(task -> known.addAll(holders.getOrDefault(task, Set.of())));
               List<AgentId> ranked = new ArrayList<>(known);
-              ranked.sort(Comparator.comparing(agent -> !hasCopy(view, job.id(), agent, tasks)));
+              ranked.sort(
+                  Comparator.comparing((AgentId agent) -> !hasCopy(view, job.id(), agent, tasks))
+                      .thenComparing(agent -> !agent.equals(last))
+                      .thenComparingLong(agent -> -newestCopy(view, job.id(), agent, tasks)));
               AgentState owner = view.state().agent(running.get(head).agent());
               if (owner != null) {
                 chains.add(new Chain(job.id(), tasks.get(0), owner, ranked));
@@ -160,6 +166,17 @@ final class StandbyPlacement {
         .map(copies::get)
         .anyMatch(
             copy -> copy != null && (!copy.checkpoint().isNone() || copy.missingBytes() == 0));
+  }
+
+  /** Returns the id of the newest checkpoint of which the agent has copied any task of a chain. */
+  private static long newestCopy(LeaderView view, JobId job, AgentId agent, List<TaskKey> tasks) {
+    Map<TaskKey, TaskCopy> copies = view.copies(agent, job);
+    long newest = 0;
+    for (TaskKey task : tasks) {
+      TaskCopy copy = copies.get(task);
+      newest = Math.max(newest, copy == null ? 0 : copy.checkpoint().value());
+    }
+    return newest;
   }
 
   /** Serves the chains whose standby is settled first, so that no other chain takes its room. */
@@ -203,6 +220,10 @@ final class StandbyPlacement {
   }
 
   private @Nullable Candidate leastLoaded(AgentState owner, boolean elsewhere) {
+    Map.Entry<AgentId, Boolean> search = Map.entry(owner.id(), elsewhere);
+    if (fruitless.contains(search)) {
+      return null;
+    }
     Candidate best = null;
     for (Candidate candidate : candidates.values()) {
       if ((best == null || candidate.load < best.load)
@@ -210,6 +231,9 @@ final class StandbyPlacement {
           && view.isPresent(candidate.agent)) {
         best = candidate;
       }
+    }
+    if (best == null) {
+      fruitless.add(search);
     }
     return best;
   }

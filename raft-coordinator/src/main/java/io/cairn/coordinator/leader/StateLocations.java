@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorChains;
+import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -33,7 +34,9 @@ final class StateLocations {
     REPORTED(1.0),
     /** The agent's process has run the task. */
     OWNER(0.9),
-    /** The agent keeps a copy. */
+    /** The agent is the task's standby, so its copy is kept up to date. */
+    STANDBY(0.85),
+    /** The agent has a copy, which may be outdated. */
     COPY(0.8),
     /** The agent has run the task before it was restarted. It may have lost its disk. */
     FORMER_OWNER(0.4);
@@ -64,6 +67,7 @@ final class StateLocations {
     this.snapshots = new NewestSnapshots(job);
     List<TaskKey> tasks = TaskKey.allOf(snapshots.graph());
     Map<AgentId, Incarnation> incarnations = new HashMap<>();
+    Map<TaskKey, AgentId> standbys = standbys(view, job);
     for (AgentState agent : agents) {
       incarnations.put(agent.id(), agent.incarnation());
       AgentLiveness.Reported reported = view.seen(agent).reported();
@@ -74,7 +78,12 @@ final class StateLocations {
       }
       reported
           .copiesOf(job.id())
-          .forEach((task, copy) -> add(task, agent.id(), Source.COPY, copy.missingBytes()));
+          .forEach(
+              (task, copy) -> {
+                Source source =
+                    agent.id().equals(standbys.get(task)) ? Source.STANDBY : Source.COPY;
+                add(task, agent.id(), source, copy.missingBytes());
+              });
     }
     AttemptState attempt = job.attempt();
     if (attempt != null) {
@@ -88,6 +97,20 @@ final class StateLocations {
         }
       }
     }
+  }
+
+  /** Returns the standby of each task that has one. */
+  private static Map<TaskKey, AgentId> standbys(LeaderView view, JobState job) {
+    Map<TaskKey, AgentId> ofChains = view.preparations().standbysOf(job.id());
+    Map<TaskKey, AgentId> ofTasks = new HashMap<>();
+    JobGraph graph = job.spec().graph();
+    for (List<TaskKey> chain : chainsOf(graph, Slots.chains(view.state(), graph)).values()) {
+      AgentId standby = ofChains.get(chain.get(0));
+      if (standby != null) {
+        chain.forEach(task -> ofTasks.put(task, standby));
+      }
+    }
+    return ofTasks;
   }
 
   private void add(TaskKey task, AgentId agent, Source source, long missingBytes) {
@@ -121,7 +144,10 @@ final class StateLocations {
     AgentId best = Collections.max(had.entrySet(), Map.Entry.comparingByValue()).getKey();
     Set<Source> from = sources.getOrDefault(best, Set.of());
     return new Location(
-        best, needed, from.contains(Source.REPORTED), !from.equals(Set.of(Source.COPY)));
+        best,
+        needed,
+        from.contains(Source.REPORTED),
+        !Set.of(Source.COPY, Source.STANDBY).containsAll(from));
   }
 
   /** Returns the tasks of each chain of a graph, by the number of the chain's first task. */

@@ -48,7 +48,7 @@ final class RescaleRules {
 
   static Verdict rescale(ClusterState state, Event.RescaleJob event) {
     JobState job = state.existing(event.job());
-    String obstacle = obstacle(job);
+    String obstacle = obstacle(state, job);
     if (obstacle != null) {
       return Verdict.conflict(state, obstacle);
     }
@@ -60,7 +60,12 @@ final class RescaleRules {
     }
     long attempt = job.attemptNumber().value();
     if (graph.equals(job.spec().graph())) {
-      return Verdict.accepted(state, attempt);
+      // This also withdraws a rescale that is still being prepared.
+      return Verdict.accepted(
+          job.scale().wish() == null
+              ? state
+              : state.with(job.withScale(job.scale().withWish(null))),
+          attempt);
     }
     String lack = Slots.lack(state, job, graph);
     if (lack != null) {
@@ -83,7 +88,7 @@ final class RescaleRules {
     return job.savepoints().foreign() != null && job.newestCompleted().isNone();
   }
 
-  private static @Nullable String obstacle(JobState job) {
+  private static @Nullable String obstacle(ClusterState state, JobState job) {
     if (job.status().isEnded()) {
       return job.id()
           + " has ended: "
@@ -97,7 +102,7 @@ final class RescaleRules {
         || (newest != null && newest.kind().endsJob())) {
       return job.id() + " is stopping";
     }
-    return job.scale().wish() != null || job.scale().unproven()
+    return (job.scale().wish() != null && !isPreparing(state, job)) || job.scale().unproven()
         ? job.id() + " is being rescaled already; wait until it is RUNNING"
         : null;
   }
@@ -111,11 +116,19 @@ final class RescaleRules {
     if (!wished || kind.endsJob()) {
       return null;
     }
-    boolean preparing =
-        state.members().format() >= PREPARED_LEVEL
-            && kind != CheckpointKind.RELOCATION
-            && job.unfinished().stream().noneMatch(open -> open.kind() == CheckpointKind.RESCALE);
-    return preparing ? null : "the job is being rescaled";
+    return isPreparing(state, job) && kind != CheckpointKind.RELOCATION
+        ? null
+        : "the job is being rescaled";
+  }
+
+  /**
+   * Returns whether a job that is to be rescaled still runs normally. A user may then replace or
+   * withdraw the rescale.
+   */
+  private static boolean isPreparing(ClusterState state, JobState job) {
+    return state.members().format() >= PREPARED_LEVEL
+        && job.status() == JobStatus.RUNNING
+        && job.unfinished().stream().noneMatch(open -> open.kind() == CheckpointKind.RESCALE);
   }
 
   private static JobGraph wanted(JobGraph now, Event.RescaleJob event) {
@@ -231,11 +244,15 @@ final class RescaleRules {
   /**
    * Applies a pending rescale after the attempt has failed. No task runs, so no RESCALE checkpoint
    * is needed. If there are too few slots, the rescale is cancelled.
+   *
+   * <p>After its first failure, a job with standbys restarts as it was instead, because its
+   * standbys have the state of the present tasks. The rescale is then prepared again.
    */
   static ClusterState attemptFailed(ClusterState state, JobId id) {
     JobState job = state.existing(id);
     JobScale.Wish wish = job.scale().wish();
-    if (wish == null || needsForeign(job)) {
+    boolean takesOver = job.policy().hasStandbys() && job.budget().failuresInRow() == 1;
+    if (wish == null || needsForeign(job) || takesOver) {
       return state;
     }
     String lack = Slots.lack(state, job, job.spec().graph().withParallelism(wish.parallelism()));
