@@ -21,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -104,6 +105,19 @@ class CoordinatorTest {
 
   private List<HistoryEvent> history(String id) throws Exception {
     return HistoryReader.read(root.resolve(id).resolve("history.jsonl"));
+  }
+
+  @Test
+  void theShortestLeaseHasALowerLimitAndExcludesAFixedLease() throws Exception {
+    String key = "shortestAgentLeaseMillis: ";
+    CoordinatorConfig config = CoordinatorConfig.read(config("c1", 1, key + "1200\n"));
+    assertEquals(Duration.ofMillis(1_200), config.shortestAgentLease());
+    assertEquals(Duration.ofSeconds(3), config.agentLease());
+    for (String wrong : List.of(key + "1199\n", key + "1200\nagentLeaseMillis: 2000\n")) {
+      Path file = config("c1", 1, wrong);
+      ConfigException e = assertThrows(ConfigException.class, () -> CoordinatorConfig.read(file));
+      assertTrue(e.getMessage().contains("shortestAgentLeaseMillis"), e.getMessage());
+    }
   }
 
   @Test

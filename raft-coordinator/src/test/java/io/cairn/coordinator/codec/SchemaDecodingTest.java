@@ -25,6 +25,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -170,6 +171,10 @@ class SchemaDecodingTest {
         new Event.BadRecordsOverridden("bad", job, skip),
         new Event.FilesMissing(job, List.of(Samples.segment(1, 1, "lost"))),
         new Event.AgentRemoved("remove", new AgentId("a2"), "ada"),
+        new Event.RegisterAgent(new AgentId("a3"), "n3", "h", 1, 1, SalvageWait.NONE, "west"),
+        new Event.SubmitJob(
+            "copied",
+            Samples.spec("copied", graph, Samples.POLICY.with(Setting.STANDBY_COPIES, 1))),
         new Event.SubmitJob("side", Samples.spec("side", withSideOutput, Samples.POLICY)),
         new Event.TaskStatusUpdate(
             job, attempt, 0, TaskPhase.FAILED, checkpoint, "why", SalvageWait.NONE, true));

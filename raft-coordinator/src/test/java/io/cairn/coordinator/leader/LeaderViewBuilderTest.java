@@ -105,6 +105,49 @@ final class LeaderViewBuilderTest {
     assertEquals(LEASE_MILLIS + 6_000, measuredLeaseMillis());
   }
 
+  private LeaderViewBuilder withShortLease() {
+    LeaderSettings settings = new LeaderSettings(LEASE_MILLIS, 30_000, 1_200);
+    return new LeaderViewBuilder(
+        liveness, () -> lateness, AgentTroubles.NONE, this::nanos, settings);
+  }
+
+  /** Lets time pass in steps of 200 ms, each with a heartbeat, and returns the last view. */
+  private LeaderView afterHeartbeats(LeaderViewBuilder builder, long passedMillis) {
+    LeaderView view = null;
+    for (long passed = 0; passed < passedMillis; passed += 200) {
+      millis += 200;
+      liveness.heard(AGENT, new Incarnation(1));
+      view = builder.look(new LeaderLoop.Latest(state, nanos()), true);
+    }
+    return view;
+  }
+
+  @Test
+  void theShortLeaseAppliesOnlyOnceTheLeadershipIsStable() {
+    LeaderViewBuilder builder = withShortLease();
+    assertEquals(LEASE_MILLIS, afterHeartbeats(builder, 5_800).leaseMillis());
+    assertEquals(1_200, afterHeartbeats(builder, 200).leaseMillis());
+  }
+
+  @Test
+  void theShortLeaseIsSuspendedAfterALivingAgentWasDeclaredLost() {
+    LeaderViewBuilder builder = withShortLease();
+    assertEquals(1_200, afterHeartbeats(builder, 6_000).leaseMillis());
+    liveness.wasAlive();
+    assertEquals(LEASE_MILLIS, afterHeartbeats(builder, 599_000).leaseMillis());
+    assertEquals(1_200, afterHeartbeats(builder, 1_000).leaseMillis());
+  }
+
+  @Test
+  void aPauseOfTheLeaderThatOutlastsTheShortLeaseLosesNoAgent() {
+    LeaderViewBuilder builder = withShortLease();
+    assertEquals(1_200, afterHeartbeats(builder, 6_000).leaseMillis());
+    assertEquals(400, builder.longestWaitMillis());
+    millis += 1_300;
+    LeaderView view = builder.look(new LeaderLoop.Latest(state, nanos()), true);
+    assertTrue(view.isHeard(state.agent(AGENT)));
+  }
+
   private long measuredLeaseMillis() {
     LeaderViewBuilder patient =
         new LeaderViewBuilder(

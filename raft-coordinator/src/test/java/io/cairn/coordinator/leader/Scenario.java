@@ -28,6 +28,7 @@ import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.leader.LeaderView.Seen;
+import io.cairn.protocol.FormatLevel;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A state reached by events, and what a leader sees of it. One job of two sources and two sinks:
@@ -55,6 +57,9 @@ public final class Scenario {
   private final Set<AgentId> dead = new HashSet<>();
   private Preparer preparer = new Preparer(board);
   private long nowMillis;
+
+  /** The size of each sink's snapshots. Those of the sources are always small. */
+  long sinkBytes = 100;
 
   public static JobSpec spec(CheckpointPolicy policy) {
     return new JobSpec(
@@ -96,6 +101,30 @@ public final class Scenario {
     return scenario;
   }
 
+  /**
+   * Returns a job that runs on a1 and a2, with one source and one sink on each, and has completed
+   * checkpoint 1. Its interval is a minute. The agents have four slots, and are in these zones.
+   */
+  static Scenario withState(long sinkBytes, String... zones) {
+    Scenario scenario = withAgents(0);
+    scenario.apply(new Event.FormatRaised(FormatLevel.NEWEST));
+    scenario.sinkBytes = sinkBytes;
+    scenario.join("a1", 4, zones[0]);
+    scenario.join("a2", 4, zones[1]);
+    scenario.submit(policy(60_000, 600_000));
+    scenario.run();
+    for (int i = 2; i < zones.length; i++) {
+      scenario.join("a" + (i + 1), 4, zones[i]);
+    }
+    long unused = scenario.checkpoint(CheckpointKind.PERIODIC);
+    return scenario;
+  }
+
+  /** Returns a complete copy of a checkpoint. */
+  static TaskCopy copyOf(long checkpoint) {
+    return new TaskCopy(new CheckpointId(checkpoint), 0, 0, "");
+  }
+
   void change(Setting setting, long value) {
     apply(
         new Event.SettingsChanged(
@@ -115,10 +144,83 @@ public final class Scenario {
     }
   }
 
+  /** Starts the job's next attempt, and lets all its tasks run. */
+  void run() {
+    start();
+    phase(TaskPhase.RUNNING, allTasks());
+  }
+
+  /** Takes a whole checkpoint, and returns its id. */
+  long checkpoint(CheckpointKind kind) {
+    request(kind);
+    long id = job().counters().lastCheckpoint().value();
+    ack(id, allTasks());
+    complete(id);
+    return id;
+  }
+
+  private int[] allTasks() {
+    return IntStream.range(0, job().spec().graph().taskCount()).toArray();
+  }
+
+  /** Returns the agent of each task. */
+  List<String> placement() {
+    return job().attempt().placement().stream().map(place -> place.agent().value()).toList();
+  }
+
+  /** Returns the kinds of the checkpoints that the leader requests now. */
+  List<CheckpointKind> requested() {
+    return proposals().stream()
+        .filter(Event.CheckpointRequest.class::isInstance)
+        .map(event -> ((Event.CheckpointRequest) event).kind())
+        .toList();
+  }
+
+  /** Lets the leader renew its choices, and returns what it publishes about the job. */
+  JobCopies published() {
+    nowMillis += Preparer.RENEW_MILLIS;
+    Plan unused = plan();
+    return board.of(JOB).orElseThrow();
+  }
+
+  /** Replaces the leader by one that has only the heartbeats to go by. */
+  void newLeader() {
+    preparer = new Preparer(board);
+    board.clear();
+  }
+
+  /** The agent's process is proved dead. */
+  void die(String id) {
+    agents.put(new AgentId(id), new Seen(false, 0));
+    dead.add(new AgentId(id));
+  }
+
+  /** The agent dies and is declared lost. */
+  void lose(String id) {
+    die(id);
+    apply(new Event.AgentLost(new AgentId(id), place(id).incarnation(), SalvageWait.NONE, false));
+  }
+
+  /** The agent sends a heartbeat with these copies. */
+  void copies(String id, Map<TaskKey, TaskCopy> copies) {
+    var reported = new AgentLiveness.Reported(0, false, KeptSnapshots.NONE, Map.of(JOB, copies));
+    agents.put(new AgentId(id), new Seen(true, 0, reported));
+  }
+
+  /** Registers an agent, which then sends a heartbeat. */
+  void join(String id, int slots, String zone) {
+    register(id, slots, zone);
+    copies(id, Map.of());
+  }
+
   void register(String id, int slots) {
+    register(id, slots, "");
+  }
+
+  private void register(String id, int slots, String zone) {
     AgentId agent = new AgentId(id);
     String host = id + ".example";
-    apply(new Event.RegisterAgent(agent, "nonce-" + id, host, 1000, slots, SalvageWait.NONE, ""));
+    apply(new Event.RegisterAgent(agent, "nonce-" + id, host, 1000, slots, SalvageWait.NONE, zone));
     agents.put(agent, new Seen(true, 0));
   }
 
@@ -192,12 +294,21 @@ public final class Scenario {
               attempt,
               task,
               new CheckpointId(checkpoint),
-              handle(new CheckpointId(checkpoint), attempt, "a" + task),
+              handle(
+                  new CheckpointId(checkpoint),
+                  attempt,
+                  "a" + task,
+                  job().spec().graph().isSink(task) ? sinkBytes : 100),
               SnapshotStats.NONE));
     }
   }
 
   public static SnapshotHandle handle(CheckpointId checkpoint, Attempt attempt, String writer) {
+    return handle(checkpoint, attempt, writer, 100);
+  }
+
+  public static SnapshotHandle handle(
+      CheckpointId checkpoint, Attempt attempt, String writer, long stateBytes) {
     SegmentPath path = new SegmentPath(SegmentPath.prefix(checkpoint, attempt) + writer + ".seg");
     return new SnapshotHandle(
         Optional.of(path),
@@ -205,7 +316,7 @@ public final class Scenario {
         10,
         0,
         List.of(path),
-        100,
+        stateBytes,
         io.cairn.coordinator.checkpoint.value.InlineBytes.EMPTY);
   }
 

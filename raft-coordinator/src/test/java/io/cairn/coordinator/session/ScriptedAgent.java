@@ -39,6 +39,10 @@ final class ScriptedAgent implements AutoCloseable {
   private FramedConnection<AgentMessage> connection;
   private boolean open;
   private long batch;
+
+  /** The size that the agent claims for its snapshots. */
+  long stateBytes = 100;
+
   private long sequence;
   private Deploy deployed = Deploy.getDefaultInstance();
 
@@ -60,8 +64,12 @@ final class ScriptedAgent implements AutoCloseable {
   }
 
   void join(InetSocketAddress address) throws Exception {
+    join(address, hello -> {});
+  }
+
+  void join(InetSocketAddress address, Consumer<AgentHello.Builder> change) throws Exception {
     connect(address);
-    hello(hello -> {});
+    hello(change);
     await("a welcome for " + id, CoordinatorMessage::hasWelcome);
   }
 
@@ -135,7 +143,8 @@ final class ScriptedAgent implements AutoCloseable {
                       Scenario.handle(
                           new CheckpointId(checkpoint),
                           new Attempt(deployed.getAttempt()),
-                          id + task),
+                          id + task,
+                          stateBytes),
                       io.cairn.protocol.v1.SnapshotHandle.parser())));
     }
     report(report);
@@ -162,6 +171,10 @@ final class ScriptedAgent implements AutoCloseable {
     await(
         id + "'s batch is confirmed",
         m -> m.hasConfirmed() && m.getConfirmed().getBatch() >= number);
+  }
+
+  void disconnect() {
+    connection.close();
   }
 
   void send(AgentMessage message) {

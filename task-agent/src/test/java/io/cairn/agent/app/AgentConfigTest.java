@@ -45,6 +45,16 @@ class AgentConfigTest {
   }
 
   @Test
+  void anAgentMayNameItsZoneAndLimitItsCopying() throws IOException {
+    assertEquals("", AgentConfig.read(write(GOOD)).zone());
+    AgentConfig config =
+        AgentConfig.read(write(GOOD + "zone: eu-west-1a\ncopyBytesPerSecond: 5000\n"));
+    assertEquals("eu-west-1a", config.zone());
+    assertEquals(5_000, config.copyBytesPerSecond());
+    assertFault("slots: 4", "zone: west wing", ":5: zone");
+  }
+
+  @Test
   void theStateSectionHasDefaults() throws IOException {
     AgentConfig config =
         AgentConfig.read(

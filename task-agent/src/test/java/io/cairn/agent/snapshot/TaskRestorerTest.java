@@ -23,6 +23,7 @@ import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.OperatorStateStore;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +39,9 @@ class TaskRestorerTest {
 
   private static final int KEY_GROUPS = 16;
   private static final int KEYS = 500;
+
+  /** With this many keys, a snapshot consists of RocksDB's files. */
+  private static final int KEYS_IN_FILES = 5_000;
 
   @TempDir Path root;
 
@@ -114,14 +119,88 @@ class TaskRestorerTest {
     }
   }
 
+  @Test
+  void aCopyOfAnotherAgentsTaskSavesTheDownloadAndIsCheckedAfterAFailure() throws Exception {
+    try (StateResources resources = new StateResources(16 << 20, 16 << 20);
+        InMemoryBlobStore blobs = new InMemoryBlobStore();
+        SegmentUploader uploader = new SegmentUploader(blobs, UploadSettings.ofBytesPerSecond(0))) {
+      uploader.start();
+      StoredSnapshot stored = oldTask(0, 1, KEYS_IN_FILES, resources, uploader).snapshot();
+      LocalSnapshots local = LocalSnapshots.open(root.resolve("snapshots"));
+      LocalMirrors mirrors = LocalMirrors.open(root.resolve("copies"), blobs, local, () -> true);
+      CopyId copy = new CopyId(7, "count", 0, 1);
+      long copied =
+          mirrors.advance(copy, JobPaths.root(7), SnapshotHandles.toWire(stored)).fetchedBytes();
+      assertTrue(copied > 0);
+      TaskRestorer restorer = new TaskRestorer(local, mirrors, blobs);
+      assertEquals(copied, reused(restorer, stored, "first"));
+
+      damageAllFiles(root.resolve("copies"));
+      assertEquals(copied, reused(restorer, stored, "unread"));
+      restorer.distrust(2, copy);
+      assertEquals(0, reused(restorer, stored, "checked"));
+      assertFalse(mirrors.isRestoring(7));
+
+      LocalMirrors full = LocalMirrors.open(root.resolve("copies"), blobs, local, () -> false);
+      assertEquals(List.of(copy), full.copies());
+      assertThrows(
+          IOException.class,
+          () -> full.advance(copy, JobPaths.root(7), SnapshotHandles.toWire(stored)));
+    }
+  }
+
+  @Test
+  void aSurvivorDoesNotReadItsOwnFilesAgainButANewProcessDoes() throws Exception {
+    LocalSnapshots local = LocalSnapshots.open(root.resolve("snapshots"));
+    SnapshotId id = new SnapshotId(7, 1, 31, 2);
+    try (StateResources resources = new StateResources(16 << 20, 16 << 20);
+        InMemoryBlobStore blobs = new InMemoryBlobStore();
+        SegmentUploader uploader = new SegmentUploader(blobs, UploadSettings.ofBytesPerSecond(0))) {
+      uploader.start();
+      StoredSnapshot stored = oldTask(0, 1, KEYS_IN_FILES, resources, uploader).snapshot();
+      Files.move(root.resolve("snapshot-0"), local.newDirectory(id));
+      local.record(id);
+      damageAllFiles(root.resolve("snapshots"));
+      TaskRestorer survivor = new TaskRestorer(local, blobs);
+      assertEquals(stored.stateBytes(), reused(survivor, stored, "unread"));
+      TaskRestorer next = new TaskRestorer(LocalSnapshots.open(root.resolve("snapshots")), blobs);
+      assertTrue(reused(next, stored, "restarted") < stored.stateBytes());
+      survivor.distrust(2, new CopyId(7, "count", 0, 1));
+      assertTrue(reused(survivor, stored, "failed") < stored.stateBytes());
+    }
+  }
+
+  private long reused(TaskRestorer restorer, StoredSnapshot stored, String target)
+      throws IOException {
+    var cut = new TaskRestorer.Cut(7, 31, JobPaths.root(7), false);
+    return restorer.restore(cut, 2, "count/0", stored, root.resolve(target)).reusedBytes();
+  }
+
+  /** Flips a bit in each SST file, which only a check of its content can notice. */
+  private static void damageAllFiles(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".sst")).toList()) {
+        byte[] content = Files.readAllBytes(file);
+        content[0] ^= 1;
+        Files.write(file, content);
+      }
+    }
+  }
+
   private RescaledTask.OldTask oldTask(
       int instance, int parallelism, StateResources resources, SegmentUploader uploader)
+      throws Exception {
+    return oldTask(instance, parallelism, KEYS, resources, uploader);
+  }
+
+  private RescaledTask.OldTask oldTask(
+      int instance, int parallelism, int keys, StateResources resources, SegmentUploader uploader)
       throws Exception {
     StateSettings settings = StateSettings.of(resources, KEY_GROUPS, instance, parallelism);
     Path directory = root.resolve("old-" + instance);
     try (KeyedStateStore store = KeyedStateStore.open(directory, settings)) {
       ValueState<Long> value = store.value("v", Serializers.longs());
-      for (long i = 0; i < KEYS; i++) {
+      for (long i = 0; i < keys; i++) {
         byte[] key = ("key" + i).getBytes(UTF_8);
         int group = KeyGroups.ofKey(key, KEY_GROUPS);
         if (settings.range().contains(group)) {
