@@ -25,6 +25,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param rounds the number of rounds, or 0 for no limit
  * @param inContainers whether the cluster's processes run in containers
  * @param intervalMillis the checkpoint interval of each job
+ * @param standbyCopies the number of standby copies that each job gets
  * @param onHdfs true if the blob store is HDFS, false if it is a local directory
  * @param json the file for the JSON summary, or empty for none
  * @param report the file for the HTML report, or empty for none
@@ -41,6 +42,7 @@ public record ChaosOptions(
     int agents,
     boolean inContainers,
     long intervalMillis,
+    int standbyCopies,
     boolean onHdfs,
     String json,
     String report,
@@ -69,6 +71,7 @@ public record ChaosOptions(
                              containers runs it in its own Docker network, with the image that
                              deploy/docker/build makes.
         --interval MILLIS    each job's checkpoint interval; default 1000
+        --standby-copies 0|1 whether other agents keep copies of each job's state; default 0
         --store hdfs|file    the blob store; the default is hdfs for --suite full without
                              containers, and file otherwise
         --json FILE          writes a summary as JSON
@@ -148,6 +151,7 @@ public record ChaosOptions(
             (int) given.number("--agents", 3),
             inContainers,
             given.number("--interval", 1_000),
+            given.isSecond("--standby-copies", "0", "1") ? 1 : 0,
             onHdfs,
             given.text("--json", ""),
             given.text("--report", ""),
@@ -249,6 +253,7 @@ public record ChaosOptions(
     }
     line.append(" --coordinators ").append(coordinators);
     line.append(" --agents ").append(agents).append(" --interval ").append(intervalMillis);
+    line.append(standbyCopies > 0 ? " --standby-copies " + standbyCopies : "");
     line.append(inContainers ? " --backend containers" : "");
     line.append(" --store ").append(onHdfs ? "hdfs" : "file");
     return line.append(" --seed ").append(seed).toString();

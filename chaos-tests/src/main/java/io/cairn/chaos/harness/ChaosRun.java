@@ -106,7 +106,13 @@ public final class ChaosRun {
             reader,
             new Observers.Checks(checkpointAlarms, output, outputAlarms))) {
       startWorkloads(
-          new WorkloadContext(cluster, work, runHistory, options.intervalMillis(), options.seed()),
+          new WorkloadContext(
+              cluster,
+              work,
+              runHistory,
+              options.intervalMillis(),
+              options.standbyCopies(),
+              options.seed()),
           reader);
       observers.start();
       recovered = runRounds(rounds);

@@ -92,6 +92,9 @@ public final class ChaosJob {
         () -> "the submission of " + name);
     ChaosJob job = new ChaosJob(context.cluster(), name, id[0]);
     job.awaitRunning();
+    if (context.standbyCopies() > 0) {
+      job.set(Map.of("standbyCopies", (long) context.standbyCopies()));
+    }
     return job;
   }
 

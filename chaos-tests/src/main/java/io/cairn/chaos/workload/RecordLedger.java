@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
@@ -62,6 +63,12 @@ public final class RecordLedger implements Job {
   public static final String COPIES = "copies";
 
   /**
+   * The argument that makes the state large but nearly constant. Each key then gets this many
+   * random bytes once, and every later record of the key checks them.
+   */
+  public static final String FIXED_PAGE_BYTES = "fixedPageBytes";
+
+  /**
    * If {@link #SKEWED} is set, phases with and without a hot key alternate. Each phase has this
    * many records.
    */
@@ -80,7 +87,8 @@ public final class RecordLedger implements Job {
             arguments.integer(RATE, 1, 1_000_000, 4_000),
             Duration.ofMillis(arguments.integer(PAUSE, 0, 3_600_000, 0)),
             Duration.ofMillis(arguments.integer(WORK, 0, 60_000, 0)),
-            arguments.bool(SKEWED, false));
+            arguments.bool(SKEWED, false),
+            (int) arguments.integer(FIXED_PAGE_BYTES, 0, 1 << 20, 0));
     long copies = arguments.integer(COPIES, 1, 9, 1);
     for (int copy = 1; copy <= copies; copy++) {
       String suffix = suffix(copy);
@@ -89,7 +97,8 @@ public final class RecordLedger implements Job {
     }
   }
 
-  private record Pace(long rate, Duration pause, Duration work, boolean skewed) {}
+  private record Pace(
+      long rate, Duration pause, Duration work, boolean skewed, int fixedPageBytes) {}
 
   /**
    * Returns the suffix of a copy's operator ids and directories: none for the first, {@code -2} for
@@ -120,7 +129,7 @@ public final class RecordLedger implements Job {
         .process(
             "ledger" + suffix,
             PARALLELISM,
-            () -> new Entries(witness, pace.work()),
+            () -> new Entries(witness, pace.work(), pace.fixedPageBytes()),
             Serializers.string())
         .sink(
             "lines" + suffix, PARALLELISM, () -> new TransactionalFileSink<>(output, line -> line));
@@ -140,6 +149,7 @@ public final class RecordLedger implements Job {
   static final class Entries implements KeyedOperator<Long, Long, String> {
     private final Path directory;
     private final Duration work;
+    private final int fixedPageBytes;
     private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
 
     @SuppressWarnings("NullAway.Init") // open sets this field before any use.
@@ -151,7 +161,8 @@ public final class RecordLedger implements Job {
     @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private FileChannel witness;
 
-    Entries(Path directory, Duration work) {
+    Entries(Path directory, Duration work, int fixedPageBytes) {
+      this.fixedPageBytes = fixedPageBytes;
       this.directory = directory;
       this.work = work;
     }
@@ -177,14 +188,24 @@ public final class RecordLedger implements Job {
       }
       LockSupport.parkNanos(work.toNanos()); // This imitates a call to an external service.
       count.put(now);
-      byte[] bytes = new byte[PAGE_BYTES];
-      new Random(record).nextBytes(bytes);
-      page.put(bytes);
+      if (fixedPageBytes == 0) {
+        page.put(randomBytes(record, PAGE_BYTES));
+      } else if (before == null) {
+        page.put(randomBytes(key, fixedPageBytes));
+      } else if (!Arrays.equals(page.get(), randomBytes(key, fixedPageBytes))) {
+        throw new IllegalStateException("the state of key " + key + " has changed");
+      }
       number.clear().putLong(record).flip();
       while (number.hasRemaining()) {
         witness.write(number);
       }
       out.emit(record + " " + key + " " + now);
+    }
+
+    private static byte[] randomBytes(long seed, int length) {
+      byte[] bytes = new byte[length];
+      new Random(seed).nextBytes(bytes);
+      return bytes;
     }
 
     @Override

@@ -9,7 +9,13 @@ import java.nio.file.Path;
  *
  * @param directory the directory for the workload's files
  * @param intervalMillis the checkpoint interval of the workload's jobs
+ * @param standbyCopies the number of standby copies that the jobs get
  * @param seed the seed for the workload's random choices
  */
 public record WorkloadContext(
-    ChaosCluster cluster, Path directory, RunHistory runHistory, long intervalMillis, long seed) {}
+    ChaosCluster cluster,
+    Path directory,
+    RunHistory runHistory,
+    long intervalMillis,
+    int standbyCopies,
+    long seed) {}

@@ -1,0 +1,225 @@
+package io.cairn.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.agent.snapshot.Directories;
+import io.cairn.chaos.workload.LedgerAudit;
+import io.cairn.chaos.workload.RecordLedger;
+import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.cli.cluster.Loopback;
+import io.cairn.cli.demo.JobJar;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Real processes: a standby takes over from an agent that has died with its disk, and the job is
+ * then drained off an agent and rescaled. None of the restarts downloads the state.
+ */
+@Tag("slow")
+class TakeoverIT {
+  private static final Duration BOUND = FlightDelaysRun.BOUND;
+  private static final int PAGE_BYTES = 12_000;
+  private static final long STATE_BYTES = RecordLedger.KEYS * PAGE_BYTES;
+  private static final Pattern RESTORED =
+      Pattern.compile(
+          "restored ledger/\\d+ of job-1 from checkpoint (\\d+): (\\d+) bytes here, (\\d+) from");
+
+  @TempDir Path files;
+  private LocalCluster cluster;
+
+  /** The lease is so long that only the proof of death can explain a takeover. */
+  private static final class LongLease extends Loopback {
+    @Override
+    public String patience() {
+      return "agentLeaseMillis: 60000\nraft: {electionTimeoutMillis: 3000}\n";
+    }
+  }
+
+  @Test
+  void noRestartDownloadsTheStateAndTheOutputIsExact() throws Exception {
+    ClusterPlan plan =
+        ClusterPlan.small("takeover", ClusterPlan.Store.FILE, false)
+            .withCoordinators(List.of("c1"))
+            .withAgents(List.of("a1", "a2", "a3"), 8, List.of());
+    try (LocalCluster started = LocalCluster.create(plan, new LongLease(), System.out::println)) {
+      cluster = started;
+      cluster.start();
+      submit();
+      killTheOwner();
+      drainTheNewOwner();
+      rescale();
+
+      post("jobs/1/stop", request().put("mode", "drain").without("who"));
+      await("the job finishes", () -> job().path("state").asText().equals("FINISHED"));
+      LedgerAudit audit =
+          LedgerAudit.read(files.resolve("output/committed"), files.resolve("witness"));
+      audit.assertExact();
+      assertEquals(4, job().path("attempt").asLong());
+    }
+  }
+
+  private void submit() throws Exception {
+    Map<String, String> arguments =
+        Map.of(
+            RecordLedger.OUTPUT, files.resolve("output").toUri().toString(),
+            RecordLedger.WITNESS, files.resolve("witness").toString(),
+            RecordLedger.RATE, "2000",
+            RecordLedger.FIXED_PAGE_BYTES, Integer.toString(PAGE_BYTES));
+    var unused =
+        new JobSubmission(
+                JobJar.of(RecordLedger.class, files),
+                RecordLedger.class.getName(),
+                "ledger",
+                arguments,
+                new JobSubmission.Policy(1_000, 120_000, 3, 200))
+            .send(cluster.admin());
+    setStandbyCopies(1);
+    await(
+        "nearly all keys have their state",
+        () -> LedgerAudit.processedUntilNow(files.resolve("witness")) >= 5 * RecordLedger.KEYS);
+    long filled = job().path("lastCompleted").asLong();
+    await("the state is in a checkpoint", () -> job().path("lastCompleted").asLong() > filled + 1);
+  }
+
+  private void killTheOwner() throws Exception {
+    await(
+        "the standbys have the state",
+        () -> job().path("standby").path("inStep").asBoolean() && copied() > 0.95 * STATE_BYTES);
+    String owner = agentOfFirstLedger();
+    cluster.kill(owner);
+    awaitAttempt(2);
+    assertTrue(Files.readString(cluster.log("c1")).contains("agent " + owner + " is dead"));
+    assertRestoredLocally();
+    Directories.delete(cluster.dataDir(owner));
+    cluster.restart(owner);
+    await(owner + " is back", () -> registered() == 3);
+  }
+
+  /** The job has no standbys for this move, so its state must be copied first. */
+  private void drainTheNewOwner() throws Exception {
+    setStandbyCopies(0);
+    String owner = agentOfFirstLedger();
+    post("agents/" + owner + "/drain", request());
+    awaitAttempt(3);
+    assertNotEquals(owner, agentOfFirstLedger());
+    assertRestoredLocally();
+    post("agents/" + owner + "/undrain", request());
+  }
+
+  private void rescale() throws Exception {
+    post("jobs/1/rescale", request().put("parallelism", 3));
+    awaitAttempt(4);
+    long first = job().path("lastCompleted").asLong();
+    await("two more checkpoints", () -> job().path("lastCompleted").asLong() > first + 1);
+    long uploaded = 0;
+    for (JsonNode checkpoint : cluster.admin().get("jobs/1/checkpoints").path("checkpoints")) {
+      if (checkpoint.path("attempt").asLong() == 4) {
+        uploaded += checkpoint.path("uploadedBytes").asLong();
+      }
+    }
+    assertTrue(uploaded > 0 && uploaded < STATE_BYTES / 4, uploaded + " bytes were uploaded");
+  }
+
+  /** Checks that the newest restore of both ledgers took nearly all bytes from local disks. */
+  private void assertRestoredLocally() throws IOException {
+    TreeMap<Long, List<long[]>> restores = new TreeMap<>();
+    for (String agent : cluster.agents()) {
+      Matcher line = RESTORED.matcher(Files.readString(cluster.log(agent)));
+      while (line.find()) {
+        restores
+            .computeIfAbsent(Long.parseLong(line.group(1)), checkpoint -> new ArrayList<>())
+            .add(new long[] {Long.parseLong(line.group(2)), Long.parseLong(line.group(3))});
+      }
+    }
+    List<long[]> newest = restores.lastEntry().getValue();
+    assertEquals(RecordLedger.PARALLELISM, newest.size());
+    for (long[] bytes : newest) {
+      assertTrue(bytes[0] > 10 * bytes[1], bytes[0] + " local bytes, " + bytes[1] + " downloaded");
+    }
+  }
+
+  private long copied() throws IOException {
+    long bytes = 0;
+    for (String agent : cluster.agents()) {
+      for (File copy : cluster.dataDir(agent).resolve("copies").toFile().listFiles()) {
+        for (File file : Objects.requireNonNullElse(copy.listFiles(), new File[0])) {
+          bytes += file.getName().endsWith(".sst") ? file.length() : 0;
+        }
+      }
+    }
+    return bytes;
+  }
+
+  private String agentOfFirstLedger() throws InterruptedException {
+    for (JsonNode place : job().path("placement")) {
+      if (place.path("operator").asText().equals("ledger") && place.path("instance").asInt() == 0) {
+        return place.path("agent").asText();
+      }
+    }
+    throw new AssertionError("ledger/0 runs nowhere");
+  }
+
+  private long registered() throws InterruptedException {
+    return cluster.admin().get("cluster").path("agents").findValuesAsText("state").stream()
+        .filter("REGISTERED"::equals)
+        .count();
+  }
+
+  private void awaitAttempt(long attempt) throws InterruptedException {
+    await(
+        "attempt " + attempt + " runs",
+        () -> {
+          JsonNode job = job();
+          return job.path("attempt").asLong() >= attempt
+              && job.path("state").asText().equals("RUNNING");
+        });
+    long restored = job().path("lastCompleted").asLong();
+    await("it takes a checkpoint", () -> job().path("lastCompleted").asLong() > restored);
+  }
+
+  private void setStandbyCopies(int copies) throws InterruptedException {
+    ObjectNode body = request();
+    body.putObject("settings").put("standbyCopies", copies);
+    post("jobs/1/settings", body);
+  }
+
+  private void await(String what, Await.Condition condition) {
+    Await.until(BOUND, condition, () -> what + cluster.described(cluster.agents()));
+  }
+
+  private JsonNode job() throws InterruptedException {
+    return cluster.admin().get("jobs/1");
+  }
+
+  private void post(String path, ObjectNode body) throws InterruptedException {
+    JsonNode unused = cluster.admin().post(path, body);
+  }
+
+  private static ObjectNode request() {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("requestId", UUID.randomUUID().toString())
+        .put("who", "ada");
+  }
+}
