@@ -32,7 +32,8 @@ final class LastDiskTroubles {
 
   /**
    * Returns the alarms with better causes. If an unreachable coordinator reported a disk problem in
-   * its last answer, that problem becomes the cause of its alarm.
+   * its last answer, that problem becomes the cause of its alarm. The advice also covers a
+   * coordinator that hangs. It may have recovered and then frozen between two health checks.
    */
   List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     return alarms.stream()
@@ -47,8 +48,8 @@ final class LastDiskTroubles {
                                   && answer.member().id().equals(alarm.subject()));
               return why != null && silent && alarm.kind() == AlarmKind.COORDINATOR
                   ? alarm
-                      .because("it could not write to its disk: " + why)
-                      .next("make room there, start it again")
+                      .because("at its last answer it could not write to its disk: " + why)
+                      .next("make room there; kill it if it hangs, start it again")
                   : alarm;
             })
         .toList();

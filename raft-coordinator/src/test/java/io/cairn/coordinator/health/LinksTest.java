@@ -100,7 +100,8 @@ final class LinksTest {
     disks.heard(silent);
     Alarm told = disks.explained(silent, alarms).get(0);
     assertEquals(
-        "it could not write to its disk: No space left; make room there, start it again",
+        "at its last answer it could not write to its disk: No space left; make room there;"
+            + " kill it if it hangs, start it again",
         told.why() + "; " + told.next());
     disks.heard(List.of(answer("{\"diskTrouble\": null}")));
     assertEquals(alarms, disks.explained(silent, alarms), "there was room again");

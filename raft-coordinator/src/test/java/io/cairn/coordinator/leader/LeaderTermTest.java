@@ -36,7 +36,10 @@ final class LeaderTermTest {
         new Term(1),
         log,
         null, // there is no job, and so nothing to do in the store
-        new LeaderTerm.Sources(new LeaderViewBuilder(liveness, log::lateness, AgentTroubles.NONE, this::nanos, settings), new Preparer(new CopyBoard())),
+        new LeaderTerm.Sources(
+            new LeaderViewBuilder(
+                liveness, log::lateness, AgentTroubles.NONE, this::nanos, settings),
+            new Preparer(new CopyBoard())),
         new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),
         new Mailbox());
   }
