@@ -31,6 +31,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Real processes: a standby takes over from an agent that has died with its disk, and the job is
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class TakeoverIT {
+  private static final Logger log = LoggerFactory.getLogger(TakeoverIT.class);
   private static final Duration BOUND = FlightDelaysRun.BOUND;
   private static final int PAGE_BYTES = 12_000;
   private static final long STATE_BYTES = RecordLedger.KEYS * PAGE_BYTES;
@@ -62,7 +65,7 @@ class TakeoverIT {
         ClusterPlan.small("takeover", ClusterPlan.Store.FILE, false)
             .withCoordinators(List.of("c1"))
             .withAgents(List.of("a1", "a2", "a3"), 8, List.of());
-    try (LocalCluster started = LocalCluster.create(plan, new LongLease(), System.out::println)) {
+    try (LocalCluster started = LocalCluster.create(plan, new LongLease(), log::info)) {
       cluster = started;
       cluster.start();
       submit();

@@ -108,7 +108,8 @@ final class ManyAgentsBenchmark implements Closeable {
     TimeUnit.SECONDS.sleep(IDLE_SECONDS);
     idle.record("IdleSecond", IDLE_SECONDS);
     for (int round = 0; round < rounds; round++) {
-      // The zone is lost first, so that each new leader finds a job that has restarted, as most jobs
+      // The zone is lost first, so that each new leader finds a job that has restarted, as most
+      // jobs
       // have.
       loseZone(round % ZONES);
       killLeader();
