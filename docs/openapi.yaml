@@ -1007,7 +1007,7 @@ components:
         severity: {type: string, enum: [warning, critical]}
         kind:
           type: string
-          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, future-timestamps, late-records, bad-records, agent-drains, paused]
+          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
         count: {type: integer, minimum: 1, description: "The number of subjects"}
@@ -1087,7 +1087,7 @@ components:
             type: object
             required: [job, forMillis, why]
             properties: {job: {type: string}, forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
-        jobTroubles: {type: array, description: "Problems that keep the output of jobs from arriving. Only the leader reports them", items: {$ref: "#/components/schemas/JobTrouble"}}
+        jobTroubles: {type: array, description: "Problems with the output, the standbys and the moves of jobs. Only the leader reports them", items: {$ref: "#/components/schemas/JobTrouble"}}
         failedLinks:
           type: array
           description: Agents that cannot connect to another agent. Only the leader reports them
@@ -1658,7 +1658,7 @@ components:
       required: [job, kind, operator, severity, what, why, forMillis, next]
       properties:
         job: {type: string}
-        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records]}
+        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits]}
         operator: {type: string, description: Empty if it concerns the whole job}
         severity: {type: string, enum: [warning, critical]}
         what: {type: string}

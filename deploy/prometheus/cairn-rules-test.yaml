@@ -338,3 +338,28 @@ tests:
               summary: "Cairn main: job orders has skipped 90 bad records, or written them as dead letters"
               next: "cairn job show orders; docs/troubleshooting.md#bad-records"
       - {eval_time: 5m, alertname: CairnBadRecords}
+
+  - name: one job lacks a standby for long, and another only briefly
+    interval: 1m
+    input_series:
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="standby-missing"}', values: "0 1x14 0x3"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="standby-behind"}', values: "0 1x5 0x12"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="move-waits"}', values: "0 1x14 0x3"}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CairnStandbyNotReady}
+      - eval_time: 12m
+        alertname: CairnStandbyNotReady
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7", kind: standby-missing}
+            exp_annotations:
+              summary: "Cairn main: job orders has the alarm standby-missing, so it may recover slowly from the loss of an agent"
+              next: "cairn job show orders; docs/troubleshooting.md#a-standby-is-not-in-step"
+      - eval_time: 12m
+        alertname: CairnMoveWaits
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: clicks, job_id: "8"}
+            exp_annotations:
+              summary: "Cairn main: a drain or a rescale of job clicks cannot proceed"
+              next: "cairn job show clicks; docs/troubleshooting.md#a-drain-or-a-rescale-does-not-finish"
+      - {eval_time: 18m, alertname: CairnStandbyNotReady}
+      - {eval_time: 18m, alertname: CairnMoveWaits}

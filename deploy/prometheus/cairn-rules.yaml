@@ -202,3 +202,23 @@ groups:
         annotations:
           summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} has skipped {{ $value }} bad records, or written them as dead letters"
           next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#bad-records"
+
+  # The leader raises these alarms only for problems that last, so a takeover or a first copy does
+  # not trigger the rules. "for" leaves time for planned work, such as the restart of a machine.
+  - name: cairn-standbys
+    rules:
+      - alert: CairnStandbyNotReady
+        expr: max by (cluster, job, job_id, kind) (cairn_job_alarm{kind=~"standby-.+"}) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} has the alarm {{ $labels.kind }}, so it may recover slowly from the loss of an agent"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#a-standby-is-not-in-step"
+
+      - alert: CairnMoveWaits
+        expr: max by (cluster, job, job_id) (cairn_job_alarm{kind="move-waits"}) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: a drain or a rescale of job {{ $labels.job }} cannot proceed"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#a-drain-or-a-rescale-does-not-finish"

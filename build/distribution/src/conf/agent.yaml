@@ -10,8 +10,8 @@
 # The agent's permanent name, which must be unique in the cluster.
 id: a1
 
-# A directory for this agent only. It holds the state of running tasks, and local snapshots that
-# avoid downloads after a restart.
+# A directory for this agent only. It holds the state of running tasks, local snapshots that avoid
+# downloads after a restart, and copies of other agents' state.
 dataDir: /var/lib/cairn/a1
 
 # The address that receives records from other agents. advertisedHost is needed if bind is 0.0.0.0.
@@ -25,11 +25,19 @@ coordinators: ["127.0.0.1:7201", "127.0.0.1:7202", "127.0.0.1:7203"]
 # How many operator chains may run here. The tasks of a chain share one thread and one slot.
 #slots: 8
 
+# The agent's failure domain, such as a rack or an availability zone. Standbys are placed in another
+# zone than their tasks. By default, each host is a zone.
+#zone: eu-west-1a
+
 # The checkpoint storage. It must be the same as the coordinators'.
 blobStore: hdfs://localhost:8020/cairn
 
 # The bandwidth limit for all uploads of this agent together. 0 means no limit.
 #uploadBytesPerSecond: 0
+
+# The bandwidth limit for copying other agents' state, as a standby or before a move. 0 means no
+# limit.
+#copyBytesPerSecond: 0
 
 #state:
 # Native memory for the keyed state of all tasks together, outside the Java heap, and the share of

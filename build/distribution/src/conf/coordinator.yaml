@@ -47,6 +47,10 @@ blobStore: hdfs://localhost:8020/cairn
 # 3 s, and grows while heartbeats arrive late.
 #agentLeaseMillis: 3000
 
+# To notice a frozen or unreachable agent sooner, let the lease shrink while the leadership is stable,
+# with for example "shortestAgentLeaseMillis: 1200" on all coordinators. That key cannot be combined
+# with agentLeaseMillis.
+
 # Stops the cluster from writing formats that the previous release cannot read. Set it before an
 # upgrade that you may want to roll back, and remove it once you keep the new release.
 #formatLevel: 1

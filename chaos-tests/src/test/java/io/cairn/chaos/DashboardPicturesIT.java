@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -116,6 +117,23 @@ class DashboardPicturesIT {
       List<String> complaints = new ArrayList<>(browser.complaints());
       complaints.removeIf(line -> line.contains("status of 503")); // nobody leads for a while
       assertEquals(List.of(), complaints);
+    }
+  }
+
+  @Test
+  void aFollowerShowsZonesStandbysAndTheProgressOfADrain() throws Exception {
+    try (PlayedCluster cluster = Plays.STANDBYS.start()) {
+      browser.desktop();
+      browser.open(cluster.url("c1"));
+      browser.awaitText("eu-west-1b");
+      browser.go("#/jobs/1");
+      browser.awaitText("Standbys, 5 of 8 in step");
+      browser.awaitText("copied to a3");
+      browser.wholePage(MANUAL_WIDTH);
+      browser.awaitPainted();
+      browser.screenshot("pages/standbys");
+      browser.open("about:blank");
+      assertEquals(List.of(), browser.complaints());
     }
   }
 

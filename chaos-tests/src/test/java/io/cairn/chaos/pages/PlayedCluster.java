@@ -3,6 +3,7 @@ package io.cairn.chaos.pages;
 import io.cairn.coordinator.admin.AdminServer;
 import io.cairn.coordinator.admin.Observation;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -18,8 +19,10 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.http.AdminAccess;
+import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
+import io.cairn.coordinator.leader.Standby;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
@@ -27,6 +30,7 @@ import io.cairn.coordinator.replication.Membership;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
 import io.cairn.process.Repeated;
+import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -139,6 +144,11 @@ public final class PlayedCluster implements AutoCloseable {
 
   /** An agent registers, at the time that is being played. */
   void agent(String id, int slots) {
+    agent(id, slots, "");
+  }
+
+  /** Registers an agent that names its zone. */
+  void agent(String id, int slots, String zone) {
     log.append(
         playedUntil,
         List.of(
@@ -149,7 +159,45 @@ public final class PlayedCluster implements AutoCloseable {
                 7400,
                 slots,
                 SalvageWait.NONE,
-                "")));
+                zone)));
+  }
+
+  /** Raises the cluster to the newest format level, which zones and standbys need. */
+  void upgrade() {
+    log.append(playedUntil, List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+  }
+
+  /**
+   * Gives a job standbys in all states, and begins to drain an agent that runs some of its tasks.
+   * The given agent is the standby of every chain that has one. The job must have no forward edges,
+   * so that each task is a chain.
+   */
+  void copyAndDrain(PlayedJob job, AgentId standby, AgentId drained) {
+    change(job, "ada", Setting.STANDBY_COPIES, 1);
+    log.append(
+        playedUntil, List.of(new Event.AgentDraining("drain", drained, true, "ada", playedUntil)));
+    JobState state = state().job(job.id());
+    JobGraph graph = state.spec().graph();
+    List<Standby.State> states = List.of(Standby.State.values());
+    List<Standby> standbys = new ArrayList<>();
+    for (int task = 0; task < graph.taskCount(); task++) {
+      AgentId owner = state.attempt().placement().get(task).agent();
+      Standby.State how = task < states.size() ? states.get(task) : Standby.State.IN_STEP;
+      standbys.add(
+          new Standby(
+              List.of(graph.taskName(task)),
+              owner,
+              how == Standby.State.MISSING ? null : standby,
+              how,
+              false,
+              how == Standby.State.BEHIND ? 42_000 : 0,
+              how == Standby.State.IN_STEP ? 0 : 300L << 20,
+              ""));
+    }
+    JobCopies.MoveProgress move =
+        new JobCopies.MoveProgress(new TreeSet<>(List.of(standby)), true, 1L << 30, 4L << 30, "");
+    JobCopies copies = new JobCopies(Map.of(), standbys, move);
+    live().orElseThrow().copies().publish(Map.of(job.id(), copies));
   }
 
   /** Submits a job and lets it run, if there are slots. */

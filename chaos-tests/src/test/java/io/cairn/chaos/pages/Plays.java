@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode.Kind;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.value.AgentId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,18 @@ public enum Plays {
       cluster.failForGood(
           job,
           "IllegalArgumentException: line 17 of orders.csv has 4 columns," + " and should have 5");
+    }
+  },
+  /** A job has standbys in every state, and one of its agents is being drained. */
+  STANDBYS {
+    @Override
+    void cast(PlayedCluster cluster) {
+      cluster.upgrade();
+      cluster.agent("a1", 8, "eu-west-1a");
+      cluster.agent("a2", 8, "eu-west-1a");
+      PlayedJob job = cluster.job(new PlayedJob.Part("flight-delays", FLIGHTS, 8_400));
+      cluster.agent("a3", 8, "eu-west-1b");
+      cluster.copyAndDrain(job, new AgentId("a3"), new AgentId("a1"));
     }
   },
   /** Two of three coordinators are gone. */

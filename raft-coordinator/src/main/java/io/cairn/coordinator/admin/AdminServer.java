@@ -135,7 +135,7 @@ public final class AdminServer implements AutoCloseable {
     LeaderRoute toLeader =
         new LeaderRoute(cluster.replica(), cluster.members(), forwarding, routeThreads);
     ProgressQueries progressQueries =
-        new ProgressQueries(cluster.replica(), live.tasks(), toLeader, System::nanoTime);
+        new ProgressQueries(cluster.replica(), live, toLeader, System::nanoTime);
     HealthMeters.register(observation.metrics(), progressQueries);
     this.paces =
         new JobPaces(

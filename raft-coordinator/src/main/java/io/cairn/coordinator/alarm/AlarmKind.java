@@ -49,6 +49,16 @@ public enum AlarmKind {
   LINK,
   /** An agent is lost. */
   AGENT_LOST,
+  /** No agent has room to be the standby of some of a job's tasks. */
+  STANDBY_MISSING,
+  /** A standby cannot copy the state of its tasks. */
+  STANDBY_CANNOT_COPY,
+  /** A standby copies more slowly than the job takes checkpoints. */
+  STANDBY_BEHIND,
+  /** A standby is in the same zone as its tasks, although the cluster has several zones. */
+  STANDBY_SAME_ZONE,
+  /** A drain or a rescale waits for free slots, or for an agent that cannot copy state. */
+  MOVE_WAITS,
   /** A job reads timestamps far ahead of the clock. */
   FUTURE_TIMESTAMPS,
   /** A job drops late records. */

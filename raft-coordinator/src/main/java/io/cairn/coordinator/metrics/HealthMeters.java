@@ -4,6 +4,11 @@ import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.health.CopyStatus;
+import io.cairn.coordinator.health.CopyTroubles;
+import io.cairn.coordinator.health.JobTroubles;
+import io.cairn.coordinator.leader.JobCopies;
+import io.cairn.coordinator.leader.Standby;
 import io.cairn.coordinator.progress.JobHealth;
 import io.cairn.coordinator.progress.JobHealth.Count;
 import io.cairn.coordinator.progress.JobProgress;
@@ -20,7 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The metrics about the output, the watermarks and the dropped records of jobs. The values come
+ * The metrics about the output, watermarks, dropped records and standbys of jobs. The values come
  * from the agents' heartbeats, so only the leader exports them. They are refreshed for each scrape,
  * while {@link Metrics} holds its lock.
  */
@@ -45,6 +50,12 @@ public final class HealthMeters {
 
     /** Returns the problems that keep a job's output from reaching its destination. */
     List<Trouble> troubles(JobState job);
+
+    /** Returns the status of a job's standbys and of its move. */
+    CopyStatus copies(ClusterState state, JobState job);
+
+    /** Returns the warnings about a job's standbys and its move. */
+    List<JobTroubles.TroubleJson> copyTroubles(JobState job);
   }
 
   private enum Gauge {
@@ -60,6 +71,10 @@ public final class HealthMeters {
     JOB_LATE_RECORDS_PER_SECOND("Late records dropped per second, over about the last ten seconds"),
     JOB_FUTURE_RECORDS("Records with timestamps far ahead of the clock since the tasks began"),
     JOB_BAD_RECORDS("Records skipped or written as dead letters since the tasks began"),
+    JOB_STANDBYS("Operator chains whose standby is in this state"),
+    JOB_STANDBY_BEHIND_SECONDS("The longest time for which a standby has lacked a checkpoint"),
+    JOB_STANDBY_MISSING_BYTES("How much the standbys must still download"),
+    JOB_MOVE_MISSING_BYTES("How much must still be copied before a drain or a rescale"),
     JOB_ALARM("1 while the job has a warning of this kind, 2 while it has a critical alarm");
 
     private final String what;
@@ -84,7 +99,8 @@ public final class HealthMeters {
   }
 
   private void look() {
-    for (JobState job : JobMeters.shown(reports.leaderState())) {
+    ClusterState state = reports.leaderState();
+    for (JobState job : JobMeters.shown(state)) {
       if (!job.status().isEnded()) {
         JobProgress progress = reports.of(job);
         JobHealth health = JobHealth.of(progress);
@@ -92,6 +108,8 @@ public final class HealthMeters {
         sinks(progress, health, tags);
         records(progress, health, tags);
         alarms(reports.troubles(job), tags);
+        copies(reports.copies(state, job), tags);
+        copyAlarms(reports.copyTroubles(job), tags);
       }
     }
     gauges.forEach((gauge, meter) -> meter.register(rows.getOrDefault(gauge, List.of()), true));
@@ -147,6 +165,26 @@ public final class HealthMeters {
 
   private static double total(List<Count> counts) {
     return (double) counts.stream().mapToLong(Count::total).sum();
+  }
+
+  /** Exports nothing about standbys that are unknown, because 0 would say that all is well. */
+  private void copies(CopyStatus status, Tags tags) {
+    if (!status.standbys().isEmpty()) {
+      for (Standby.State state : Standby.State.values()) {
+        add(Gauge.JOB_STANDBYS, tags.and("state", state.name()), status.count(state));
+      }
+      add(Gauge.JOB_STANDBY_BEHIND_SECONDS, tags, status.behindMillis() / 1e3);
+      add(Gauge.JOB_STANDBY_MISSING_BYTES, tags, (double) status.missingBytes());
+    }
+    JobCopies.MoveProgress move = status.move();
+    add(Gauge.JOB_MOVE_MISSING_BYTES, tags, move == null ? 0 : (double) move.missingBytes());
+  }
+
+  private void copyAlarms(List<JobTroubles.TroubleJson> warnings, Tags tags) {
+    for (AlarmKind kind : CopyTroubles.KINDS) {
+      boolean raised = warnings.stream().anyMatch(warning -> warning.kind().equals(kind.word()));
+      add(Gauge.JOB_ALARM, tags.and("kind", kind.word()), raised ? 1 : 0);
+    }
   }
 
   private void alarms(List<Trouble> troubles, Tags tags) {

@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.coordinator.admin.views.ProgressQueries;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
@@ -14,6 +15,9 @@ import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.cluster.Forwarding;
+import io.cairn.coordinator.cluster.LeaderRoute;
+import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.http.AdminAccess;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
@@ -37,6 +41,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 
 /** The real HTTP server over a replica in memory that leads, and a client. */
 public final class AdminFixture implements AutoCloseable {
@@ -110,6 +115,16 @@ public final class AdminFixture implements AutoCloseable {
 
   private static HostPort port(int port) {
     return new HostPort("127.0.0.1", port);
+  }
+
+  /** Returns queries about this replica that have their own memory and read the given clock. */
+  public ProgressQueries progressQueries(LongSupplier nanoClock) {
+    ClusterMember self = new ClusterMember("c1", port(1), port(2), port(3));
+    CurrentMembership members =
+        new CurrentMembership(new Membership("c1", List.of(self)), replica::state);
+    Forwarding forwarding = new Forwarding("c1", new PeerClient(Runnable::run, Optional.empty()));
+    return new ProgressQueries(
+        replica, progress, new LeaderRoute(replica, members, forwarding, Runnable::run), nanoClock);
   }
 
   /** Goes on with new connections: Jetty closes those on which it has refused a path. */

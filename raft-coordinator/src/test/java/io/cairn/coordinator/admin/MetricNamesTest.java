@@ -61,7 +61,7 @@ class MetricNamesTest {
 
   @Test
   void theDocumentedNamesAndTypesAreThoseThatAreShown() throws Exception {
-    admin.run(1);
+    new PlayedCopies(admin, 1).publish(null);
     String document = Files.readString(Path.of("../docs/metrics.md"));
     int from = document.indexOf("## Of a coordinator");
     String ofCoordinators = document.substring(from, document.indexOf("## Of an agent"));

@@ -47,6 +47,11 @@ public final class AdminException extends RuntimeException {
     return status == 401 || status == 403;
   }
 
+  /** Returns whether the coordinator has no such path, or no such object. */
+  boolean isNotFound() {
+    return status == 404;
+  }
+
   /** Returns whether a coordinator refused the request. A retry would get the same response. */
   public boolean isRefusal() {
     return status >= 400 && status < 500;

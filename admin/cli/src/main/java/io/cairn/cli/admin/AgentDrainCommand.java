@@ -1,12 +1,9 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,13 +19,15 @@ import picocli.CommandLine.Spec;
       "",
       "The agent gets no new tasks until it is undrained, even if it restarts. A job moves"
           + " once the other agents have enough free slots for it. Until then, it keeps running"
-          + " where it is."
+          + " where it is. A job with large state also keeps running until they have copied that"
+          + " state.",
+      "",
+      "With --wait, the command shows the progress of the copying, and does not time out while"
+          + " the copying advances."
     },
     footer = {"", "Example:  cairn agent drain a2 --wait", "          cairn agent drain a2 --undo"},
     mixinStandardHelpOptions = true)
 public final class AgentDrainCommand implements Callable<Integer> {
-  private static final long POLL_MILLIS = 200;
-
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private AdminOptions admin = new AdminOptions();
   @Mixin private WaitOption bound = new WaitOption();
@@ -39,7 +38,9 @@ public final class AgentDrainCommand implements Callable<Integer> {
   @Option(names = "--undo", description = "Let the agent get tasks again.")
   private boolean undo;
 
-  @Option(names = "--wait", description = "Wait until the agent has no tasks left.")
+  @Option(
+      names = "--wait",
+      description = "Wait until the agent has no tasks left, and all standbys are in step again.")
   private boolean wait;
 
   @Override
@@ -47,13 +48,17 @@ public final class AgentDrainCommand implements Callable<Integer> {
     String agent = AdminOptions.segment("agent's id", id);
     String path = "agents/" + agent + (undo ? "/undrain" : "/drain");
     admin.ask(client -> client.post(path, RequestBodies.byPerson()));
-    JsonNode now = wait && !undo ? awaitEmpty(agent) : find(agent);
+    JsonNode now =
+        wait && !undo
+            ? new DrainWait(admin.client(), agent, bound.seconds(), CopyWatch.standardError(spec))
+                .await("the agent keeps draining")
+            : admin.ask(client -> DrainWait.find(client, agent));
     admin.show(spec, now, found -> List.of(line(agent, found)));
     return ExitCode.OK;
   }
 
   private String line(String agent, JsonNode found) {
-    int tasks = tasks(found);
+    int tasks = DrainWait.tasksOf(found);
     if (undo) {
       return "agent " + agent + " may get tasks again";
     }
@@ -64,43 +69,5 @@ public final class AgentDrainCommand implements Callable<Integer> {
             + " is draining, "
             + tasks
             + " tasks still have to move; see 'cairn agent list'";
-  }
-
-  private JsonNode awaitEmpty(String agent) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(bound.seconds());
-    JsonNode found = find(agent);
-    while (found.path("usedSlots").asInt() > 0) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new CliException(
-            ExitCode.FAILED,
-            "agent "
-                + agent
-                + " still has "
-                + tasks(found)
-                + " tasks after "
-                + bound.seconds()
-                + " s, and keeps draining; do the other agents have enough free slots?");
-      }
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      found = find(agent);
-    }
-    return found;
-  }
-
-  /**
-   * Returns an agent's number of tasks. Coordinators of older versions report only the number of
-   * used slots. In those versions, each task uses one slot.
-   */
-  private static int tasks(JsonNode agent) {
-    return agent.path("tasks").asInt(agent.path("usedSlots").asInt());
-  }
-
-  private JsonNode find(String agent) throws InterruptedException {
-    for (JsonNode found : admin.ask(client -> client.get("agents")).path("agents")) {
-      if (found.path("id").asText().equals(agent)) {
-        return found;
-      }
-    }
-    return JsonNodeFactory.instance.objectNode();
   }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +23,10 @@ import picocli.CommandLine.Spec;
     description = {
       "Change the parallelism of a job.",
       "",
-      "The sources stop, a checkpoint is taken, and the job continues from exactly that"
+      "A job with large state keeps running while agents copy the state that they will need."
+          + " The command shows that progress, and does not time out while it advances.",
+      "",
+      "Then the sources stop, a checkpoint is taken, and the job continues from exactly that"
           + " point. If a task cannot start, the job returns to its old parallelism, and 'job"
           + " show' says why. A later 'job submit' takes the parallelism from the job's code and"
           + " arguments again."
@@ -107,7 +109,8 @@ final class JobRescaleCommand implements Callable<Integer> {
   }
 
   private JsonNode await(AdminClient client, String path) throws InterruptedException {
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(wait.seconds());
+    CopyWatch watch =
+        new CopyWatch(wait.seconds(), System::nanoTime, CopyWatch.standardError(spec));
     while (true) {
       JsonNode now = client.get(path);
       String state = now.path("state").asText();
@@ -115,16 +118,21 @@ final class JobRescaleCommand implements Callable<Integer> {
       if (!now.has("rescale") && !moving) {
         return now;
       }
-      if (System.nanoTime() - until > 0) {
+      String copying = now.has("move") ? CopyLines.move(now.path("move")) : "";
+      if (watch.isOverdue(now.at("/move/missingBytes").asLong())) {
         throw new AdminException(
             job
                 + " has not finished rescaling after "
                 + wait.seconds()
-                + " s; its state is "
+                + " s without progress; its state is "
                 + state
+                + (copying.isEmpty() ? "" : "; " + copying)
                 + "; the rescale continues, see 'cairn job show "
                 + job
                 + "'");
+      }
+      if (!copying.isEmpty()) {
+        watch.show(copying);
       }
       Thread.sleep(POLL_MILLIS);
     }

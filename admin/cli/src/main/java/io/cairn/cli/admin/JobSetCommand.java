@@ -31,7 +31,8 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  cairn job set word-count",
-      "  cairn job set word-count intervalMillis=5000 retained=5"
+      "  cairn job set word-count intervalMillis=5000 retained=5",
+      "  cairn job set word-count standbyCopies=1"
     },
     mixinStandardHelpOptions = true)
 final class JobSetCommand implements Callable<Integer> {

@@ -24,7 +24,10 @@ import picocli.CommandLine.Spec;
       "",
       "The line 'pace' names the task that causes backpressure, and says when the job will"
           + " have caught up. Each 'sink' line says how much output has been delivered, and how"
-          + " much is still waiting. '!!' and '!' mark alarms."
+          + " much is still waiting. '!!' and '!' mark alarms.",
+      "",
+      "For a job with standbys, a second table says where each standby is, and whether it is"
+          + " in step. The line 'move' shows the copying before a drain or a rescale."
     },
     footer = {"", "Example:  cairn job show word-count"},
     mixinStandardHelpOptions = true)
@@ -84,8 +87,9 @@ final class JobShowCommand implements Callable<Integer> {
     }
     JsonNode rescale = job.path("rescale");
     if (!rescale.isMissingNode()) {
-      lines.add(rescale(rescale));
+      lines.add(rescale(rescale, job.has("move")));
     }
+    lines.addAll(CopyLines.of(job));
     JsonNode counts = job.path("counts");
     lines.add(
         "checkpoints: "
@@ -118,6 +122,7 @@ final class JobShowCommand implements Callable<Integer> {
       return lines;
     }
     JobProgress.table(placement, job.path("movement"), look).forEach(lines::add);
+    lines.addAll(CopyLines.table(job.path("standby"), look));
     return lines;
   }
 
@@ -144,14 +149,13 @@ final class JobShowCommand implements Callable<Integer> {
     return lines;
   }
 
-  private static String rescale(JsonNode rescale) {
+  private static String rescale(JsonNode rescale, boolean prepares) {
     List<String> to = new ArrayList<>();
     for (Map.Entry<String, JsonNode> operator : rescale.path("operators").properties()) {
       to.add(operator.getKey() + " " + operator.getValue().asInt());
     }
     boolean cut = rescale.path("phase").asText().equals("CUT");
-    return "being rescaled to "
-        + String.join(", ", to)
-        + (cut ? "; waits for a checkpoint to continue from" : "; its tasks are starting");
+    String step = cut ? "; waits for a checkpoint to continue from" : "; its tasks are starting";
+    return "being rescaled to " + String.join(", ", to) + (prepares ? "" : step);
   }
 }

@@ -75,9 +75,24 @@ public record JobSubmission(
    *
    * @param retained the number of completed checkpoints that are kept
    * @param restartDelayMillis how long the job waits after a failure before it restarts
+   * @param standbyCopies how many other agents keep a copy of each task's state
    */
   public record Policy(
-      long intervalMillis, long timeoutMillis, int retained, long restartDelayMillis) {
+      long intervalMillis,
+      long timeoutMillis,
+      int retained,
+      long restartDelayMillis,
+      int standbyCopies) {
+    /** Creates a policy without standby copies. */
+    public Policy(long intervalMillis, long timeoutMillis, int retained, long restartDelayMillis) {
+      this(intervalMillis, timeoutMillis, retained, restartDelayMillis, 0);
+    }
+
+    /** Returns a copy with this number of standby copies. */
+    public Policy withStandbyCopies(int copies) {
+      return new Policy(intervalMillis, timeoutMillis, retained, restartDelayMillis, copies);
+    }
+
     /** Returns a policy with this checkpoint interval, and defaults for the other settings. */
     public static Policy every(long intervalMillis) {
       return new Policy(intervalMillis, 600_000, 3, 1_000);
@@ -108,6 +123,9 @@ public record JobSubmission(
     limits.put("timeoutMillis", policy.timeoutMillis());
     limits.put("retained", policy.retained());
     limits.put("restartDelayMillis", policy.restartDelayMillis());
+    if (policy.standbyCopies() != 0) { // coordinators before 0.4.0 refuse this field
+      limits.put("standbyCopies", policy.standbyCopies());
+    }
     ObjectNode from = request.putObject("restore");
     if (restore.fresh()) {
       from.put("fresh", true);

@@ -92,6 +92,15 @@ final class JobSubmitCommand implements Callable<Integer> {
   private long intervalMillis;
 
   @Option(
+      names = "--standby-copies",
+      paramLabel = "N",
+      defaultValue = "0",
+      description =
+          "With 1, another agent keeps a copy of each task's state, and takes the task over"
+              + " without a download (default ${DEFAULT-VALUE}).")
+  private int standbyCopies;
+
+  @Option(
       names = "--from-savepoint",
       paramLabel = "SAVEPOINT",
       description = "Start from this savepoint: JOB/NAME, or the path that 'savepoint list' shows.")
@@ -125,13 +134,17 @@ final class JobSubmitCommand implements Callable<Integer> {
       throw new CliException(
           ExitCode.USAGE, "--fresh cannot be combined with --from-savepoint or --drop-state");
     }
+    if (standbyCopies < 0 || standbyCopies > 1) {
+      throw new CliException(
+          ExitCode.USAGE, "--standby-copies should be 0 or 1, but is " + standbyCopies);
+    }
     JobSubmission submission =
         new JobSubmission(
             TypedJars.chosen(jars),
             entryClass,
             name != null ? name : JobSubmission.nameOf(entryClass),
             all,
-            JobSubmission.Policy.every(intervalMillis),
+            JobSubmission.Policy.every(intervalMillis).withStandbyCopies(standbyCopies),
             restore());
     JsonNode answer = admin.ask(client -> submit(client, submission));
     String id = "job-" + answer.path("jobId").asLong();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Restart all processes one by one, and wait for a healthy cluster after each.",
       "",
-      "Jobs keep running. Each agent is drained before its restart, and the leader is"
-          + " restarted last, after it has transferred leadership.",
+      "Jobs keep running. Each agent is drained, and is restarted once all standbys are in step."
+          + " The leader is restarted last, after it has transferred leadership.",
       "",
       "SHELL must restart one process, and return when the old process has ended. It gets"
           + " KIND (coordinator or agent), ID and HOST as environment variables. To upgrade the"
@@ -53,13 +54,18 @@ public final class RestartCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "300",
       description =
-          "How long the cluster may take to become healthy after each restart (default"
-              + " ${DEFAULT-VALUE}).")
+          "How long the cluster may take to become healthy after each restart, and how long a"
+              + " drain may make no progress (default ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
+    Consumer<String> notes =
+        line -> {
+          err.println(line);
+          err.flush();
+        };
     ObjectNode answer = JsonNodeFactory.instance.objectNode();
     ArrayNode restarted = answer.putArray("restarted");
     new RollingRestart(
@@ -68,9 +74,9 @@ public final class RestartCommand implements Callable<Integer> {
             this::run,
             id -> {
               restarted.add(id);
-              err.println(id + " is restarted, and the cluster is healthy");
-              err.flush();
-            })
+              notes.accept(id + " is restarted, and the cluster is healthy");
+            },
+            notes)
         .run();
     admin.show(spec, answer, all -> List.of(restarted.size() + " processes are restarted"));
     return ExitCode.OK;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.admin.DrainWait;
 import io.cairn.cli.admin.RequestBodies;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HostPort;
@@ -23,6 +24,7 @@ final class RollingRestart {
   private final int seconds;
   private final Restart restart;
   private final Consumer<String> progress;
+  private final Consumer<String> notes;
 
   /** Restarts one process, and returns when the old process has ended. */
   interface Restart {
@@ -38,12 +40,19 @@ final class RollingRestart {
    * Creates a rolling restart.
    *
    * @param progress receives the id of each process once it is restarted and the cluster is healthy
+   * @param notes receives lines about the state that is copied while an agent is drained
    */
-  RollingRestart(AdminOptions admin, int seconds, Restart restart, Consumer<String> progress) {
+  RollingRestart(
+      AdminOptions admin,
+      int seconds,
+      Restart restart,
+      Consumer<String> progress,
+      Consumer<String> notes) {
     this.admin = admin;
     this.seconds = seconds;
     this.restart = restart;
     this.progress = progress;
+    this.notes = notes;
   }
 
   void run() throws InterruptedException {
@@ -70,14 +79,8 @@ final class RollingRestart {
   private void agent(JsonNode before) throws InterruptedException {
     String id = AdminOptions.segment("agent's id", before.path("id").asText());
     admin.ask(client -> client.post("agents/" + id + "/drain", RequestBodies.byPerson()));
-    await(
-        () -> find(id).path("usedSlots").asInt() == 0,
-        "agent "
-            + id
-            + " was not restarted: it still has tasks, because other agents lack free slots;"
-            + " to end the drain, run 'cairn agent undrain "
-            + id
-            + "'");
+    new DrainWait(admin.client(), id, seconds, notes)
+        .await(id + " was not restarted; to end the drain, run 'cairn agent undrain " + id + "'");
     restart.of("agent", id, before.path("host").asText());
     long old = before.path("incarnation").asLong();
     await(

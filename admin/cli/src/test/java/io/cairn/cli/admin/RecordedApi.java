@@ -9,7 +9,9 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +25,7 @@ public final class RecordedApi implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+  private final Map<String, Queue<String>> turns = new ConcurrentHashMap<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private final List<String> authorizations = new CopyOnWriteArrayList<>();
   private final CountDownLatch first = new CountDownLatch(1);
@@ -41,6 +44,12 @@ public final class RecordedApi implements AutoCloseable {
   public RecordedApi record(String methodAndPath, int status, String body) {
     answers.put(methodAndPath, new Answer(status, body));
     return this;
+  }
+
+  /** Answers with each of these bodies in turn, and then keeps answering with the last. */
+  public void recordInTurn(String methodAndPath, String... bodies) {
+    record(methodAndPath, 200, bodies[bodies.length - 1]);
+    turns.put(methodAndPath, new ConcurrentLinkedQueue<>(List.of(bodies)));
   }
 
   /** Answers nothing any more. */
@@ -101,7 +110,8 @@ public final class RecordedApi implements AutoCloseable {
       }
     }
     Answer answer = answers.getOrDefault(key, new Answer(404, "{\"detail\":\"no " + key + "\"}"));
-    byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
+    String turn = turns.containsKey(key) ? turns.get(key).poll() : null;
+    byte[] bytes = (turn == null ? answer.body() : turn).getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(answer.status(), bytes.length);
     try (OutputStream out = exchange.getResponseBody()) {
       out.write(bytes);

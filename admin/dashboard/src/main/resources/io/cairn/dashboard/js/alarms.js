@@ -12,7 +12,7 @@ export const waitingFor = (checkpoint) =>
 const linkOf = (alarm, jobs) => {
   if (alarm.count !== 1) return null;
   const job = jobs.findLast((one) => one.name === alarm.subject);
-  if (job && /^(job|no-checkpoint|checkpoint|paused|output|input|watermark|future|late|bad)/.test(alarm.kind)) return `#/jobs/${job.id}`;
+  if (job && /^(job|no-checkpoint|checkpoint|paused|output|input|watermark|future|late|bad|standby|move)/.test(alarm.kind)) return `#/jobs/${job.id}`;
   return ['no-leader', 'diverged', 'store', 'coordinator', 'churn', 'clock'].includes(alarm.kind) ? '#/members' : null;
 };
 

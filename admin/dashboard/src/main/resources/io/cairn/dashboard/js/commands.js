@@ -31,7 +31,7 @@ export const pause = (one) => {
 /** Rescales the given operator, or all operators if none is given. */
 export const rescale = (one, operator) => ask({
   title: operator ? `Rescale ${operator.id}` : `Rescale ${one.name}`,
-  text: `A checkpoint is taken, and the job goes on from it with this many tasks for ${operator ? 'this operator' : 'each operator'}.`,
+  text: `Large state is copied first, while the job keeps running. Then a checkpoint is taken, and the job goes on from it with this many tasks for ${operator ? 'this operator' : 'each operator'}.`,
   button: 'Rescale it',
   fields: [{ name: 'parallelism', label: 'Parallelism', type: 'number', value: operator ? operator.parallelism : Math.max(...one.operators.map((o) => o.parallelism)), required: true }, person.field()],
   path: () => `jobs/${one.id}/rescale`,
@@ -121,7 +121,7 @@ export const change = (one, name, value) => ask({
 
 export const drain = ({ id }) => ask({
   title: `Drain ${id}`,
-  text: 'Its jobs move to other agents, each with a checkpoint, as soon as there is room. It gets no new tasks until someone undoes this.',
+  text: 'Its jobs move to other agents, each with a checkpoint, as soon as there is room and their state is copied. It gets no new tasks until someone undoes this.',
   button: 'Drain it',
   danger: true,
   fields: [person.field()],

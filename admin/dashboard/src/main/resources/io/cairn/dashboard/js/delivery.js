@@ -24,7 +24,7 @@ const LEFT_OUT = [
 const counts = (health) => LEFT_OUT.flatMap(([field, name]) =>
   health[field].map((of) => html`<p><strong>${name}:</strong> ${count(of.total)} at ${of.operator}, now ${compact(of.perSecond)}/s</p>`));
 
-/** Draws the job's alarms about its output, each with its remedy. Coordinators of older releases report no such alarms. */
+/** Draws the job's alarms about its output and its standbys, each with its remedy. Coordinators of older releases report no such alarms. */
 export const troubles = (progress) => (progress?.troubles?.length
   ? html`<ul class="alarms">${progress.troubles.map((trouble) => html`<li class=${trouble.severity}><div>${trouble.what}: ${trouble.why}</div><div class="then">${trouble.next}</div></li>`)}</ul>`
   : '');

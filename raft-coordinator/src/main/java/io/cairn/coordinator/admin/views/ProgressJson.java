@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param recordsPerSecond the rate at which the job's sources emit records; absent while unknown
  * @param flow the rates of each operator and each edge
  * @param health how well the sinks deliver their output, and how many records the job drops
- * @param troubles the problems that delay the job's output or make it incomplete; each is also an
- *     alarm
+ * @param troubles the problems that delay the job's output or make it incomplete, and those of its
+ *     standbys and its move; each is also an alarm
  * @param recent the recent history, for charts
  * @param tasks the tasks that have reported recently, in task order. The request may restrict the
  *     list to one operator
@@ -53,6 +53,16 @@ record ProgressJson(
     List<JobTroubles.TroubleJson> troubles,
     RecentJson recent,
     List<TaskJson> tasks) {
+
+  /** The problems of a job's output, and those of its standbys and its move. */
+  record Troubles(List<Trouble> ofOutput, List<JobTroubles.TroubleJson> ofCopies) {
+    private List<JobTroubles.TroubleJson> all(JobState job) {
+      List<JobTroubles.TroubleJson> all = new ArrayList<>();
+      ofOutput.forEach(trouble -> all.add(JobTroubles.TroubleJson.of(job, trouble)));
+      all.addAll(ofCopies);
+      return all;
+    }
+  }
 
   /**
    * The progress of one task. The busy, blocked and idle percentages are shares of the task's time.
@@ -105,7 +115,7 @@ record ProgressJson(
   static ProgressJson of(
       JobState state,
       JobProgress job,
-      List<Trouble> troubles,
+      Troubles troubles,
       Predicate<OperatorNode> shown,
       RecentJson recent,
       long nowMillis) {
@@ -123,7 +133,7 @@ record ProgressJson(
     }
     OptionalDouble rate = job.recordsPerSecond();
     return new ProgressJson(
-        ProgressText.of(job, troubles),
+        ProgressText.of(job, troubles.ofOutput()),
         job.slowest().map(slowest -> job.graph().taskName(slowest.task())).orElse(null),
         job.input(),
         job.caughtUpInMillis().isPresent() ? job.caughtUpInMillis().getAsLong() : null,
@@ -131,7 +141,7 @@ record ProgressJson(
         rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
         JobFlow.of(job),
         JobHealth.of(job),
-        troubles.stream().map(trouble -> JobTroubles.TroubleJson.of(state, trouble)).toList(),
+        troubles.all(state),
         recent,
         tasks);
   }

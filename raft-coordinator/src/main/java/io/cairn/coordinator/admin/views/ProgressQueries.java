@@ -7,11 +7,15 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.cluster.LeaderRoute;
+import io.cairn.coordinator.health.CopyStatus;
+import io.cairn.coordinator.health.CopyTroubles;
 import io.cairn.coordinator.health.JobTroubles;
 import io.cairn.coordinator.health.StandstillAlarms.StandstillJson;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.CopyBoard;
+import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.metrics.HealthMeters;
 import io.cairn.coordinator.progress.JobProgress;
 import io.cairn.coordinator.progress.ReportedProgress;
@@ -46,16 +50,19 @@ public final class ProgressQueries implements HealthMeters.Reports {
 
   private final ReplicatedState replica;
   private final ReportedProgress live;
+  private final CopyBoard board;
   private final LeaderRoute route;
   private final LongSupplier nanoClock;
   private final JobTroubles troubles = new JobTroubles();
+  private final CopyTroubles copyTroubles = new CopyTroubles();
   private List<StandstillJson> last = List.of();
   private long lookedAt;
 
   public ProgressQueries(
-      ReplicatedState replica, ReportedProgress live, LeaderRoute route, LongSupplier nanoClock) {
+      ReplicatedState replica, LiveProgress live, LeaderRoute route, LongSupplier nanoClock) {
     this.replica = replica;
-    this.live = live;
+    this.live = live.tasks();
+    this.board = live.copies();
     this.route = route;
     this.nanoClock = nanoClock;
     this.lookedAt = nanoClock.getAsLong() - KEPT_NANOS;
@@ -73,7 +80,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
                   ProgressJson.of(
                       job,
                       of(job),
-                      troubles(job),
+                      new ProgressJson.Troubles(troubles(job), copyTroubles(job)),
                       shown,
                       recent.apply(job.id()),
                       System.currentTimeMillis())));
@@ -104,18 +111,31 @@ public final class ProgressQueries implements HealthMeters.Reports {
   }
 
   /**
-   * Returns the problems of all jobs whose output is delayed or incomplete. The list is empty
-   * unless this coordinator is the leader.
+   * Returns the problems of all jobs with their output, their standbys and their moves. The list is
+   * empty unless this coordinator is the leader.
    */
   public synchronized List<JobTroubles.TroubleJson> allTroubles() {
     judge();
-    return troubles.all(replica.state(), nowMillis());
+    List<JobTroubles.TroubleJson> all = new ArrayList<>(troubles.all(replica.state(), nowMillis()));
+    all.addAll(copyTroubles.all(replica.state(), nowMillis()));
+    return all;
   }
 
   @Override
   public synchronized List<Trouble> troubles(JobState job) {
     judge();
     return troubles.of(job.id(), nowMillis());
+  }
+
+  @Override
+  public CopyStatus copies(ClusterState state, JobState job) {
+    return CopyStatus.of(state, job, board);
+  }
+
+  @Override
+  public synchronized List<JobTroubles.TroubleJson> copyTroubles(JobState job) {
+    judge();
+    return copyTroubles.of(job, nowMillis());
   }
 
   private long nowMillis() {
@@ -128,9 +148,12 @@ public final class ProgressQueries implements HealthMeters.Reports {
       lookedAt = now;
       last = look();
       if (replica.leadership().isReady()) {
-        troubles.judge(replica.state(), this::of, nowMillis(), System.currentTimeMillis());
+        ClusterState state = replica.state();
+        troubles.judge(state, this::of, nowMillis(), System.currentTimeMillis());
+        copyTroubles.judge(state, job -> copies(state, job), nowMillis());
       } else {
         troubles.forget();
+        copyTroubles.forget();
       }
     }
   }

@@ -6,6 +6,7 @@ import { delivery, troubles } from '../delivery.js';
 import { graph } from '../flow.js';
 import { plot } from '../plots.js';
 import { offered } from '../session.js';
+import { moving, standbys } from '../standbys.js';
 import { timeline } from '../timeline.js';
 import { badge, checkpointColumns, crumbs, inProgress, recentEvents, table } from '../parts.js';
 import { ago, compact, count, duration } from '../format.js';
@@ -29,7 +30,8 @@ export const queries = ({ job, operator }) => {
   const mine = ({ jobs }) => jobs.some(({ id }) => String(id) === job);
   const tasks = `operator=${operator || '-'}`;
   return {
-    job: { path: `jobs/${job}?${tasks}`, when: mine },
+    // The event stream does not report the progress of copies.
+    job: { path: `jobs/${job}?${tasks}`, every: (one) => (one?.standby || one?.move || one?.rescale ? PACE_MILLIS : IDLE_MILLIS), when: mine },
     list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
     progress: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
   };
@@ -103,6 +105,7 @@ const metrics = (job, progress, list) => html`<dl class="figures">
 const story = (job, progress) => html`
   ${progress?.told ? html`<p class="lead">${progress.told}</p>` : ''}
   ${troubles(progress)}
+  ${moving(job)}
   ${progress?.time ? html`<p><strong>Watermark:</strong> ${progress.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
   ${job.reason ? html`<p class=${job.state === 'RUNNING' ? '' : 'trouble'}><strong>Last failure${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>` : ''}`;
@@ -138,6 +141,7 @@ export const view = ({ job, list, progress }, { operator }) => {
     <section class="card flow">${graph(job, progress, operator)}</section>
     ${chosen ? tasksView(job, progress, chosen) : ''}
     ${delivery(progress)}
+    ${standbys(job)}
     <section class="card">
       <div class="heading"><h2>Checkpoints</h2> ${badge(job.checkpointing)} <span class="quiet">${job.pace?.reason ?? ''}</span><span class="spacer"></span>
         <a href="#/jobs/${job.id}/settings">Settings</a> <a href="#/jobs/${job.id}/savepoints">Savepoints</a></div>

@@ -188,6 +188,7 @@ const agentsView = (agents) => html`<section class="card">
     ['state', (a) => badge(a.state)],
     ['since', (a) => when(a.since), 'wide-only'],
     ['address', (a) => html`<span class="mono">${a.host}:${a.port}</span>`, 'wide-only'],
+    ...(agents.some((a) => a.zone) ? [['zone', (a) => a.zone ?? '']] : []),
     ['slots used', slots],
     ['', drain],
   ], agents, 'No agent has registered. "cairn agent --config FILE" starts one.')}

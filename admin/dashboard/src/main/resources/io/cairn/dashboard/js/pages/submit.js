@@ -52,7 +52,7 @@ const take = async (file) => {
     set({ sha256, uploaded: 1, busy: 'An agent is listing the jobs in the jar …' });
     const { entryClasses } = await command('POST', 'plans', { jarSha256: sha256 }, PLAN_MILLIS);
     const entryClass = entryClasses[0] ?? '';
-    set({ classes: entryClasses, busy: '', failure: entryClass ? '' : 'no class of this jar implements io.cairn.api.Job', values: { entryClass, name: nameOf(entryClass), interval: '10', parallelism: '', arguments: '' } });
+    set({ classes: entryClasses, busy: '', failure: entryClass ? '' : 'no class of this jar implements io.cairn.api.Job', values: { entryClass, name: nameOf(entryClass), interval: '10', standbys: '0', parallelism: '', arguments: '' } });
     plan();
   } catch (failure) {
     set({ failure: failure.message, busy: '' });
@@ -87,7 +87,8 @@ const submit = async (event) => {
       jarSha256: form.sha256,
       arguments: argumentsOf(form.values.arguments),
       graph: wanted(),
-      policy: { intervalMillis: Math.round(Number(form.values.interval) * 1000) },
+      // Coordinators before 0.4.0 refuse standbyCopies, and one of them may still be the leader.
+      policy: { intervalMillis: Math.round(Number(form.values.interval) * 1000), ...(form.values.standbys === '1' ? { standbyCopies: 1 } : {}) },
     });
     form = EMPTY;
     location.hash = `#/jobs/${jobId}`;
@@ -97,11 +98,12 @@ const submit = async (event) => {
 };
 
 const line = () => {
-  const { entryClass, name, interval, parallelism, arguments: text } = form.values;
+  const { entryClass, name, interval, standbys, parallelism, arguments: text } = form.values;
   return shellLine([
     'job', 'submit', form.jar, '--class', entryClass, '--name', name,
     ...(parallelism ? ['--parallelism', parallelism] : []),
     ...(interval === '10' ? [] : ['--interval', String(Math.round(Number(interval) * 1000))]),
+    ...(standbys === '1' ? ['--standby-copies', '1'] : []),
     ...Object.entries(argumentsOf(text)).flatMap(([key, value]) => ['--set', `${key}=${value}`]),
   ]);
 };
@@ -125,6 +127,7 @@ const fields = () => html`
     <label class="field"><span>Name, unique among running jobs</span><input name="name" required .value=${form.values.name}></label>
     <label class="field"><span>Seconds between checkpoints</span><input name="interval" type="number" min="0" step="any" required .value=${form.values.interval}></label>
     <label class="field"><span>Parallelism (optional; by default the job's own)</span><input name="parallelism" type="number" min="1" .value=${form.values.parallelism}></label>
+    <label class="field"><span>Standby copies of the state (0 or 1)</span><input name="standbys" type="number" min="0" max="1" required .value=${form.values.standbys}></label>
     <label class="field whole"><span>Arguments, one in a line: KEY=VALUE</span><textarea name="arguments" rows="3" spellcheck="false" .value=${form.values.arguments}></textarea></label>
   </div>`;
 
