@@ -1,10 +1,11 @@
 package io.cairn.coordinator.health;
 
 import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.Standby;
 import java.util.HashSet;
@@ -122,7 +123,9 @@ record CopyFinding(AlarmKind kind, String what, String why, String next, long un
     boolean rescale = job.scale().wish() != null;
     String what = rescale ? "its rescale waits" : "its move off a draining agent waits";
     if (!move.fits()) {
-      String next = "start another agent" + (rescale ? "" : undrain(state, job));
+      String next =
+          "start another agent"
+              + (rescale ? ", or rescale the job to its present parallelism" : undrain(state, job));
       return Optional.of(
           new CopyFinding(AlarmKind.MOVE_WAITS, what, "the agents have too few free slots", next));
     }
@@ -133,11 +136,9 @@ record CopyFinding(AlarmKind kind, String what, String why, String next, long un
   }
 
   private static String undrain(ClusterState state, JobState job) {
-    AttemptState attempt = job.attempt();
-    for (AgentState agent : state.agents().values()) {
-      if (agent.drain() != null
-          && attempt != null
-          && attempt.uses(agent.id(), agent.incarnation())) {
+    for (Placement place : Slots.of(job)) {
+      AgentState agent = state.agent(place.agent());
+      if (agent != null && agent.drain() != null) {
         return ", or 'cairn agent undrain " + agent.id() + "'";
       }
     }

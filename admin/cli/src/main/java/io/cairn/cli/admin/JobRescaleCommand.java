@@ -24,7 +24,9 @@ import picocli.CommandLine.Spec;
       "Change the parallelism of a job.",
       "",
       "A job with large state keeps running while agents copy the state that they will need."
-          + " The command shows that progress, and does not time out while it advances.",
+          + " The command shows that progress, and does not time out while it advances."
+          + " Until the copying ends, another rescale replaces this one, and a rescale to the"
+          + " present parallelism withdraws it.",
       "",
       "Then the sources stop, a checkpoint is taken, and the job continues from exactly that"
           + " point. If a task cannot start, the job returns to its old parallelism, and 'job"
