@@ -108,9 +108,7 @@ final class ManyAgentsBenchmark implements Closeable {
     TimeUnit.SECONDS.sleep(IDLE_SECONDS);
     idle.record("IdleSecond", IDLE_SECONDS);
     for (int round = 0; round < rounds; round++) {
-      // The zone is lost first, so that each new leader finds a job that has restarted, as most
-      // jobs
-      // have.
+      // The zone is lost first, so that each new leader finds a job that has restarted before.
       loseZone(round % ZONES);
       killLeader();
     }

@@ -159,10 +159,8 @@ final class CairnTakeover implements TakeoverCluster {
     return cluster;
   }
 
-  /** Asks the leader about the job, because only the leader knows the standby copies. */
   private JsonNode job() throws InterruptedException {
-    HostPort leader = cluster.processes().adminAddress(cluster.leader());
-    return cluster.admin().preferring(leader).get("jobs/" + cluster.jobId());
+    return cluster.admin().get("jobs/" + cluster.jobId());
   }
 
   private JsonNode agent(String id) throws InterruptedException {
@@ -180,9 +178,6 @@ final class CairnTakeover implements TakeoverCluster {
     await(
         standbys ? "the standby copies to be in step" : "the job to run",
         () -> {
-          if (cluster.leader().isEmpty()) {
-            return false;
-          }
           JsonNode job = job();
           attempt = job.path("attempt").asLong();
           return job.path("state").asText().equals("RUNNING")
