@@ -23,12 +23,14 @@ import picocli.CommandLine.Option;
       "Measures how fast the snapshots of two tasks are uploaded to a real HDFS and restored"
           + " from it. The NameNode and the DataNode run in separate processes, with replication"
           + " 1. For comparison, the same run copies the same bytes with Hadoop's shell (-put and"
-          + " -get, with 1 and 4 streams) and writes them to the raw disk."
+          + " -get, with 1 and 4 streams) and writes them to the raw disk.",
+      "COMPACTION needs no HDFS. It measures the checkpoints of one large task for 30 minutes."
     },
     mixinStandardHelpOptions = true)
 public final class StorageCommand implements Callable<Integer> {
   @Mixin private final ReportOptions output = new ReportOptions();
   @Mixin private final WorkOptions place = new WorkOptions();
+  @Mixin private final CompactionOptions compaction = new CompactionOptions();
 
   @Option(
       names = "--size-mib",
@@ -55,20 +57,32 @@ public final class StorageCommand implements Callable<Integer> {
       names = "--only",
       paramLabel = "BENCHMARK",
       split = ",",
-      description = "Run only these: ${COMPLETION-CANDIDATES} (default: all).")
-  private Set<Benchmark> selected = EnumSet.allOf(Benchmark.class);
+      description = "Run only these: ${COMPLETION-CANDIDATES} (default: all but COMPACTION).")
+  private Set<Benchmark> selected = EnumSet.complementOf(EnumSet.of(Benchmark.COMPACTION));
 
   /** The benchmarks that {@code --only} can select. */
   enum Benchmark {
     FULL,
     RESTORE,
     INCREMENTAL,
-    SMALL
+    SMALL,
+    COMPACTION
   }
 
   @Override
   public Integer call() throws Exception {
     BenchReport report = new BenchReport("storage");
+    if (selected.contains(Benchmark.COMPACTION)) {
+      place.run(work -> CompactionCheckpoints.measure(compaction, work.resolve("large"), report));
+    }
+    if (!selected.equals(Set.of(Benchmark.COMPACTION))) {
+      measureOnHdfs(report);
+    }
+    output.publish(report);
+    return 0;
+  }
+
+  private void measureOnHdfs(BenchReport report) throws Exception {
     report.setting("stateMib", sizeMib);
     report.setting("tasks", BenchTasks.COUNT);
     report.setting("rounds", rounds);
@@ -76,8 +90,6 @@ public final class StorageCommand implements Callable<Integer> {
     report.setting("incrementalCheckpoints", checkpoints);
     report.setting("hdfs", "1 NameNode, 1 DataNode, own processes, replication 1");
     place.run(work -> measure(work, report));
-    output.publish(report);
-    return 0;
   }
 
   private void measure(Path work, BenchReport report) throws Exception {

@@ -23,10 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class BaseFiles {
 
   /**
-   * The maximum number of older segments to reuse. This is half the number of segments that a
-   * handle can list.
+   * The maximum number of older segments to reuse. A handle can list 512 segments, and an upload
+   * adds a few more than {@value SegmentSeries#MAX_SEGMENTS} at most. The number is as high as that
+   * allows, because the files of a large compaction are spread over the segments of many
+   * checkpoints.
    */
-  static final int MAX_SEGMENTS = 256;
+  static final int MAX_SEGMENTS = 440;
 
   private BaseFiles() {}
 

@@ -35,6 +35,14 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
   /** The name of the file that lists all the other files. */
   public static final String LIST_FILE = "files.list";
 
+  /**
+   * The name of an empty file that divides the list of files. The files after it are <i>uploaded
+   * ahead</i>: a running compaction has written them, and they will belong to the state only when
+   * it has ended. They spread a large upload over many checkpoints, and a restore does not need
+   * them. A snapshot without such files has no marker.
+   */
+  public static final String AHEAD_MARKER = "uploaded-ahead";
+
   private static final String MAGIC = "CRNLIST1";
 
   /** Copies the list. */
@@ -82,9 +90,16 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
     return new SnapshotFile(name, writer, Files.size(file), Crc32c.of(file), immutable);
   }
 
-  /** Returns the total length of the files in bytes. */
+  /** Returns this snapshot without the {@link #AHEAD_MARKER} and the files that follow it. */
+  public LocalSnapshot withoutFilesAhead() {
+    List<SnapshotFile> needed =
+        files.stream().takeWhile(file -> !file.name().equals(AHEAD_MARKER)).toList();
+    return new LocalSnapshot(directory, needed, content);
+  }
+
+  /** Returns the total length in bytes of the files, except those that are uploaded ahead. */
   public long stateBytes() {
-    return files.stream().mapToLong(SnapshotFile::length).sum();
+    return withoutFilesAhead().files.stream().mapToLong(SnapshotFile::length).sum();
   }
 
   /** Writes the file list durably into the directory, and atomically replaces any older list. */

@@ -61,7 +61,7 @@ final class MemberWriter {
   SnapshotIndex writeBlocks() throws IOException {
     List<SnapshotIndex.StoredFile> files = new ArrayList<>();
     request.progress().uploaded(0, totalBytes);
-    segments.expect(totalBytes);
+    segments.expect(Math.max(totalBytes, request.local().stateBytes()));
     for (SnapshotFile file : request.local().files()) {
       SnapshotIndex.StoredFile stored = reusable.get(file);
       files.add(stored != null ? stored : write(file));

@@ -98,8 +98,9 @@ final class SegmentSeries {
   }
 
   /**
-   * Announces how many bytes the next snapshot will write. If that snapshot would need more than
-   * {@link #MAX_SEGMENTS} segments, the segments are made larger.
+   * Announces the size of the next snapshot. If that snapshot would need more than {@link
+   * #MAX_SEGMENTS} segments, the segments are made larger. This also applies when most of the
+   * snapshot is reused, because a large state must not end up in too many small segments.
    */
   void expect(long bytes) {
     segmentBytes = Math.max(leastBytes, bytes / MAX_SEGMENTS);

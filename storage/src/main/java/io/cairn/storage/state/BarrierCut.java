@@ -13,6 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -58,12 +60,12 @@ final class BarrierCut {
 
   private static final String FROZEN = "rocksdb.num-immutable-mem-table";
   private static final String ERRORS = "rocksdb.background-errors";
-  private static final String SST_SUFFIX = ".sst";
   private static final String MANIFEST_PREFIX = "MANIFEST-";
   private static final String CURRENT = "CURRENT";
 
   private final RocksDB db;
   private final Path directory;
+  private final @Nullable Compactor compactor;
   private final long lastSequence;
   private final long errorsBefore;
 
@@ -80,8 +82,10 @@ final class BarrierCut {
    * has frozen the memtables.
    *
    * @param directory the database's directory
+   * @param compactor the database's compactor, or null if it has none
    */
-  BarrierCut(RocksDB db, Path directory) throws RocksDBException {
+  BarrierCut(RocksDB db, Path directory, @Nullable Compactor compactor) throws RocksDBException {
+    this.compactor = compactor;
     this.db = db;
     this.directory = directory;
     this.lastSequence = db.getLatestSequenceNumber();
@@ -91,11 +95,12 @@ final class BarrierCut {
   /**
    * Creates the target directory and durably links the cut's files into it.
    *
+   * @return the names of the additional files that are uploaded ahead; see {@link Compactor}
    * @throws CancellationException if the cut was cancelled
    * @throws CorruptStateException if RocksDB reports that its files are damaged
    * @throws IOException on any other failure. The database is not affected.
    */
-  void linkInto(Path target) throws IOException {
+  Set<String> linkInto(Path target) throws IOException {
     begin();
     try {
       long begun = System.nanoTime();
@@ -105,7 +110,7 @@ final class BarrierCut {
       try {
         RocksDB.LiveFiles live = capture();
         setCaptured();
-        link(live, target);
+        return link(live, target);
       } finally {
         db.enableFileDeletions();
       }
@@ -147,9 +152,8 @@ final class BarrierCut {
   /** Cancels the cut, unless it is already complete. */
   synchronized void cancel() {
     cancelled = true;
-    if (!begun) {
-      captured = true;
-      released = true;
+    if (!begun && !released) {
+      release();
     }
     notifyAll();
   }
@@ -188,6 +192,9 @@ final class BarrierCut {
   private synchronized void release() {
     captured = true;
     released = true;
+    if (compactor != null) {
+      compactor.cutEnded();
+    }
     notifyAll();
   }
 
@@ -256,7 +263,7 @@ final class BarrierCut {
       List<String> tables =
           live.files.stream()
               .map(BarrierCut::plain)
-              .filter(name -> name.endsWith(SST_SUFFIX))
+              .filter(name -> name.endsWith(SstFile.SUFFIX))
               .toList();
       if (tables.stream().anyMatch(newer::contains)) {
         throw new IOException(
@@ -269,12 +276,12 @@ final class BarrierCut {
     throw new IOException("the files in " + directory + " change too fast for a snapshot");
   }
 
-  private void link(RocksDB.LiveFiles live, Path target) throws IOException {
+  private Set<String> link(RocksDB.LiveFiles live, Path target) throws IOException {
     Files.createDirectory(target);
     for (String file : live.files) {
       String name = plain(file);
       checkNotCancelled();
-      if (name.endsWith(SST_SUFFIX)) {
+      if (name.endsWith(SstFile.SUFFIX)) {
         Files.createLink(target.resolve(name), directory.resolve(name));
       } else if (name.startsWith(MANIFEST_PREFIX)) {
         copy(directory.resolve(name), target.resolve(name), live.manifestFileSize);
@@ -284,7 +291,10 @@ final class BarrierCut {
         DurableFiles.writeUnnamed(target.resolve(CURRENT), current);
       }
     }
+    Set<String> linked = live.files.stream().map(BarrierCut::plain).collect(Collectors.toSet());
+    Set<String> ahead = compactor == null ? Set.of() : compactor.linkAhead(target, linked);
     DurableFiles.syncDirectory(target);
+    return ahead;
   }
 
   /** Copies the first {@code length} bytes of an append-only file. */

@@ -31,6 +31,7 @@ final class Memtables implements AutoCloseable {
   private final FlushOptions freezing =
       new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
   private final FlushOptions flushing = new FlushOptions();
+  private Runnable beforeFlush = () -> {};
 
   /**
    * Creates an instance. The caller remains responsible for closing the database and the column
@@ -42,6 +43,11 @@ final class Memtables implements AutoCloseable {
   Memtables(RocksDB db, List<ColumnFamilyHandle> families) {
     this.db = db;
     this.families = families;
+  }
+
+  /** Sets the action that runs whenever memtables are frozen. */
+  void onFlush(Runnable action) {
+    beforeFlush = action;
   }
 
   List<ColumnFamilyHandle> families() {
@@ -74,6 +80,7 @@ final class Memtables implements AutoCloseable {
    * repeats the request and waits for the flush.
    */
   private void freeze(List<ColumnFamilyHandle> which) throws RocksDBException {
+    beforeFlush.run();
     try {
       db.flush(freezing, which);
     } catch (RocksDBException e) {
@@ -86,6 +93,7 @@ final class Memtables implements AutoCloseable {
 
   /** Freezes all memtables and waits until they have been flushed to files. */
   void flush() throws RocksDBException {
+    beforeFlush.run();
     db.flush(flushing, families);
   }
 

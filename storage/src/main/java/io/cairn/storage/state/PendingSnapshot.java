@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,14 +139,25 @@ public final class PendingSnapshot {
   private LocalSnapshot write() throws IOException {
     checkNotCancelled();
     List<SnapshotFile> files = new ArrayList<>();
+    List<SnapshotFile> ahead = new ArrayList<>();
     if (cut != null) {
-      cut.linkInto(directory.resolve(KeyedStateStore.DATABASE_DIRECTORY));
-      files.addAll(
-          ssts.describeAll(directory, KeyedStateStore.DATABASE_DIRECTORY, this::checkNotCancelled));
+      String database = KeyedStateStore.DATABASE_DIRECTORY;
+      Set<String> aheadNames =
+          cut.linkInto(directory.resolve(database)).stream()
+              .map(name -> database + "/" + name)
+              .collect(Collectors.toSet());
+      for (SnapshotFile file : ssts.describeAll(directory, aheadNames, this::checkNotCancelled)) {
+        (aheadNames.contains(file.name()) ? ahead : files).add(file);
+      }
     }
     String name = LocalSnapshot.TASK_STATE_FILE;
     DurableFiles.writeUnnamed(directory.resolve(name), operatorState);
     files.add(LocalSnapshot.describe(directory, name, writer, false));
+    if (!ahead.isEmpty()) {
+      DurableFiles.writeUnnamed(directory.resolve(LocalSnapshot.AHEAD_MARKER), new byte[0]);
+      files.add(LocalSnapshot.describe(directory, LocalSnapshot.AHEAD_MARKER, writer, false));
+      files.addAll(ahead);
+    }
     checkNotCancelled();
     LocalSnapshot snapshot = new LocalSnapshot(directory, files);
     snapshot.writeList();

@@ -3,12 +3,14 @@ package io.cairn.storage.state;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotFile;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -24,10 +26,9 @@ import java.util.stream.Stream;
  */
 final class SstCatalog {
 
-  private static final String SST_SUFFIX = ".sst";
-
   private final UUID writer;
   private Map<String, SnapshotFile> known;
+  private Set<String> wereAhead = Set.of();
 
   private SstCatalog(UUID writer, Map<String, SnapshotFile> known) {
     this.writer = writer;
@@ -36,12 +37,13 @@ final class SstCatalog {
 
   /**
    * Creates the catalog for a store's directory. If the directory contains a restored snapshot, the
-   * catalog starts with the SST files from that snapshot's list of files.
+   * catalog starts with the SST files from that snapshot's list of files. The files that were
+   * uploaded ahead are left out, because RocksDB deletes them and may use their names again.
    */
   static SstCatalog open(Path directory, UUID writer) throws IOException {
     Map<String, SnapshotFile> known = new HashMap<>();
     if (Files.exists(directory.resolve(LocalSnapshot.LIST_FILE))) {
-      for (SnapshotFile file : LocalSnapshot.readList(directory).files()) {
+      for (SnapshotFile file : LocalSnapshot.readList(directory).withoutFilesAhead().files()) {
         if (file.immutable()) {
           known.put(file.name(), file);
         }
@@ -54,10 +56,12 @@ final class SstCatalog {
    * Describes the database files of a snapshot, sorted by name. It reads new files to compute their
    * checksums.
    *
+   * @param ahead the files that are uploaded ahead, as paths within the snapshot
    * @param beforeEach runs before each file, and throws if the snapshot has been cancelled
    */
-  List<SnapshotFile> describeAll(Path snapshot, String databaseDirectory, Runnable beforeEach)
+  List<SnapshotFile> describeAll(Path snapshot, Set<String> ahead, Runnable beforeEach)
       throws IOException {
+    String databaseDirectory = KeyedStateStore.DATABASE_DIRECTORY;
     List<String> names;
     try (Stream<Path> files = Files.list(snapshot.resolve(databaseDirectory))) {
       names = files.map(f -> databaseDirectory + "/" + f.getFileName()).sorted().toList();
@@ -70,9 +74,15 @@ final class SstCatalog {
         // Skip RocksDB's OPTIONS file, because Cairn sets all options when it opens a database.
         continue;
       }
-      if (name.endsWith(SST_SUFFIX)) {
+      if (name.endsWith(SstFile.SUFFIX)) {
         SnapshotFile file = known.get(name);
-        if (file == null) {
+        // Only its last bytes tell that a file ahead is complete, and a value can look like them.
+        // Such a file has grown since.
+        if (file == null
+            || (wereAhead.contains(name) && file.length() != Files.size(snapshot.resolve(name)))) {
+          if (ahead.contains(name)) {
+            sync(snapshot.resolve(name));
+          }
           file = LocalSnapshot.describe(snapshot, name, writer, true);
         }
         current.put(name, file);
@@ -82,6 +92,14 @@ final class SstCatalog {
       }
     }
     known = current;
+    wereAhead = ahead;
     return described;
+  }
+
+  /** Makes a file durable that RocksDB has only just written, and may not have synced yet. */
+  private static void sync(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
+      channel.force(false);
+    }
   }
 }

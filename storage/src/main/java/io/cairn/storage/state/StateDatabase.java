@@ -1,5 +1,6 @@
 package io.cairn.storage.state;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,10 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Wraps the RocksDB database of one task. Each keyed state is stored in a column family that is
@@ -34,10 +38,14 @@ import org.rocksdb.WriteOptions;
  */
 final class StateDatabase implements AutoCloseable {
 
+  private static final Logger LOG = LoggerFactory.getLogger(StateDatabase.class);
+
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
-  private final DBOptions dbOptions;
-  private final ColumnFamilyOptions familyOptions;
+  private static final String LIVE_BYTES = "rocksdb.live-sst-files-size";
+
+  private final Opening options;
+  private final StateSettings settings;
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
   private final RocksDB db;
   private final Path directory;
@@ -49,22 +57,43 @@ final class StateDatabase implements AutoCloseable {
   private final Map<String, StateFamily> families = new HashMap<>();
   private @Nullable BarrierCut newestCut;
 
+  /** Runs the compactions of a large database. RocksDB itself compacts a small one. */
+  private @Nullable Compactor compactor;
+
+  /** The options that a database is opened with. They must stay open as long as the database. */
+  private record Opening(DBOptions db, ColumnFamilyOptions family, CompactionThrottle throttle) {
+    static Opening of(StateSettings settings, int levels) {
+      CompactionThrottle throttle = new CompactionThrottle(settings.compactedFileBytes());
+      DBOptions db = settings.resources().newDbOptions();
+      if (settings.isPaced()) {
+        db.setRateLimiter(throttle.limiter());
+      }
+      return new Opening(
+          db, settings.resources().newFamilyOptions().setNumLevels(levels), throttle);
+    }
+
+    void close() {
+      family.close();
+      db.close();
+      throttle.close();
+    }
+  }
+
   private StateDatabase(
       Path directory,
-      DBOptions dbOptions,
-      ColumnFamilyOptions familyOptions,
+      Opening options,
       RocksDB db,
       List<ColumnFamilyHandle> handles,
-      StateResources resources) {
+      StateSettings settings) {
     this.directory = directory;
-    this.dbOptions = dbOptions;
-    this.familyOptions = familyOptions;
+    this.options = options;
     this.db = db;
     this.handles = handles;
-    this.rowCacheBudget = resources.rowCacheBudget();
+    this.settings = settings;
+    this.rowCacheBudget = settings.resources().rowCacheBudget();
     this.schemas = new StoredSchemas(db, handles.get(0), writeOptions);
     this.memtables = new Memtables(db, handles);
-    this.pressure = new WritePressure(resources, memtables);
+    this.pressure = new WritePressure(settings.resources(), memtables);
   }
 
   /** Opens a database, and creates it if necessary. */
@@ -75,42 +104,62 @@ final class StateDatabase implements AutoCloseable {
   /** Opens a database. If rows are given, the database must be new and is filled with them. */
   static StateDatabase open(Path directory, StateSettings settings, Optional<SmallRows> rows)
       throws IOException {
-    return open(directory, settings, settings.resources().newFamilyOptions(), rows);
+    if (!settings.isPaced()) {
+      try {
+        return open(directory, settings, Opening.of(settings, StateResources.UNPACED_LEVELS), rows);
+      } catch (IOException e) {
+        // The state may come from a cluster that has paced its compactions, and so has more levels.
+        if (!(e.getCause() instanceof RocksDBException refused && isInvalidArgument(refused))) {
+          throw e;
+        }
+      }
+    }
+    boolean large = Compactor.isNeeded(sstBytes(directory), settings);
+    Opening options = Opening.of(settings, CompactionPicker.LEVELS);
+    if (large) {
+      Compactor.takeOver(options.family());
+    }
+    StateDatabase database = open(directory, settings, options, rows);
+    try {
+      if (large) {
+        database.startCompactor();
+      }
+      database.memtables.onFlush(database::beforeFlush);
+      return database;
+    } catch (RocksDBException e) {
+      database.close();
+      throw new IOException("cannot read the state in " + directory + ": " + e.getMessage(), e);
+    }
   }
 
-  /** Opens a database without automatic compactions, for callers that will close it again soon. */
+  /** Opens a database without any compactions, for callers that will close it again soon. */
   static StateDatabase openWithoutCompaction(Path directory, StateSettings settings)
       throws IOException {
-    return open(
-        directory,
-        settings,
-        settings.resources().newFamilyOptions().setDisableAutoCompactions(true),
-        Optional.empty());
+    Opening options = Opening.of(settings, CompactionPicker.LEVELS);
+    options.family().setDisableAutoCompactions(true);
+    return open(directory, settings, options, Optional.empty());
   }
 
   private static StateDatabase open(
-      Path directory,
-      StateSettings settings,
-      ColumnFamilyOptions familyOptions,
-      Optional<SmallRows> rows)
+      Path directory, StateSettings settings, Opening options, Optional<SmallRows> rows)
       throws IOException {
-    Files.createDirectories(directory);
-    DBOptions dbOptions = settings.resources().newDbOptions();
     StateDatabase database;
     try {
+      Files.createDirectories(directory);
       List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-      descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
+      descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.family()));
       for (byte[] name : rows.isPresent() ? rows.get().stateNames() : familyNames(directory)) {
-        descriptors.add(new ColumnFamilyDescriptor(name, familyOptions));
+        descriptors.add(new ColumnFamilyDescriptor(name, options.family()));
       }
       List<ColumnFamilyHandle> handles = new ArrayList<>();
-      RocksDB db = RocksDB.open(dbOptions, directory.toString(), descriptors, handles);
-      StateResources resources = settings.resources();
-      database = new StateDatabase(directory, dbOptions, familyOptions, db, handles, resources);
+      RocksDB db = RocksDB.open(options.db(), directory.toString(), descriptors, handles);
+      database = new StateDatabase(directory, options, db, handles, settings);
     } catch (RocksDBException e) {
-      familyOptions.close();
-      dbOptions.close();
+      options.close();
       throw new IOException("cannot open the state in " + directory + ": " + e.getMessage(), e);
+    } catch (IOException e) {
+      options.close();
+      throw e;
     }
     try {
       if (rows.isPresent()) {
@@ -127,10 +176,48 @@ final class StateDatabase implements AutoCloseable {
     }
   }
 
+  private static boolean isInvalidArgument(RocksDBException e) {
+    return e.getStatus() != null && e.getStatus().getCode() == Status.Code.InvalidArgument;
+  }
+
+  private static long sstBytes(Path directory) {
+    File[] files = directory.toFile().listFiles((parent, name) -> name.endsWith(SstFile.SUFFIX));
+    return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+  }
+
+  /** Hands the compactions to a {@link Compactor} once the database has become large. */
+  private void beforeFlush() {
+    try {
+      if (compactor == null
+          && Compactor.isNeeded(db.getAggregatedLongProperty(LIVE_BYTES), settings)) {
+        for (ColumnFamilyHandle handle : handles) {
+          Compactor.takeOver(db, handle);
+        }
+        Compactor.takeOver(options.family());
+        startCompactor();
+      }
+    } catch (RocksDBException e) {
+      // RocksDB could not write its options file. The next flush tries again.
+      LOG.warn("compactions in {} are not paced yet: {}", directory, e.getMessage());
+    }
+    if (compactor != null) {
+      compactor.flushing();
+    }
+  }
+
+  private void startCompactor() throws RocksDBException {
+    Compactor created = new Compactor(db, directory, settings, options.throttle());
+    for (ColumnFamilyHandle handle : handles) {
+      created.add(handle);
+    }
+    created.start();
+    compactor = created;
+  }
+
   private static List<byte[]> familyNames(Path directory) throws RocksDBException {
     List<byte[]> names = new ArrayList<>();
-    try (Options options = new Options()) {
-      for (byte[] name : RocksDB.listColumnFamilies(options, directory.toString())) {
+    try (Options listing = new Options()) {
+      for (byte[] name : RocksDB.listColumnFamilies(listing, directory.toString())) {
         if (!Arrays.equals(name, RocksDB.DEFAULT_COLUMN_FAMILY)) {
           names.add(name);
         }
@@ -175,6 +262,9 @@ final class StateDatabase implements AutoCloseable {
         return false;
       }
       db.dropColumnFamily(dropped);
+      if (compactor != null) {
+        compactor.remove(name);
+      }
       handles.remove(dropped);
       dropped.close();
       schemas.forget(name);
@@ -222,11 +312,11 @@ final class StateDatabase implements AutoCloseable {
   }
 
   ColumnFamilyOptions familyOptions() {
-    return familyOptions;
+    return options.family();
   }
 
   DBOptions dbOptions() {
-    return dbOptions;
+    return options.db();
   }
 
   WriteOptions writeOptions() {
@@ -269,7 +359,7 @@ final class StateDatabase implements AutoCloseable {
   StateMetrics metrics() {
     try {
       return new StateMetrics(
-          db.getAggregatedLongProperty("rocksdb.live-sst-files-size"),
+          db.getAggregatedLongProperty(LIVE_BYTES),
           writeBufferBytes(),
           db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"),
           db.getLongProperty("rocksdb.num-running-compactions"));
@@ -291,8 +381,11 @@ final class StateDatabase implements AutoCloseable {
       }
     }
     ColumnFamilyHandle created =
-        db.createColumnFamily(new ColumnFamilyDescriptor(bytes, familyOptions));
+        db.createColumnFamily(new ColumnFamilyDescriptor(bytes, options.family()));
     handles.add(created);
+    if (compactor != null) {
+      compactor.add(created);
+    }
     return created;
   }
 
@@ -314,9 +407,12 @@ final class StateDatabase implements AutoCloseable {
   BarrierCut cut() throws IOException {
     pressure.awaitCut();
     families.values().forEach(StateFamily::flush);
+    if (compactor != null) {
+      compactor.barrier();
+    }
     try {
       memtables.freeze();
-      newestCut = new BarrierCut(db, directory);
+      newestCut = new BarrierCut(db, directory, compactor);
     } catch (RocksDBException e) {
       throw BarrierCut.failure("cannot take a snapshot of " + directory, e);
     }
@@ -334,6 +430,9 @@ final class StateDatabase implements AutoCloseable {
       newestCut.cancel();
       newestCut.awaitReleased();
     }
+    if (compactor != null) {
+      compactor.close();
+    }
     pressure.close();
     memtables.close();
     families.values().forEach(StateFamily::close);
@@ -341,7 +440,6 @@ final class StateDatabase implements AutoCloseable {
     db.cancelAllBackgroundWork(true);
     db.close();
     writeOptions.close();
-    familyOptions.close();
-    dbOptions.close();
+    options.close();
   }
 }

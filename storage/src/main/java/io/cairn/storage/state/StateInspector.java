@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
@@ -75,10 +76,12 @@ public final class StateInspector implements AutoCloseable {
     SmallRows.toFiles(directory);
     String path = directory.resolve(KeyedStateStore.DATABASE_DIRECTORY).toString();
     DBOptions options = new DBOptions();
-    try (Options listing = new Options()) {
+    try (Options listing = new Options();
+        ColumnFamilyOptions family = new ColumnFamilyOptions()) {
+      family.setNumLevels(CompactionPicker.LEVELS);
       List<ColumnFamilyDescriptor> families = new ArrayList<>();
       for (byte[] name : RocksDB.listColumnFamilies(listing, path)) {
-        families.add(new ColumnFamilyDescriptor(name));
+        families.add(new ColumnFamilyDescriptor(name, family));
       }
       List<ColumnFamilyHandle> handles = new ArrayList<>();
       RocksDB db = RocksDB.openReadOnly(options, path, families, handles);

@@ -154,7 +154,7 @@ public final class StateRescale {
     Files.move(database(part.directory()), database(request.target()));
     if (Files.exists(part.directory().resolve(LocalSnapshot.LIST_FILE))) {
       List<SnapshotFile> immutable =
-          LocalSnapshot.readList(part.directory()).files().stream()
+          LocalSnapshot.readList(part.directory()).withoutFilesAhead().files().stream()
               .filter(SnapshotFile::immutable)
               .toList();
       new LocalSnapshot(request.target(), immutable).writeList();

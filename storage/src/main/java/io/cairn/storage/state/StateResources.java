@@ -53,7 +53,7 @@ public final class StateResources implements AutoCloseable {
    * would cause more compactions. That would mean more uploads, because each compaction creates new
    * files that the next checkpoint must upload.
    */
-  private static final int MAX_SORTED_RUNS = 10;
+  static final int MAX_SORTED_RUNS = 10;
 
   /**
    * The threshold for a full compaction, which merges all sorted runs into one. It starts when the
@@ -64,7 +64,7 @@ public final class StateResources implements AutoCloseable {
    * default leveled compaction makes checkpoints upload randomly distributed writes up to 19 times.
    * The drawback of this value is that the files can grow to 2.2 times the size of the state.
    */
-  private static final int MERGE_ALL_AT_PERCENT = 110;
+  static final int MERGE_ALL_AT_PERCENT = 110;
 
   /**
    * The number of level-0 files at which RocksDB slows down writes. It is far above {@link
@@ -113,7 +113,16 @@ public final class StateResources implements AutoCloseable {
   private static final int FLUSHERS = 8;
 
   /** The size of the files that a full compaction produces. */
-  private static final long TARGET_FILE_BYTES = 16L << 20;
+  static final long TARGET_FILE_BYTES = 16L << 20;
+
+  /** The number of levels with which release 0.3.0 opens a database. This is RocksDB's default. */
+  static final int UNPACED_LEVELS = 7;
+
+  /**
+   * The rate to which RocksDB first slows writes down. This is its usual value, which it would
+   * replace by the rate of the {@link CompactionThrottle}.
+   */
+  private static final long DELAYED_BYTES_PER_SECOND = 16L << 20;
 
   /**
    * The disk space that RocksDB preallocates for its manifest file. RocksDB's default is 4 MiB,
@@ -268,6 +277,7 @@ public final class StateResources implements AutoCloseable {
         .setCreateMissingColumnFamilies(true)
         .setWriteBufferManager(writeBuffers)
         .setAvoidFlushDuringShutdown(true)
+        .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
         .setMaxOpenFiles(MAX_OPEN_FILES)
         // By default, RocksDB starts fifteen threads per column family to open its files, even if
         // there are no files.

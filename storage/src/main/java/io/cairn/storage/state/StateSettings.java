@@ -13,9 +13,19 @@ import java.util.Objects;
  *     includes both keyed state and operator state. The snapshot of a small state contains the keys
  *     and values directly, instead of RocksDB's files. The limit may be at most {@value
  *     SmallRows#MAX_BYTES}. With a limit of 0, no state counts as small.
+ * @param pacedFileBytes the size of the files that the compactions of a large state write, or 0 to
+ *     leave all compactions to RocksDB. It is also the unit in which these compactions are paced,
+ *     so that they do not hold up a checkpoint. Release 0.3.0 can open the state only if this is 0.
  */
 public record StateSettings(
-    StateResources resources, int keyGroups, KeyGroupRange range, int smallStateBytes) {
+    StateResources resources,
+    int keyGroups,
+    KeyGroupRange range,
+    int smallStateBytes,
+    long pacedFileBytes) {
+
+  /** The smallest size of paced files. A file must hold several of RocksDB's blocks. */
+  public static final long MIN_PACED_FILE_BYTES = 16 << 10;
 
   /** Checks the key group range and the size limit. */
   public StateSettings {
@@ -27,9 +37,18 @@ public record StateSettings(
       throw new IllegalArgumentException(
           "invalid small state limit of " + smallStateBytes + " bytes");
     }
+    if (pacedFileBytes != 0 && pacedFileBytes < MIN_PACED_FILE_BYTES) {
+      throw new IllegalArgumentException("invalid file size of " + pacedFileBytes + " bytes");
+    }
   }
 
-  /** Creates settings with the default size limit for a small state. */
+  /** Creates settings with paced compactions. */
+  public StateSettings(
+      StateResources resources, int keyGroups, KeyGroupRange range, int smallStateBytes) {
+    this(resources, keyGroups, range, smallStateBytes, StateResources.TARGET_FILE_BYTES);
+  }
+
+  /** Creates settings with paced compactions and the default size limit for a small state. */
   public StateSettings(StateResources resources, int keyGroups, KeyGroupRange range) {
     this(resources, keyGroups, range, SmallRows.MAX_BYTES);
   }
@@ -43,11 +62,25 @@ public record StateSettings(
 
   /** Returns the settings for a task of the same operator that owns other key groups. */
   StateSettings withRange(KeyGroupRange other) {
-    return new StateSettings(resources, keyGroups, other, smallStateBytes);
+    return new StateSettings(resources, keyGroups, other, smallStateBytes, pacedFileBytes);
   }
 
   /** Returns a copy with a different size limit for a small state. */
   public StateSettings withSmallStateBytes(int bytes) {
-    return new StateSettings(resources, keyGroups, range, bytes);
+    return new StateSettings(resources, keyGroups, range, bytes, pacedFileBytes);
+  }
+
+  /** Returns a copy with a different {@link #pacedFileBytes}. */
+  public StateSettings withPacedFileBytes(long bytes) {
+    return new StateSettings(resources, keyGroups, range, smallStateBytes, bytes);
+  }
+
+  /** Returns the size of the files that compactions write, whether or not they are paced. */
+  long compactedFileBytes() {
+    return isPaced() ? pacedFileBytes : StateResources.TARGET_FILE_BYTES;
+  }
+
+  boolean isPaced() {
+    return pacedFileBytes > 0;
   }
 }

@@ -1,6 +1,9 @@
 package io.cairn.agent.runtime;
 
+import io.cairn.agent.task.TaskIdentity;
+import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.StateSettings;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -23,4 +26,15 @@ record ChainServices(
     TaskDirectories directories,
     TaskListener listener,
     int atOnce,
-    Consumer<TaskFailure> failures) {}
+    Consumer<TaskFailure> failures) {
+
+  /** Returns the settings for a task's state store. */
+  StateSettings stateSettings(TaskIdentity task) {
+    StateSettings settings =
+        new StateSettings(stateResources, task.plan().keyGroups(), task.keyGroups());
+    // Paced compactions need more levels in RocksDB than older releases can open.
+    return task.spec().formatLevel() >= FormatLevel.STANDBY_COPIES
+        ? settings
+        : settings.withPacedFileBytes(0);
+  }
+}

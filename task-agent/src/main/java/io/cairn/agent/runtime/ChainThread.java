@@ -19,7 +19,6 @@ import io.cairn.agent.task.TaskTimes;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.logging.LogFields;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.StateSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -226,9 +225,7 @@ final class ChainThread implements Runnable {
       try {
         KeyedStateStore store =
             KeyedStateStore.open(
-                services.directories().state(task.task()),
-                new StateSettings(
-                    services.stateResources(), task.plan().keyGroups(), task.keyGroups()));
+                services.directories().state(task.task()), services.stateSettings(task));
         stores.add(store);
         task.spec().inherited().drop(task.node().id(), store).forEach(log::info);
       } catch (Exception e) {

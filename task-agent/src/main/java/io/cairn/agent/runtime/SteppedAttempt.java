@@ -13,7 +13,6 @@ import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskTimes;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,9 +143,7 @@ public final class SteppedAttempt implements AttemptControl {
     for (TaskIdentity task : chain.tasks.tasks()) {
       KeyedStateStore store =
           KeyedStateStore.open(
-              services.directories().state(task.task()),
-              new StateSettings(
-                  services.stateResources(), task.plan().keyGroups(), task.keyGroups()));
+              services.directories().state(task.task()), services.stateSettings(task));
       chain.stores.add(store);
       var unused = spec.inherited().drop(task.node().id(), store);
     }

@@ -383,6 +383,7 @@ public final class SnapshotPipeline {
 
   private void upload(SnapshotId id, Upload upload, long baseCheckpoint) {
     long begun = System.nanoTime();
+    LocalSnapshot files = upload.snapshot.local();
     UploadRequest request =
         new UploadRequest(
             upload.root,
@@ -390,7 +391,7 @@ public final class SnapshotPipeline {
             id.attempt(),
             agentId,
             upload.taskName,
-            upload.snapshot.local(),
+            mayBecomeBase(id, upload) ? files : files.withoutFilesAhead(),
             bases.find(id.jobId(), id.task(), baseCheckpoint).orElse(null),
             upload);
     var unused =
@@ -437,8 +438,8 @@ public final class SnapshotPipeline {
     if (!uploads.remove(id, upload)) {
       return; // the checkpoint has ended in the meantime
     }
-    if (upload.root.equals(JobPaths.root(id.jobId()))) {
-      bases.put(id.jobId(), id.task(), id.checkpointId(), stored); // a savepoint is never a base
+    if (mayBecomeBase(id, upload)) {
+      bases.put(id.jobId(), id.task(), id.checkpointId(), stored);
     }
     reports.uploaded(id, stored.uploadedBytes(), took);
     SnapshotStats stats =
@@ -451,6 +452,11 @@ public final class SnapshotPipeline {
             .setCostMicros(upload.snapshot.cost().micros(uploader.nanosFor(stored.uploadedBytes())))
             .build();
     reports.complete(ack(id, SnapshotHandles.toWire(stored), stats));
+  }
+
+  /** Returns false for a savepoint, which has a directory of its own and is never a base. */
+  private static boolean mayBecomeBase(SnapshotId id, Upload upload) {
+    return upload.root.equals(JobPaths.root(id.jobId()));
   }
 
   private static CheckpointComplete ack(SnapshotId id, SnapshotHandle handle, SnapshotStats stats) {

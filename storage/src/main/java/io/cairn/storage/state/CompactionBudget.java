@@ -1,0 +1,78 @@
+package io.cairn.storage.state;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Computes how many bytes the compactions of a database may write between two snapshots. The next
+ * checkpoint has to upload these bytes, in addition to those that the task has flushed.
+ *
+ * @param fileBytes the size of a compaction's output files. It is the unit of all limits here, and
+ *     the comments give them for the default of 16 MiB.
+ */
+record CompactionBudget(long fileBytes) {
+
+  /**
+   * The bytes that compactions may write for each flushed byte. They need about two on average, and
+   * must be able to catch up after a full compaction. A task that writes 50 MB between two
+   * checkpoints thus uploads at most about 210 MB for each.
+   */
+  private static final double PER_FLUSHED_BYTE = 3.2;
+
+  /**
+   * The size of a database, 12 GiB, beyond which compactions rewrite each byte more often. For each
+   * fourfold size, the budget grows by {@link #PER_FLUSHED_BYTE}.
+   */
+  private static final long BASIC_DATABASE_FILES = 768;
+
+  /** The budget of a task that writes little grows with time, by 12 MiB a second. */
+  private static final double FILES_PER_SECOND = 0.75;
+
+  /** That growth ends at 128 MiB. */
+  private static final int MAX_FILES_BY_TIME = 8;
+
+  /** The number of sorted runs beyond which compactions count as falling behind. */
+  private static final int BEHIND_AT_RUNS = 40;
+
+  /** The number of empty levels above the newest run, below which they also count as behind. */
+  private static final int BEHIND_AT_LEVELS = 16;
+
+  /** The budget doubles each time that compactions fall behind by this many runs or levels. */
+  private static final double DOUBLES_EVERY = 8;
+
+  /**
+   * The number of sorted runs at which there is no limit any more, because RocksDB would soon slow
+   * the task's writes down.
+   */
+  static final int UNLIMITED_AT_RUNS = 64;
+
+  /**
+   * Returns the budget, or {@link Long#MAX_VALUE} if there is no limit.
+   *
+   * @param families the levels of each column family
+   * @param flushedBytes the bytes that the task has flushed since the last checkpoint barrier
+   * @param elapsed the time since the last snapshot
+   */
+  long bytes(List<List<Level>> families, long flushedBytes, Duration elapsed) {
+    long size = 0;
+    int behind = 0;
+    for (List<Level> levels : families) {
+      int runs = Level.runs(levels);
+      if (runs >= UNLIMITED_AT_RUNS) {
+        return Long.MAX_VALUE;
+      }
+      size += Level.totalBytes(levels);
+      behind = Math.max(behind, runs - BEHIND_AT_RUNS);
+      for (Level level : levels) {
+        if (level.number() > 0) {
+          behind = Math.max(behind, BEHIND_AT_LEVELS - level.number());
+        }
+      }
+    }
+    double fourfolds = Math.log(Math.max(1, (double) size / fileBytes / BASIC_DATABASE_FILES));
+    double byWrites = flushedBytes * PER_FLUSHED_BYTE * (1 + fourfolds / Math.log(4));
+    double files = Math.min(MAX_FILES_BY_TIME, elapsed.toMillis() / 1e3 * FILES_PER_SECOND);
+    double bytes = Math.max(byWrites, Math.max(1, files) * fileBytes);
+    return (long) (bytes * Math.pow(2, behind / DOUBLES_EVERY));
+  }
+}

@@ -1,0 +1,135 @@
+package io.cairn.storage.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Runs the picker and the budget on a model of a task that overwrites 50 MB a checkpoint. */
+class CompactionPickerTest {
+
+  private static final long MB = 1_000_000;
+  private static final long FILE_BYTES = 16 << 20;
+  private static final List<Long> FLUSHES = List.of(32 * MB, 18 * MB);
+  private static final long WRITTEN = 50 * MB;
+
+  private final List<SstFile> files = new ArrayList<>();
+
+  /** The running compactions, with the bytes that each still has to write. */
+  private final Map<Compaction, Long> running = new LinkedHashMap<>();
+
+  /** The bytes that the task wrote to produce each file, including overwritten values. */
+  private final Map<String, Long> origins = new HashMap<>();
+
+  private long stateBytes;
+  private long uploaded;
+  private long largestIncrement;
+
+  @Test
+  void halfAnHourOfWritesIntoFourGigabytesIsUploadedThreeTimesInSmallSteps() {
+    run(4_000 * MB, 180);
+    assertTrue(uploaded <= 3 * 180 * WRITTEN, uploaded + " bytes");
+    assertTrue(largestIncrement <= 240 * MB, largestIncrement + " bytes at once");
+  }
+
+  @Test
+  void aHundredGigabytesAreCompactedWithoutALargeIncrement() {
+    run(100_000 * MB, 6_000);
+    assertTrue(largestIncrement <= 1_000 * MB, largestIncrement + " bytes at once");
+    assertFalse(files.stream().anyMatch(file -> file.name().equals("0")), "never merged fully");
+  }
+
+  @Test
+  void thereIsNoLimitWhenWritesWouldSoonStall() {
+    stateBytes = 4_000 * MB;
+    for (int i = 0; i < CompactionBudget.UNLIMITED_AT_RUNS; i++) {
+      add(0, MB);
+    }
+    assertEquals(
+        Long.MAX_VALUE,
+        new CompactionBudget(FILE_BYTES).bytes(List.of(levels()), 0, Duration.ZERO));
+  }
+
+  private void run(long size, int checkpoints) {
+    stateBytes = size;
+    add(CompactionPicker.LEVELS - 1, 50 * size);
+    for (int checkpoint = 0; checkpoint < checkpoints; checkpoint++) {
+      long written = 0;
+      for (long flush : FLUSHES) {
+        long budget =
+            new CompactionBudget(FILE_BYTES).bytes(List.of(levels()), WRITTEN, Duration.ZERO);
+        // The compactor keeps back what the last snapshot left in incomplete files.
+        written += compact(budget - running.size() * FILE_BYTES / 2 - written);
+        add(0, flush);
+      }
+      uploaded += written + WRITTEN;
+      largestIncrement = Math.max(largestIncrement, written + WRITTEN);
+    }
+  }
+
+  /** Lets the running compactions share a budget equally, and returns the bytes that they write. */
+  private long compact(long budget) {
+    long written = 0;
+    for (begin(); !running.isEmpty() && budget - written >= running.size(); begin()) {
+      long least = running.values().stream().min(Long::compare).orElseThrow();
+      long step = Math.min((budget - written) / running.size(), least);
+      written += step * running.size();
+      running.replaceAll((compaction, left) -> left - step);
+      for (Compaction compaction : List.copyOf(running.keySet())) {
+        if (running.remove(compaction, 0L)) {
+          files.removeIf(file -> compaction.inputs().contains(file.name()));
+          assertTrue(files.stream().noneMatch(file -> file.level() == compaction.outputLevel()));
+          add(compaction.outputLevel(), origin(compaction));
+        }
+      }
+    }
+    return written;
+  }
+
+  private void begin() {
+    while (running.size() < 4) {
+      Optional<Compaction> next = CompactionPicker.pick(levels(), FILE_BYTES);
+      if (next.isEmpty()) {
+        return;
+      }
+      assertTrue(next.get().outputLevel() > 0, "the output would be one file");
+      assertFalse(next.get().inputs().stream().anyMatch(busy()::contains));
+      running.put(next.get(), size(origin(next.get())));
+    }
+  }
+
+  private long origin(Compaction compaction) {
+    return compaction.inputs().stream().mapToLong(origins::get).sum();
+  }
+
+  /** Returns what remains of random writes when overwritten values are dropped. */
+  private long size(long written) {
+    return (long) (stateBytes * -Math.expm1(-(double) written / stateBytes));
+  }
+
+  private void add(int level, long origin) {
+    String name = Integer.toString(origins.size());
+    origins.put(name, origin);
+    files.add(new SstFile(name, "v", level, size(origin), 0, 0, false, new byte[0], new byte[0]));
+  }
+
+  private Set<String> busy() {
+    Set<String> busy = new HashSet<>();
+    running.keySet().forEach(compaction -> busy.addAll(compaction.inputs()));
+    return busy;
+  }
+
+  private List<Level> levels() {
+    return Level.of(files, busy());
+  }
+}

@@ -1,0 +1,94 @@
+package io.cairn.storage.state;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.cairn.api.Serializers;
+import io.cairn.api.ValueState;
+import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.snapshot.SegmentUploader;
+import io.cairn.storage.snapshot.StoredSnapshot;
+import io.cairn.storage.snapshot.UploadListener;
+import io.cairn.storage.snapshot.UploadRequest;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+
+/** A task with one state of incompressible values, whose snapshots are uploaded. */
+final class UploadedTask implements AutoCloseable {
+
+  static final String JOB_ROOT = "jobs/7";
+  static final int VALUE_BYTES = 1000;
+
+  final KeyedStateStore store;
+  final StateSettings settings;
+  private final Path directory;
+  private final ValueState<byte[]> values;
+  private int checkpoints;
+  LocalSnapshot local;
+  StoredSnapshot stored;
+
+  UploadedTask(Path directory, StateSettings settings) throws IOException {
+    this.directory = directory;
+    this.settings = settings;
+    this.store = KeyedStateStore.open(directory, settings);
+    this.values = store.value("v", Serializers.bytes());
+  }
+
+  boolean owns(int key) {
+    return settings.range().contains(KeyGroups.ofKey(bytes(key), settings.keyGroups()));
+  }
+
+  /** Writes the value that a seed stands for. */
+  void put(int key, long seed) {
+    store.setCurrentKey(bytes(key));
+    values.put(value(seed));
+  }
+
+  /** Checks that the task has exactly its share of the keys, each with the value of its seed. */
+  void assertHolds(Map<Integer, Long> seeds) {
+    assertEquals(seeds.keySet().stream().filter(this::owns).count(), store.countKeys("v"));
+    seeds.forEach(
+        (key, seed) -> {
+          if (owns(key)) {
+            store.setCurrentKey(bytes(key));
+            assertArrayEquals(value(seed), values.get(), "key " + key);
+          }
+        });
+  }
+
+  LocalSnapshot snapshot() throws IOException {
+    String name = directory.getFileName() + "-snapshot-" + ++checkpoints;
+    local = store.snapshotLocal(directory.resolveSibling(name));
+    return local;
+  }
+
+  /** Returns the request to upload a new snapshot that builds on the previous one. */
+  UploadRequest request() throws IOException {
+    LocalSnapshot files = snapshot();
+    return new UploadRequest(
+        JOB_ROOT, checkpoints, 1, "a1", "count/0", files, stored, UploadListener.NONE);
+  }
+
+  StoredSnapshot checkpoint(SegmentUploader uploader) throws IOException {
+    stored = uploader.upload(request()).join();
+    return stored;
+  }
+
+  private static byte[] bytes(int key) {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(key).array();
+  }
+
+  private static byte[] value(long seed) {
+    byte[] value = new byte[VALUE_BYTES];
+    new Random(seed).nextBytes(value);
+    return value;
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}
