@@ -5,13 +5,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which files an incremental snapshot reuses instead of uploading them again. The files are
- * reused from the <i>base</i>, which is an earlier snapshot of the same task. This class is
- * thread-safe.
+ * reused from the <i>base</i>, which is an earlier snapshot of the same task. After a rescale, a
+ * task has several bases, which are the snapshots of the old tasks. This class is thread-safe.
  *
  * <p>Uploaded data is stored in <i>segments</i>, which are large files in the blob store. Each
  * snapshot has a <i>handle</i>, which is its entry in the checkpoint's metadata and must list every
@@ -32,21 +32,30 @@ final class BaseFiles {
 
   private BaseFiles() {}
 
-  /** Maps each local file that needs no upload to its stored copy in the base snapshot. */
+  /**
+   * Maps each local file that needs no upload to its blocks in a base snapshot. A file may have had
+   * another name there.
+   */
   static Map<SnapshotFile, SnapshotIndex.StoredFile> reusable(
-      @Nullable SnapshotIndex base, List<SnapshotFile> local) {
+      List<SnapshotIndex> bases, List<SnapshotFile> local) {
     Map<SnapshotFile, SnapshotIndex.StoredFile> reusable = new HashMap<>();
-    if (base != null) {
-      Set<SnapshotFile> wanted = new HashSet<>(local);
-      for (SnapshotIndex.StoredFile stored : base.files()) {
-        if (stored.file().immutable() && wanted.contains(stored.file())) {
-          reusable.put(stored.file(), stored);
-        }
-      }
-      Set<String> abandoned = abandoned(reusable);
-      Predicate<SnapshotIndex.Block> isAbandoned = block -> abandoned.contains(block.segment());
-      reusable.values().removeIf(stored -> stored.blocks().stream().anyMatch(isAbandoned));
+    Map<UUID, SnapshotIndex.StoredFile> stored = new HashMap<>();
+    for (SnapshotIndex base : bases) {
+      base.files().stream()
+          .filter(one -> one.file().immutable())
+          .forEach(one -> stored.putIfAbsent(one.file().contentId(), one));
     }
+    for (SnapshotFile file : local) {
+      SnapshotIndex.StoredFile same = file.immutable() ? stored.get(file.contentId()) : null;
+      if (same != null
+          && same.file().length() == file.length()
+          && same.file().crc32c() == file.crc32c()) {
+        reusable.put(file, new SnapshotIndex.StoredFile(file, same.blocks()));
+      }
+    }
+    Set<String> abandoned = abandoned(reusable);
+    Predicate<SnapshotIndex.Block> isAbandoned = block -> abandoned.contains(block.segment());
+    reusable.values().removeIf(one -> one.blocks().stream().anyMatch(isAbandoned));
     return reusable;
   }
 

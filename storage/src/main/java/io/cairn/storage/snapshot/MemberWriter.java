@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Uploads the files of one snapshot, which is a <i>member</i> of a group of snapshots that are
@@ -29,11 +28,11 @@ final class MemberWriter {
    * Creates a writer. All writers that use the same {@link SegmentSeries} share one buffer, so they
    * must not write at the same time.
    */
-  MemberWriter(UploadRequest request, @Nullable SnapshotIndex base, SegmentSeries segments) {
+  MemberWriter(UploadRequest request, List<SnapshotIndex> bases, SegmentSeries segments) {
     this.request = request;
     this.segments = segments;
     this.buffer = segments.blockBuffer();
-    this.reusable = BaseFiles.reusable(base, request.local().files());
+    this.reusable = BaseFiles.reusable(bases, request.local().files());
     totalBytes =
         request.local().files().stream()
             .filter(file -> !reusable.containsKey(file))

@@ -2,6 +2,7 @@ package io.cairn.storage.snapshot;
 
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -58,9 +59,21 @@ public final class SegmentUploader implements AutoCloseable {
    *     executor run on an upload thread.
    */
   public CompletableFuture<StoredSnapshot> upload(UploadRequest request) {
+    return upload(request, List.of());
+  }
+
+  /**
+   * Uploads the snapshot of a task whose state a rescale has built from the snapshots of old tasks.
+   * The upload reuses their data as it does that of its base, so they too must not be deleted while
+   * it runs.
+   */
+  public CompletableFuture<StoredSnapshot> upload(
+      UploadRequest request, List<StoredSnapshot> rescaledFrom) {
     try {
       StoredSnapshot inline = InlineSnapshots.tryInline(request);
-      return inline != null ? CompletableFuture.completedFuture(inline) : queue.submit(request);
+      return inline != null
+          ? CompletableFuture.completedFuture(inline)
+          : queue.submit(request, rescaledFrom);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -94,8 +94,7 @@ final class SegmentWriter {
     while (!next.isEmpty()) {
       UploadMember member = next.remove();
       try {
-        MemberWriter writer =
-            new MemberWriter(member.request(), baseIndex(member.request()), segments);
+        MemberWriter writer = new MemberWriter(member.request(), baseIndexes(member), segments);
         if (segments.position() + writer.totalBytes() > SegmentUploader.MAX_GROUP_BYTES) {
           if (!uploads.isEmpty()) {
             next.addFirst(member);
@@ -165,24 +164,41 @@ final class SegmentWriter {
   }
 
   /**
-   * Returns the index of the <i>base</i>, which is the earlier snapshot whose files this upload may
-   * reuse. The index tells where those files are stored. Returns null if there is no base or its
-   * index is damaged.
+   * Returns the indexes of the <i>bases</i>, which are the earlier snapshots whose files this
+   * upload may reuse. An index tells where those files are stored.
    */
-  private @Nullable SnapshotIndex baseIndex(UploadRequest request) throws IOException {
-    StoredSnapshot base = request.base();
-    if (base == null || base.isInline()) {
-      return null;
+  private List<SnapshotIndex> baseIndexes(UploadMember member) throws IOException {
+    UploadRequest request = member.request();
+    List<SnapshotIndex> bases = new ArrayList<>();
+    if (request.base() != null) {
+      addIndex(request, request.base(), true, bases);
+    }
+    for (StoredSnapshot old : member.rescaledFrom()) {
+      // The rescale may have used a local copy because the blob store has lost this snapshot. A
+      // cached index would hide that.
+      addIndex(request, old, false, bases);
+    }
+    return bases;
+  }
+
+  /** Adds the index of a base to a list, unless the base has no index or that index is damaged. */
+  private void addIndex(
+      UploadRequest request, StoredSnapshot base, boolean cached, List<SnapshotIndex> bases)
+      throws IOException {
+    if (base.isInline()) {
+      return;
     }
     try {
-      return indexes.get(request.jobRoot(), base, request.task());
+      bases.add(
+          cached
+              ? indexes.get(request.jobRoot(), base, request.task())
+              : StoredIndexes.read(store, request.jobRoot(), base, request.task()));
     } catch (CorruptSnapshotException e) {
-      // Fall back to uploading all files. That is always correct, and does not depend on the
+      // Fall back to uploading the files. That is always correct, and does not depend on the
       // damaged base.
       LOG.atWarn()
           .addKeyValue("task", request.task())
           .log("checkpoint {} is uploaded in full: {}", request.checkpointId(), e.getMessage());
-      return null;
     }
   }
 }

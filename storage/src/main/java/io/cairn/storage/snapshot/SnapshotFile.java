@@ -1,6 +1,7 @@
 package io.cairn.storage.snapshot;
 
 import io.cairn.storage.blob.BlobPath;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
@@ -11,7 +12,8 @@ import java.util.UUID;
  * create different files that have the same name.
  *
  * @param name the path relative to the snapshot's directory, with {@code /} as the separator
- * @param writer the id of the state store instance that wrote the file
+ * @param writer the id of the state store instance that wrote the file. For a file that has been
+ *     renamed, this is its {@link #contentId}.
  * @param length the length in bytes
  * @param crc32c the checksum of the whole content
  * @param immutable whether this combination of writer and name always refers to the same content.
@@ -19,11 +21,29 @@ import java.util.UUID;
  */
 public record SnapshotFile(String name, UUID writer, long length, int crc32c, boolean immutable) {
 
+  /** The version of a UUID that is derived from a name. The ids of state stores are random. */
+  private static final int DERIVED_VERSION = 3;
+
   /** Checks the name, because a restore uses it as a path. */
   public SnapshotFile {
     BlobPath.check(name);
     if (length < 0) {
       throw new IllegalArgumentException(name + ": negative length " + length);
     }
+  }
+
+  /**
+   * Returns an id of an immutable file's content that stays the same when the file is renamed. It
+   * is derived from the writer and the name that the file first had.
+   */
+  public UUID contentId() {
+    return writer.version() == DERIVED_VERSION
+        ? writer
+        : UUID.nameUUIDFromBytes((writer + "/" + name).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Describes the same immutable content under another name. */
+  public SnapshotFile renamedTo(String other) {
+    return new SnapshotFile(other, contentId(), length, crc32c, immutable);
   }
 }

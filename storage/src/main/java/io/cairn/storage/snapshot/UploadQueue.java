@@ -37,8 +37,10 @@ final class UploadQueue {
    *
    * @throws RejectedExecutionException if the queue is full
    */
-  CompletableFuture<StoredSnapshot> submit(UploadRequest request) {
-    UploadMember member = new UploadMember(request, new CompletableFuture<>());
+  CompletableFuture<StoredSnapshot> submit(
+      UploadRequest request, List<StoredSnapshot> rescaledFrom) {
+    UploadMember member =
+        new UploadMember(request, List.copyOf(rescaledFrom), new CompletableFuture<>());
     boolean refused;
     synchronized (this) {
       refused = closed;

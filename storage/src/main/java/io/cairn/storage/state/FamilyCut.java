@@ -49,15 +49,19 @@ final class FamilyCut {
   }
 
   /**
-   * Physically removes all rows and tombstones that lie outside a range of key groups. It does
-   * nothing if all files of the column family are already within that range.
+   * Physically removes the rows and tombstones outside an old task's key groups, on the sides where
+   * the new task goes on with another old task. Usually nothing is left to do, because the old task
+   * has removed them while it ran.
    */
-  void clipIfBeyond(String state, ColumnFamilyHandle handle, KeyGroupRange range)
+  void clipTowardsNeighbours(
+      String state, ColumnFamilyHandle handle, KeyGroupRange old, StateSettings task)
       throws RocksDBException {
-    byte[] first = StateFamily.groupPrefix(range.first());
-    byte[] after = StateFamily.groupPrefix(range.last() + 1);
-    if (reachesBelow(state, first) || reachesUpTo(state, after)) {
-      database.db().clipColumnFamily(handle, first, after);
+    FamilyClip clip = new FamilyClip(database.db(), state, handle, task.compactedFileBytes());
+    if (task.range().first() < old.first()) {
+      clip.clip(FamilyClip.Edge.below(old));
+    }
+    if (task.range().last() > old.last()) {
+      clip.clip(FamilyClip.Edge.above(old));
     }
   }
 

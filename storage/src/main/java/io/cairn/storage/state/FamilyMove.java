@@ -54,7 +54,7 @@ interface FamilyMove {
               StateDatabase.openWithoutCompaction(
                   StateRescale.database(part.directory()), settings)) {
             schemas.take(old.schemas());
-            export(old, part, exported);
+            export(old, part, request.settings(), exported);
           }
         }
         importAll(target, exported);
@@ -67,7 +67,10 @@ interface FamilyMove {
   }
 
   private static void export(
-      StateDatabase old, StatePart part, Map<String, List<ExportImportFilesMetaData>> exported)
+      StateDatabase old,
+      StatePart part,
+      StateSettings task,
+      Map<String, List<ExportImportFilesMetaData>> exported)
       throws IOException, RocksDBException {
     FamilyCut cut = new FamilyCut(old);
     Path exports = part.directory().resolve("exports");
@@ -75,7 +78,7 @@ interface FamilyMove {
     Files.createDirectory(exports);
     try (Checkpoint checkpoint = Checkpoint.create(old.db())) {
       for (Map.Entry<String, ColumnFamilyHandle> family : old.stateHandles().entrySet()) {
-        cut.clipIfBeyond(family.getKey(), family.getValue(), part.range());
+        cut.clipTowardsNeighbours(family.getKey(), family.getValue(), part.range(), task);
         if (cut.hasFiles(family.getKey())) {
           Path into = exports.resolve(family.getKey());
           exported

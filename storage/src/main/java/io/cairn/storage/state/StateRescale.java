@@ -5,11 +5,15 @@ import io.cairn.storage.snapshot.DurableFiles;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotFile;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
@@ -152,13 +156,7 @@ public final class StateRescale {
    */
   private static void takeOver(StatePart part, RescaleRequest request) throws IOException {
     Files.move(database(part.directory()), database(request.target()));
-    if (Files.exists(part.directory().resolve(LocalSnapshot.LIST_FILE))) {
-      List<SnapshotFile> immutable =
-          LocalSnapshot.readList(part.directory()).withoutFilesAhead().files().stream()
-              .filter(SnapshotFile::immutable)
-              .toList();
-      new LocalSnapshot(request.target(), immutable).writeList();
-    }
+    new LocalSnapshot(request.target(), listedFiles(part)).writeList();
     if (!KeyGroups.common(part.range(), request.settings().range()).equals(part.range())) {
       try (StateDatabase database =
           StateDatabase.openWithoutCompaction(database(request.target()), request.settings())) {
@@ -174,6 +172,7 @@ public final class StateRescale {
       throws IOException {
     try {
       move.move(parts, request);
+      listImported(parts, request.target());
     } catch (RocksDBException e) {
       LOG.warn(
           "files cannot be linked into {}, copying the rows instead: {}",
@@ -186,6 +185,47 @@ public final class StateRescale {
         throw failed(request, again);
       }
     }
+  }
+
+  /** Returns the SST files that an old task's snapshot lists as part of its state. */
+  private static List<SnapshotFile> listedFiles(StatePart part) throws IOException {
+    if (!Files.exists(part.directory().resolve(LocalSnapshot.LIST_FILE))) {
+      return List.of();
+    }
+    return LocalSnapshot.readList(part.directory()).withoutFilesAhead().files().stream()
+        .filter(SnapshotFile::immutable)
+        .toList();
+  }
+
+  /**
+   * Lists the new task's files that old tasks have uploaded, so that the next snapshot neither
+   * reads nor uploads them again. RocksDB has renamed them, but each is a hard link to an old
+   * task's file. Both links still exist when they are compared, so the inode cannot have been used
+   * again.
+   */
+  private static void listImported(List<StatePart> parts, Path target) throws IOException {
+    Map<Object, SnapshotFile> byInode = new HashMap<>();
+    for (StatePart part : parts) {
+      for (SnapshotFile file : listedFiles(part)) {
+        Path path = part.directory().resolve(file.name());
+        if (Files.exists(path)) {
+          inode(path).ifPresent(inode -> byInode.put(inode, file));
+        }
+      }
+    }
+    List<SnapshotFile> renamed = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(database(target))) {
+      for (Path file : files) {
+        String name = KeyedStateStore.DATABASE_DIRECTORY + "/" + file.getFileName();
+        inode(file).map(byInode::get).ifPresent(old -> renamed.add(old.renamedTo(name)));
+      }
+    }
+    new LocalSnapshot(target, renamed).writeList();
+  }
+
+  /** Returns what all hard links to a file have in common, if the file system tells. */
+  private static Optional<Object> inode(Path file) throws IOException {
+    return Optional.ofNullable(Files.readAttributes(file, BasicFileAttributes.class).fileKey());
   }
 
   private static void createEmpty(Path target) throws IOException {

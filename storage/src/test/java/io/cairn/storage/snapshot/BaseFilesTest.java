@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +20,26 @@ class BaseFilesTest {
     SnapshotFile changing = file("db/M", 10, false);
     SnapshotIndex base =
         new SnapshotIndex(List.of(in("a", kept), in("b", gone), in("a", changing)));
-    var reusable = BaseFiles.reusable(base, List.of(kept, changing, file("db/3.sst", 5, true)));
+    var reusable =
+        BaseFiles.reusable(List.of(base), List.of(kept, changing, file("db/3.sst", 5, true)));
     assertEquals(List.of(in("a", kept)), List.copyOf(reusable.values()));
-    assertTrue(BaseFiles.reusable(null, List.of(kept)).isEmpty());
+    assertTrue(BaseFiles.reusable(List.of(), List.of(kept)).isEmpty());
+  }
+
+  @Test
+  void aRenamedFileIsFoundInAnyBaseButALookalikeIsNot() {
+    SnapshotFile first = file("db/1.sst", 10, true);
+    SnapshotFile second = file("db/2.sst", 10, true).renamedTo("db/1.sst");
+    List<SnapshotIndex> bases =
+        List.of(
+            new SnapshotIndex(List.of(in("a", first))),
+            new SnapshotIndex(List.of(in("b", second))));
+    SnapshotFile once = first.renamedTo("db/7.sst");
+    SnapshotFile twice = second.renamedTo("db/8.sst");
+    SnapshotFile lookalike = new SnapshotFile("db/9.sst", WRITER, 10, first.crc32c(), true);
+    assertEquals(
+        Map.of(once, in("a", once), twice, in("b", twice)),
+        BaseFiles.reusable(bases, List.of(once, twice, lookalike)));
   }
 
   /** A file in each of many old segments: those of the smallest are written again. */
@@ -35,7 +53,7 @@ class BaseFilesTest {
     }
     SnapshotIndex base = new SnapshotIndex(stored);
     List<SnapshotFile> local = stored.stream().map(SnapshotIndex.StoredFile::file).toList();
-    var reusable = BaseFiles.reusable(base, local);
+    var reusable = BaseFiles.reusable(List.of(base), local);
     assertEquals(BaseFiles.MAX_SEGMENTS, reusable.size());
     for (SnapshotFile file : local) {
       assertEquals(file.length() >= 1000 + tooMany, reusable.containsKey(file), file.toString());
@@ -54,7 +72,7 @@ class BaseFilesTest {
         new SnapshotIndex.StoredFile(
             both, List.of(block("segments/0.seg", 50), block("segments/small.seg", 10))));
     List<SnapshotFile> local = stored.stream().map(SnapshotIndex.StoredFile::file).toList();
-    var reusable = BaseFiles.reusable(new SnapshotIndex(stored), local);
+    var reusable = BaseFiles.reusable(List.of(new SnapshotIndex(stored)), local);
     assertFalse(reusable.containsKey(both));
     assertEquals(BaseFiles.MAX_SEGMENTS, reusable.size());
   }

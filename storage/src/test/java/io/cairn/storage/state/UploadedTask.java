@@ -13,6 +13,7 @@ import io.cairn.storage.snapshot.UploadRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
@@ -29,6 +30,7 @@ final class UploadedTask implements AutoCloseable {
   private int checkpoints;
   LocalSnapshot local;
   StoredSnapshot stored;
+  List<StoredSnapshot> rescaledFrom = List.of();
 
   UploadedTask(Path directory, StateSettings settings) throws IOException {
     this.directory = directory;
@@ -73,7 +75,8 @@ final class UploadedTask implements AutoCloseable {
   }
 
   StoredSnapshot checkpoint(SegmentUploader uploader) throws IOException {
-    stored = uploader.upload(request()).join();
+    stored = uploader.upload(request(), rescaledFrom).join();
+    rescaledFrom = List.of();
     return stored;
   }
 

@@ -229,8 +229,17 @@ final class AttemptPreparation {
       return;
     }
     try {
-      operators.restore(cut(task.jobId()), task, restore, directories.state(task.task()));
-      services.reporter().restored(task, deploy.getRestoreCheckpoint());
+      long checkpoint = deploy.getRestoreCheckpoint();
+      List<StoredSnapshot> old =
+          operators.restore(cut(task.jobId()), task, restore, directories.state(task.task()));
+      if (deploy.getRestoreRoot().isEmpty()) {
+        // As in an ordinary restore, the files of a savepoint are never reused.
+        services
+            .agentThread()
+            .execute(
+                () -> services.pipeline().rescaled(task.jobId(), task.task(), checkpoint, old));
+      }
+      services.reporter().restored(task, checkpoint);
     } catch (IOException | IllegalArgumentException e) {
       throw unrestorable(task, e);
     }

@@ -7,6 +7,7 @@ import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.protocol.v1.OperatorRestore;
+import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.StateSettings;
 import java.io.IOException;
@@ -30,9 +31,11 @@ final class OperatorRestores {
   /**
    * Builds one task's state from the snapshots of all old tasks of its operator.
    *
+   * @return the snapshots of the old tasks that owned any of the task's key groups
    * @throws IOException if a snapshot cannot be read or its state cannot be redistributed
    */
-  void restore(TaskRestorer.Cut cut, HostedTask task, OperatorRestore restore, Path target)
+  List<StoredSnapshot> restore(
+      TaskRestorer.Cut cut, HostedTask task, OperatorRestore restore, Path target)
       throws IOException {
     JobPlan plan = definition.plan();
     JobPlan.Node node = plan.nodes().get(plan.indexOf(task.operator()));
@@ -47,6 +50,7 @@ final class OperatorRestores {
               SnapshotHandles.fromWire(restore.getHandles(instance)),
               range(plan, instance, then)));
     }
+    KeyGroupRange now = range(plan, task.instance(), parallelism);
     var unused =
         services
             .restorer()
@@ -54,14 +58,15 @@ final class OperatorRestores {
                 new RescaledTask(
                     cut,
                     task.name(),
-                    new StateSettings(
-                        services.runtime().stateResources(),
-                        plan.keyGroups(),
-                        range(plan, task.instance(), parallelism)),
+                    new StateSettings(services.runtime().stateResources(), plan.keyGroups(), now),
                     task.instance(),
                     parallelism,
                     old,
                     target));
+    return old.stream()
+        .filter(one -> KeyGroups.overlap(one.keyGroups(), now))
+        .map(RescaledTask.OldTask::snapshot)
+        .toList();
   }
 
   /**

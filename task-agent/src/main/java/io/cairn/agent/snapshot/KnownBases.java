@@ -2,10 +2,11 @@ package io.cairn.agent.snapshot;
 
 import io.cairn.storage.snapshot.StoredSnapshot;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the uploaded snapshots that can serve as the base of an incremental snapshot. A base is
@@ -18,23 +19,37 @@ final class KnownBases {
 
   private record Task(long jobId, int task) {}
 
-  private final Map<Task, SortedMap<Long, StoredSnapshot>> stored = new HashMap<>();
+  /**
+   * What a task's snapshot can reuse from one checkpoint.
+   *
+   * @param own the task's own snapshot, or null if there is none
+   * @param rescaledFrom the snapshots of the old tasks from which a rescale has built the task
+   */
+  record Base(@Nullable StoredSnapshot own, List<StoredSnapshot> rescaledFrom) {
+    static final Base NONE = new Base(null, List.of());
+  }
+
+  private final Map<Task, SortedMap<Long, Base>> stored = new HashMap<>();
 
   void put(long jobId, int task, long checkpointId, StoredSnapshot snapshot) {
-    stored.computeIfAbsent(new Task(jobId, task), t -> new TreeMap<>()).put(checkpointId, snapshot);
+    put(jobId, task, checkpointId, new Base(snapshot, List.of()));
   }
 
   /**
-   * Returns a task's snapshot of the base checkpoint. The result is empty if there is no base, or
-   * if this agent does not know that snapshot. The task must then upload a full snapshot.
+   * Replaces what is known about a task number in a checkpoint. Before a rescale, that number may
+   * have belonged to another task.
    */
-  Optional<StoredSnapshot> find(long jobId, int task, long baseCheckpoint) {
-    SortedMap<Long, StoredSnapshot> ofTask = stored.get(new Task(jobId, task));
-    // An inline snapshot is so small that it travels inside the ack. It has no uploaded data that
-    // could be reused.
-    return ofTask == null
-        ? Optional.empty()
-        : Optional.ofNullable(ofTask.get(baseCheckpoint)).filter(s -> !s.isInline());
+  void put(long jobId, int task, long checkpointId, Base base) {
+    stored.computeIfAbsent(new Task(jobId, task), t -> new TreeMap<>()).put(checkpointId, base);
+  }
+
+  /**
+   * Returns what a task can reuse from the base checkpoint. That is nothing if there is no base, or
+   * if this agent does not know the task's part of it. The task must then upload a full snapshot.
+   */
+  Base find(long jobId, int task, long baseCheckpoint) {
+    SortedMap<Long, Base> ofTask = stored.get(new Task(jobId, task));
+    return ofTask == null ? Base.NONE : ofTask.getOrDefault(baseCheckpoint, Base.NONE);
   }
 
   /** Forgets a job's snapshots of all checkpoints before the given one. */

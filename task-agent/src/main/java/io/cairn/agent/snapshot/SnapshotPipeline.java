@@ -202,6 +202,11 @@ public final class SnapshotPipeline {
     bases.put(jobId, task, checkpointId, snapshot);
   }
 
+  /** Works like {@link #restored} for a task that a rescale has built from these snapshots. */
+  public void rescaled(long jobId, int task, long checkpointId, List<StoredSnapshot> old) {
+    bases.put(jobId, task, checkpointId, new KnownBases.Base(null, List.copyOf(old)));
+  }
+
   /**
    * Applies a job's new view. It starts the uploads whose base is now known, and cancels the
    * uploads of checkpoints that have ended.
@@ -384,6 +389,7 @@ public final class SnapshotPipeline {
   private void upload(SnapshotId id, Upload upload, long baseCheckpoint) {
     long begun = System.nanoTime();
     LocalSnapshot files = upload.snapshot.local();
+    KnownBases.Base base = bases.find(id.jobId(), id.task(), baseCheckpoint);
     UploadRequest request =
         new UploadRequest(
             upload.root,
@@ -392,11 +398,11 @@ public final class SnapshotPipeline {
             agentId,
             upload.taskName,
             mayBecomeBase(id, upload) ? files : files.withoutFilesAhead(),
-            bases.find(id.jobId(), id.task(), baseCheckpoint).orElse(null),
+            base.own(),
             upload);
     var unused =
         uploader
-            .upload(request)
+            .upload(request, base.rescaledFrom())
             .whenCompleteAsync(
                 (stored, failure) -> {
                   if (failure != null) {

@@ -11,6 +11,7 @@ import io.cairn.storage.blob.InMemoryBlobStore;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.snapshot.SnapshotFile;
+import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.snapshot.UploadSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,8 +64,22 @@ class PipelineUploadsTest implements SnapshotReports {
     assertEquals(1, uploadedFiles(upload(savepoint, 0, files)));
   }
 
+  @Test
+  void aRescaledTaskBuildsOnItsOldTasksAndNotOnTheTaskThatHadItsNumber() throws Exception {
+    StoredSnapshot first = stored(upload(checkpoint(1, 0), 0, "1.sst"));
+    StoredSnapshot second = stored(upload(checkpoint(1, 0), 1, "2.sst"));
+    var unused = upload(checkpoint(1, 0), 2, "3.sst");
+    pipeline.rescaled(JOB, 2, 1, List.of(first, second));
+    assertEquals(0, uploadedFiles(upload(checkpoint(2, 1), 2, "1.sst", "2.sst")));
+    assertEquals(2, uploadedFiles(upload(checkpoint(3, 0), 2, "1.sst", "2.sst")), "a full one");
+  }
+
   private static long uploadedFiles(CheckpointComplete ack) {
     return ack.getStats().getUploadedBytes() / FILE_BYTES;
+  }
+
+  private static StoredSnapshot stored(CheckpointComplete ack) {
+    return SnapshotHandles.fromWire(ack.getHandle());
   }
 
   private static RunningCheckpoint checkpoint(long id, long base) {
