@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -34,7 +35,7 @@ final class Marks {
   /** The topic of the marks. Only its first partition is used. */
   static final String TOPIC = "cairn-outbox-marks";
 
-  private static final TopicPartition PLACE = new TopicPartition(TOPIC, 0);
+  static final TopicPartition PLACE = new TopicPartition(TOPIC, 0);
 
   /**
    * Reading fails if it makes no progress for this long. The time is enough for the broker to abort
@@ -95,6 +96,7 @@ final class Marks {
       consumer.seekToBeginning(List.of(PLACE));
       long reached = consumer.position(PLACE, patience);
       long reachedNanos = System.nanoTime();
+      long unblockedAt = -1;
       while (reached < end) {
         consumer.poll(Duration.ofMillis(100)).forEach(mark -> note(mark, outboxes, newest));
         long position = consumer.position(PLACE, patience);
@@ -102,7 +104,12 @@ final class Marks {
           reached = position;
           reachedNanos = System.nanoTime();
         } else if (System.nanoTime() - reachedNanos > patience.toNanos()) {
-          throw stalled(admin, reached, end);
+          if (unblockedAt == reached) {
+            throw stalled(reached, end, "the broker holds messages back; check its health");
+          }
+          unblock(admin, reached, end);
+          unblockedAt = reached;
+          reachedNanos = System.nanoTime();
         }
       }
     }
@@ -137,12 +144,21 @@ final class Marks {
     }
   }
 
-  private IOException stalled(SinkAdmin admin, long reached, long end)
+  /** Ends a hanging transaction that has stalled the read, or throws the reason for the stall. */
+  private void unblock(SinkAdmin admin, long reached, long end)
       throws IOException, InterruptedException {
-    String why =
+    Optional<String> why =
         admin.end(PLACE, IsolationLevel.READ_COMMITTED) <= reached
-            ? "a transaction is open there; kafka-transactions.sh find-hanging shows whose it is"
-            : "the broker sends nothing; check its health and the consumer's quota";
+            ? new HangingTransactions(kafka, admin)
+                .endFirstInMarks()
+                .map(whose -> "a transaction is open there; " + whose)
+            : Optional.of("the broker sends nothing; check its health and the consumer's quota");
+    if (why.isPresent()) {
+      throw stalled(reached, end, why.get());
+    }
+  }
+
+  private IOException stalled(long reached, long end, String why) {
     return new IOException(
         "reading topic %s of %s has been stuck at offset %d of %d for %d s: %s"
             .formatted(TOPIC, kafka, reached, end, patience.toSeconds(), why));

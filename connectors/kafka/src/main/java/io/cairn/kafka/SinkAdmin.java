@@ -181,7 +181,13 @@ final class SinkAdmin implements AutoCloseable {
         .offset();
   }
 
-  private <T> T answer(KafkaFuture<T> future) throws IOException, InterruptedException {
+  /** Returns Kafka's client for other requests. It is closed with this object. */
+  Admin client() {
+    return admin;
+  }
+
+  /** Waits a limited time for the answer to a request. */
+  <T> T answer(KafkaFuture<T> future) throws IOException, InterruptedException {
     try {
       return future.get(ANSWER_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {

@@ -133,6 +133,8 @@ final class TopicStore implements OutboxStore<Message> {
       // This request comes first because, if Kafka cannot be used, the admin client's errors are
       // clearer than the producer's.
       var unused = admin.describe(Marks.TOPIC);
+      new HangingTransactions(kafka, admin)
+          .endBeforeTakeOver(outbox, List.of(output.place(), output.deadLetterTopic()));
       Producer<byte[], byte[]> next = Producers.transactional(kafka, outbox, patience);
       sender =
           new MessageSender(

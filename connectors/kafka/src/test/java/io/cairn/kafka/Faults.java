@@ -194,6 +194,7 @@ final class Faults {
     for (String path : List.of("health", job)) {
       var unused = holds(() -> !said.append(cluster.admin().get(path)).append('\n').isEmpty());
     }
+    said.append(topics.transactions(List.of("out", Marks.TOPIC)));
     for (String agent : cluster.agents()) {
       Path file = cluster.directory().resolve("logs").resolve(agent + ".log");
       List<String> lines = Files.readAllLines(file);

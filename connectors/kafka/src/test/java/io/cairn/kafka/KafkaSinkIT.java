@@ -395,6 +395,7 @@ class KafkaSinkIT {
 
       other.abortTransaction();
       assertHolds("a transaction is open", stalled.getMessage());
+      assertHolds("it belongs to other, and times out after 120 s", stalled.getMessage());
     }
   }
 

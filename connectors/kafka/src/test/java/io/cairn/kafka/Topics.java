@@ -1,21 +1,25 @@
 package io.cairn.kafka;
 
 import io.cairn.servers.KafkaServer;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -117,6 +121,34 @@ final class Topics implements AutoCloseable {
   /** How many offsets are taken, those of transactions' ends too. */
   long size(String topic) throws Exception {
     return ends(topic).values().stream().mapToLong(end -> end).sum();
+  }
+
+  /**
+   * Describes the open transactions of some topics, and what the transaction coordinator knows of
+   * their producers. If the broker does not answer, the text says so.
+   */
+  String transactions(List<String> names) throws Exception {
+    StringBuilder said = new StringBuilder();
+    try (SinkAdmin connection = new SinkAdmin(Kafka.at("" + brokers.get("bootstrap.servers")))) {
+      TransactionAdmin transactions = new TransactionAdmin(connection);
+      List<TopicPartition> partitions = new ArrayList<>();
+      for (TopicDescription topic : transactions.topics(names)) {
+        topic
+            .partitions()
+            .forEach(p -> partitions.add(new TopicPartition(topic.name(), p.partition())));
+      }
+      for (TransactionAdmin.Open open : transactions.openIn(partitions)) {
+        said.append("open in ").append(open).append(": ").append(open.producer());
+        Optional<String> id = transactions.idOf(open.producer().producerId());
+        if (id.isPresent()) {
+          said.append(" of ").append(id.get()).append(": ").append(transactions.describe(id.get()));
+        }
+        said.append('\n');
+      }
+    } catch (IOException | KafkaException e) {
+      said.append("the transactions are unknown: ").append(e).append('\n');
+    }
+    return said.toString();
   }
 
   @Override

@@ -77,7 +77,7 @@ public final class KafkaServer implements Closeable {
   }
 
   private ChildProcess run() throws IOException {
-    Path data = Files.createDirectories(directory.resolve("kafka-data"));
+    Path data = Files.createDirectories(data());
     List<String> arguments = new ArrayList<>();
     arguments.addAll(
         List.of(
@@ -114,6 +114,18 @@ public final class KafkaServer implements Closeable {
   /** Returns the key store with the broker's certificate, which TLS clients must trust. */
   public Path keys() {
     return directory.resolve("kafka.p12");
+  }
+
+  private Path data() {
+    return directory.resolve("kafka-data");
+  }
+
+  /**
+   * Returns the file with the oldest messages of a partition. A test may change the file while the
+   * broker is down.
+   */
+  public Path firstSegment(String topic, int partition) {
+    return data().resolve(topic + "-" + partition).resolve("0".repeat(20) + ".log");
   }
 
   /** Kills the broker with SIGKILL. */
