@@ -3,8 +3,10 @@ package io.cairn.simulation;
 import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.session.Dialer;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.replication.ClusterMember;
+import io.cairn.coordinator.replication.LeaderWatch.ProbeResult;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.process.HostPort;
 import io.cairn.protocol.v1.Deploy;
@@ -13,6 +15,7 @@ import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,8 @@ import java.util.concurrent.CompletableFuture;
 final class Cluster {
   private final World world;
   private final Faults faults;
+  private final Setup setup;
+  private final CopyFaults copyFaults;
   private final Ledger ledger;
   private final Network network;
   private final World.Life eternal = new World.Life();
@@ -34,11 +39,14 @@ final class Cluster {
   private final Map<String, Long> arrivals = new LinkedHashMap<>();
   private final List<String> founders = new ArrayList<>();
   private final Map<Long, Load> loads = new TreeMap<>();
+  private final Map<String, Uploads.Index> indexes = new HashMap<>();
   private int wiresMade;
 
-  Cluster(World world, int coordinatorCount, int agentCount) {
+  Cluster(World world, int coordinatorCount, Drill.Plan drill) {
     this.world = world;
-    this.faults = new Faults(world);
+    this.faults = new Faults(world, drill == null);
+    this.setup = Setup.draw(world, faults, drill);
+    this.copyFaults = new CopyFaults(world, faults, drill == null);
     this.ledger = new Ledger(world, files, faults);
     this.network = new Network(world);
     for (int i = 1; i <= coordinatorCount; i++) {
@@ -49,8 +57,8 @@ final class Cluster {
           RaftDisk disk = RaftDisk.ofFounder(Voters.of(founders));
           coordinators.put(id, new SimCoordinator(id, this, disk));
         });
-    for (int i = 1; i <= agentCount; i++) {
-      agents.put("a" + i, new SimAgent("a" + i, this));
+    for (int i = 1; i <= setup.zones().size(); i++) {
+      agents.put("a" + i, new SimAgent("a" + i, setup.zones().get(i - 1), this));
     }
   }
 
@@ -72,6 +80,19 @@ final class Cluster {
 
   Faults faults() {
     return faults;
+  }
+
+  Setup setup() {
+    return setup;
+  }
+
+  CopyFaults copyFaults() {
+    return copyFaults;
+  }
+
+  /** Returns the index of each uploaded snapshot, by the path of the segment that holds it. */
+  Map<String, Uploads.Index> indexes() {
+    return indexes;
   }
 
   Ledger ledger() {
@@ -111,6 +132,23 @@ final class Cluster {
 
   Collection<SimAgent> agents() {
     return agents.values();
+  }
+
+  SimAgent agent(AgentId id) {
+    return agents.get(id.value());
+  }
+
+  /** Returns what becomes of a connection from a coordinator to an agent's data port. */
+  ProbeResult probe(String coordinator, String agent) {
+    if (network.isCut(coordinator, agent)) {
+      world.count("probe of an agent that is cut off");
+      return ProbeResult.SILENT;
+    }
+    if (agent.equals(setup.firewalled())) {
+      world.count("probe of an agent behind a firewall");
+      return ProbeResult.REFUSES;
+    }
+    return agents.get(agent).isAlive() ? ProbeResult.ACCEPTS : ProbeResult.REFUSES;
   }
 
   List<Wire> wires() {
@@ -220,7 +258,7 @@ final class Cluster {
                     world,
                     wiresMade,
                     new Wire.Side<>(agent, life, handler),
-                    new Wire.Side<>(to, target.life(), target.accept()));
+                    new Wire.Side<>(to, target.life(), target.accept(agent)));
             wires.add(wire);
             wire.whenEnded(() -> wires.remove(wire));
             wire.open();

@@ -34,15 +34,16 @@ final class Faults {
   private final Backpressure.Limits backpressure;
   private boolean over;
 
-  Faults(World world) {
+  /** Draws the faults of a run. A {@link Drill} has none that are {@code random}. */
+  Faults(World world, boolean random) {
     this.world = world;
-    this.coordinatorsOnly = world.chance(0.5);
-    this.storeFailure = world.chance(0.5) ? 0 : world.delay(0, 60) / 1000.0;
-    this.storeCrash = world.chance(0.4) ? 0 : world.delay(0, 40) / 1000.0;
-    this.slowStore = world.chance(0.5) ? 0 : 0.1;
-    this.failpointCrash = world.chance(0.5) ? 0 : world.delay(1, 30) / 1000.0;
+    this.coordinatorsOnly = random && world.chance(0.5);
+    this.storeFailure = !random || world.chance(0.5) ? 0 : world.delay(0, 60) / 1000.0;
+    this.storeCrash = !random || world.chance(0.4) ? 0 : world.delay(0, 40) / 1000.0;
+    this.slowStore = !random || world.chance(0.5) ? 0 : 0.1;
+    this.failpointCrash = !random || world.chance(0.5) ? 0 : world.delay(1, 30) / 1000.0;
     this.backpressure = world.chance(0.6) ? Backpressure.Limits.DEFAULT : SMALL;
-    this.agentTrouble = coordinatorsOnly || world.chance(0.3) ? 0 : 1;
+    this.agentTrouble = !random || coordinatorsOnly || world.chance(0.3) ? 0 : 1;
   }
 
   /** From now on nothing fails any more. */

@@ -26,13 +26,19 @@ final class Jobs {
     this.world = cluster.world();
     this.faults = cluster.faults();
     this.people = people;
+    if (cluster.setup().drill() != null) {
+      submissions.add(new Event.SubmitJob("submit-1", Drill.job(world)));
+      return;
+    }
     int count = world.chance(0.5) ? 1 : 2 + world.random.nextInt(2);
     for (int i = 1; i <= count; i++) {
       Graph graph =
           world.chance(0.3)
               ? new Graph(2, 2, true)
               : new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(2));
-      submissions.add(new Event.SubmitJob("submit-" + i, graph.spec("job" + i, policy(i))));
+      boolean standbys = cluster.setup().newestFormat() && world.chance(0.6);
+      CheckpointPolicy policy = policy(i).with(Setting.STANDBY_COPIES, standbys ? 1 : 0);
+      submissions.add(new Event.SubmitJob("submit-" + i, graph.spec("job" + i, policy)));
     }
   }
 
@@ -143,6 +149,13 @@ final class Jobs {
     }
     world.count("person changes " + values.firstKey().shown());
     change(job, values);
+  }
+
+  /** Someone switches the job's standby copies on or off. */
+  void switchStandbys(JobState job) {
+    world.count("person changes " + Setting.STANDBY_COPIES.shown());
+    change(
+        job, new TreeMap<>(Map.of(Setting.STANDBY_COPIES, job.policy().hasStandbys() ? 0L : 1L)));
   }
 
   /** Periodic checkpoints are taken again, and no number of failures ends a job. */

@@ -11,5 +11,7 @@ enum Often {
   /** Savepoints are taken, used and deleted. */
   SAVEPOINTS,
   /** Something fails just when a checkpoint goes on. */
-  MOMENTS
+  MOMENTS,
+  /** Every run is a {@link Drill}. */
+  DRILLS
 }

@@ -39,7 +39,7 @@ final class PlantedBugs implements BeforeEachCallback {
    */
   void mustBeFound(Walk walk, String check, Map<String, AsmVisitorWrapper> bugs) throws Exception {
     Method run =
-        new PlantedClassLoader(bugs, walk.runsRealJobs())
+        new PlantedClassLoader(bugs, walk.usesRealState())
             .loadClass(Walk.class.getName())
             .getMethod("failure", String.class, long.class);
     Long remembered = rememberedSeeds().get(test);

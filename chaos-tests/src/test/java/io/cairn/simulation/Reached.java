@@ -233,7 +233,33 @@ final class Reached {
         "task restores");
   }
 
+  static {
+    ALL.addAll(missedDeaths(Map.of()));
+    add("agent lost by ", "proof of death", "the lease", "the short lease");
+    add("probe of an agent ", "behind a firewall", "that is cut off");
+    add("fault: a copy ", "hangs", "is slow");
+    add("standby ", "MISSING", "in step in another zone", "in step in the same zone", "takes over");
+    add("copy ", "of an ended job deleted", "released");
+    add(
+        "",
+        "checkpoints complete while a copy hangs",
+        "move goes on without its copies",
+        "task restores from a copy");
+  }
+
   private Reached() {}
+
+  /** Returns the deaths at the steps of takeovers and moves that so many counts lack. */
+  static List<String> missedDeaths(Map<String, Integer> counts) {
+    List<String> missed = new ArrayList<>();
+    for (Steps.Step step : Steps.Step.values()) {
+      for (Steps.Role role : Steps.Role.values()) {
+        missed.add(Steps.death(step, role));
+      }
+    }
+    missed.removeAll(counts.keySet());
+    return missed;
+  }
 
   /** What so many counts lack, and failpoints of modelled code that were reached after all. */
   static List<String> missed(Map<String, Integer> counts) {

@@ -57,11 +57,14 @@ final class Recovery {
     }
     long completed = job.counters().completed();
     long before = completedAtEnd.computeIfAbsent(job.id(), id -> completed);
+    // A move may wait a minute for a copy that hangs. Only a drill takes the time to check that.
     if (job.scale().wish() != null || job.scale().unproven()) {
+      cluster.copyFaults().end();
       return "the parallelism that it is to have";
     }
     if (job.status() == JobStatus.RUNNING
         && ScaleMoves.isOnDraining(cluster.ledger().state(), job.attempt())) {
+      cluster.copyFaults().end();
       return "no task on an agent that is drained";
     }
     if (job.status() != JobStatus.RUNNING) {
@@ -72,6 +75,9 @@ final class Recovery {
     }
     if (completed < before + 2) {
       return "two more checkpoints";
+    }
+    if (job.policy().hasStandbys() && cluster.copyFaults().isAnyHanging()) {
+      cluster.world().count("checkpoints complete while a copy hangs");
     }
     long now = cluster.world().micros();
     String still = progress.still(job.id(), wellSince.computeIfAbsent(job.id(), id -> now));

@@ -58,13 +58,19 @@ final class Restarts {
             && checkpoint.status() == CheckpointStatus.COMPLETED);
   }
 
-  /** What ends an attempt takes no checkpoint with it whose snapshots are all on disks. */
-  static void givenUp(Event event, CheckpointState was, CheckpointState now) {
+  /**
+   * What ends an attempt takes no checkpoint with it whose snapshots are all on disks, unless the
+   * job has standby copies.
+   */
+  static void givenUp(Event event, JobState job, CheckpointState was, CheckpointState now) {
     boolean ends =
         event instanceof Event.AgentLost
             || event instanceof Event.RegisterAgent
             || (event instanceof Event.TaskStatusUpdate said && said.phase() == TaskPhase.FAILED);
-    if (!ends || !was.status().wantsAcks() || !was.kind().isProgress()) {
+    if (!ends
+        || job.policy().hasStandbys()
+        || !was.status().wantsAcks()
+        || !was.kind().isProgress()) {
       return;
     }
     for (int task = 0; task < was.taskCount(); task++) {

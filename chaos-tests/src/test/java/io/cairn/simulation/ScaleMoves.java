@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.protocol.FormatLevel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -123,8 +124,13 @@ final class ScaleMoves {
     }
     CheckpointKind kind = job.checkpoint(id).kind();
     boolean waiting = old.scale().wish() != null && old.status() == JobStatus.RUNNING;
+    boolean prepares =
+        waiting
+            && before.members().format() >= FormatLevel.STANDBY_COPIES
+            && kind != CheckpointKind.RELOCATION
+            && old.unfinished().stream().noneMatch(open -> open.kind() == CheckpointKind.RESCALE);
     Violation.unless(
-        waiting == (kind == CheckpointKind.RESCALE),
+        prepares || waiting == (kind == CheckpointKind.RESCALE),
         "a %s checkpoint of %s, which %s",
         kind,
         job.id(),

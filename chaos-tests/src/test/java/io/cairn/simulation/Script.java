@@ -42,7 +42,8 @@ final class Script {
     jobs.start();
     people.start();
     world.after(world.delay(0, 900 * World.MILLI), cluster.eternal(), this::trouble);
-    world.after(faultsUntil / 3, cluster.eternal(), this::raiseFormat);
+    long raiseAt = cluster.setup().newestFormat() ? 0 : faultsUntil / 3;
+    world.after(raiseAt, cluster.eternal(), this::raiseFormat);
   }
 
   /** As the leader does when all know it: replicas that lag apply the older rules up to there. */
@@ -52,7 +53,7 @@ final class Script {
       return;
     }
     people.propose(new Event.FormatRaised(FormatLevel.NEWEST));
-    world.after(300 * World.MILLI, cluster.eternal(), this::raiseFormat);
+    world.after(100 * World.MILLI, cluster.eternal(), this::raiseFormat);
   }
 
   Jobs jobs() {
@@ -68,7 +69,7 @@ final class Script {
     if (world.micros() >= faultsUntil) {
       return;
     }
-    int dice = world.random.nextInt(faults.hasAgentTrouble() ? 41 : 31);
+    int dice = world.random.nextInt(faults.hasAgentTrouble() ? 42 : 32);
     if (often != Often.NOTHING && world.chance(0.5)) {
       more();
     } else if (dice < 3) {
@@ -99,8 +100,10 @@ final class Script {
       members.begin();
     } else if (dice < 31) {
       operate();
+    } else if (dice < 32) {
+      switchStandbys();
     } else {
-      agentTrouble(dice - 31);
+      agentTrouble(dice - 32);
     }
     world.after(
         world.delay(20 * World.MILLI, 1_200 * World.MILLI), cluster.eternal(), this::trouble);
@@ -186,6 +189,13 @@ final class Script {
     JobState job = jobs.any();
     if (job != null) {
       jobs.change(job);
+    }
+  }
+
+  private void switchStandbys() {
+    JobState job = jobs.any();
+    if (job != null) {
+      jobs.switchStandbys(job);
     }
   }
 

@@ -10,6 +10,7 @@ import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.Deploy;
+import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.Member;
@@ -29,9 +30,11 @@ final class SimAgent {
   private static final String SMALL_AGENT = "a3";
 
   final String id;
+  private final String zone;
   private final Cluster cluster;
   private final World world;
   private final SimDisk disk = new SimDisk();
+  private final SimCopyDisk copies = new SimCopyDisk(this);
   private World.Life life = new World.Life();
   private Running running;
   private int starts;
@@ -40,7 +43,9 @@ final class SimAgent {
   private final class Running implements SessionListener {
     private final SessionClient session;
     private final HostedJobs jobs;
+    private final SimStore store;
     private final Uploads uploads;
+    private final SimFollower follower = new SimFollower(SimAgent.this);
     private final PeerGrace grace = new PeerGrace();
 
     /** By job, then by region. */
@@ -58,10 +63,12 @@ final class SimAgent {
               .setNonce(nonce())
               .setDataHost(id)
               .setDataPort(1)
+              .setZone(zone)
               .setSlots(id.equals(SMALL_AGENT) ? 3 : 100)
               .setFormatLevel(FormatLevel.NEWEST)
               .build();
-      this.uploads = new Uploads(SimAgent.this, cluster.store(id, life, () -> crash("in store")));
+      this.store = cluster.store(id, life, () -> crash("in store"));
+      this.uploads = new Uploads(SimAgent.this, store);
       this.jobs = new HostedJobs(this::host, view -> {});
       this.session =
           new SessionClient(
@@ -126,6 +133,23 @@ final class SimAgent {
       disk.takeWanted(view).forEach(this::resume);
     }
 
+    @Override
+    public void follow(Follow follow) {
+      hear(follow.getTerm());
+      world.trace(
+          id,
+          "follows %d tasks of job %d to checkpoint %d",
+          follow.getSnapshotsCount(),
+          follow.getJobId(),
+          follow.getCheckpointId());
+      follower.follow(follow);
+    }
+
+    @Override
+    public List<io.cairn.protocol.v1.JobCopies> copies() {
+      return follower.report();
+    }
+
     /** An earlier process of this agent took the snapshot. */
     private void resume(SimDisk.Wanted wanted) {
       SimDisk.Kept kept = wanted.kept();
@@ -181,8 +205,9 @@ final class SimAgent {
     }
   }
 
-  SimAgent(String id, Cluster cluster) {
+  SimAgent(String id, String zone, Cluster cluster) {
     this.id = id;
+    this.zone = zone;
     this.cluster = cluster;
     this.world = cluster.world();
   }
@@ -211,6 +236,7 @@ final class SimAgent {
     if (!life.isOver() && running != null) {
       world.count("fault: agent dies");
       world.trace(id, "dies: %s", why);
+      Steps.dies(cluster, id);
       life.end();
       cluster.cutAll(id);
       running.attempts.values().forEach(job -> job.values().forEach(cluster::channelsBroke));
@@ -221,9 +247,12 @@ final class SimAgent {
 
   /** It stands still for a while. */
   void pause() {
+    pause(world.delay(50 * World.MILLI, 6_000 * World.MILLI));
+  }
+
+  void pause(long micros) {
     if (isAlive()) {
       world.count("fault: agent is paused");
-      long micros = world.delay(50 * World.MILLI, 6_000 * World.MILLI);
       world.trace(id, "is paused for %d us", micros);
       world.pause(life, micros, world.chance(0.3));
     }
@@ -260,6 +289,22 @@ final class SimAgent {
 
   SimDisk disk() {
     return disk;
+  }
+
+  SimCopyDisk copies() {
+    return copies;
+  }
+
+  SimFollower follower() {
+    return running.follower;
+  }
+
+  SimStore store() {
+    return running.store;
+  }
+
+  String zoneOrHost() {
+    return zone.isEmpty() ? id : zone;
   }
 
   Uploads uploads() {

@@ -127,6 +127,10 @@ final class SimAttempt implements HostedJobs.Host {
     return state == State.RUNNING;
   }
 
+  boolean isRestoring() {
+    return state == State.PREPARING;
+  }
+
   boolean isPrepared() {
     return state == State.PREPARED || state == State.RUNNING;
   }

@@ -1,10 +1,16 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.leader.AgentLiveness;
+import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.LeaderLoop;
 import io.cairn.coordinator.leader.LeaderSettings;
 import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.leader.PreparedMove;
 import io.cairn.coordinator.leader.StoreThreads;
+import io.cairn.coordinator.replication.LeaderWatch.ProbeResult;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.MembershipChanges;
 import io.cairn.coordinator.replication.SimulatedReplica;
@@ -23,6 +29,7 @@ import java.util.function.Consumer;
 /** A coordinator process: the shipped replica, leader and sessions, started again after a crash. */
 final class SimCoordinator {
   static final long LEASE_MILLIS = 3_000;
+  private static final long PROBE_TIMEOUT = 500 * World.MILLI;
   private static final int SNAPSHOT_EVERY = 60;
 
   final String id;
@@ -46,6 +53,10 @@ final class SimCoordinator {
     private final MembershipChanges changes;
     private final Map<Long, SimulatedReplica.Appended> waiting = new TreeMap<>();
     private final RaftDisk disk;
+    private final LiveProgress progress = new LiveProgress();
+    private final LossCheck losses = new LossCheck(cluster, this::nanos);
+    private final TakeoverCheck takeovers = new TakeoverCheck(cluster, progress.copies());
+    private long electedIn;
     private long wallOffset = world.random.nextLong(-100_000, 100_000);
     private long applied;
     private boolean turnDue;
@@ -71,22 +82,37 @@ final class SimCoordinator {
           new MembershipChanges(
               replica, new SimGroup(raft, replica, answers, life, world), replica.members());
       AgentLiveness liveness = new AgentLiveness(this::nanos);
+      long shortest = cluster.setup().shortestLeaseMillis();
       this.leader =
           new LeaderLoop(
               replica,
               cluster.store(id, life, () -> crash("in the store")),
               new StoreThreads(store(), store(), store()),
               liveness,
-              new LeaderSettings(LEASE_MILLIS),
+              new LeaderSettings(LEASE_MILLIS, LEASE_MILLIS, shortest),
               this::nanos);
+      leader.publishOn(progress.copies());
       this.sessions =
           new SessionService(
               replica,
               membership,
               liveness,
-              new LiveProgress(),
-              new SessionSettings(LEASE_MILLIS, cluster.faults().backpressure()),
-              new SessionService.Owner(sessionThread, this::nanos));
+              progress,
+              new SessionSettings(LEASE_MILLIS, cluster.faults().backpressure())
+                  .shortestLease(shortest),
+              new SessionService.Owner(sessionThread, this::nanos, this::probe));
+    }
+
+    private void probe(String host, int port, long delayMillis, Consumer<ProbeResult> then) {
+      world.after(
+          delayMillis * World.MILLI + world.delay(100, 2 * World.MILLI),
+          life,
+          () -> {
+            ProbeResult result = cluster.probe(id, host);
+            long wait =
+                result == ProbeResult.SILENT ? PROBE_TIMEOUT : world.delay(100, 2 * World.MILLI);
+            world.after(wait, life, () -> then.accept(result));
+          });
     }
 
     private long nanos() {
@@ -185,7 +211,20 @@ final class SimCoordinator {
     }
 
     @Override
-    public void proposed() {
+    public void proposed(long term, List<Event> events) {
+      for (Event event : term == electedIn ? events : List.<Event>of()) {
+        if (event instanceof Event.AgentLost lost) {
+          world.trace(id, "declares %s lost", lost.agent());
+          AgentState agent = replica.state().agent(lost.agent());
+          if (agent.incarnation().equals(lost.incarnation())) {
+            losses.declaresLost(agent);
+            takeovers.declaresLost(replica.state(), agent);
+          }
+        } else if (event instanceof Event.StartAttempt start) {
+          world.trace(id, "places %s on %s", start.job(), start.placement());
+          takeovers.starts(replica.state(), start);
+        }
+      }
       appendSoon();
     }
 
@@ -216,6 +255,9 @@ final class SimCoordinator {
 
     @Override
     public void leads(long term) {
+      electedIn = term;
+      losses.elected();
+      takeovers.elected();
       applyThread.execute(
           () -> {
             replica.leaderStart(term);
@@ -300,6 +342,7 @@ final class SimCoordinator {
     if (!life.isOver() && running != null) {
       world.count("fault: coordinator crashes");
       world.trace(id, "crashes %s", why);
+      Steps.dies(cluster, id);
       life.end();
       cluster.cutAll(id);
       cluster.network().died(id);
@@ -384,8 +427,22 @@ final class SimCoordinator {
     return life;
   }
 
-  ConnectionHandler<AgentMessage, CoordinatorMessage> accept() {
-    return running.sessions.connection();
+  CopyBoard board() {
+    return running.progress.copies();
+  }
+
+  /** Returns the move of a job that this leader prepares, or null if there is none. */
+  PreparedMove move(JobId job) {
+    return PreparedMove.of(running.leader, job);
+  }
+
+  /** Returns whether it has been the leader for long enough to shorten the lease. */
+  boolean isStable() {
+    return running.losses.leadsForMillis() > 2 * LEASE_MILLIS;
+  }
+
+  ConnectionHandler<AgentMessage, CoordinatorMessage> accept(String agent) {
+    return running.losses.listening(agent, running.sessions.connection());
   }
 
   void pump() {

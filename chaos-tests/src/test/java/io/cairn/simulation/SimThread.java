@@ -66,7 +66,16 @@ final class SimThread extends AbstractExecutorService implements ScheduledExecut
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-    throw new UnsupportedOperationException("not needed yet");
+    Later later = new Later(task);
+    world.after(
+        unit.toMicros(delay),
+        life,
+        () -> {
+          if (!later.isCancelled()) {
+            task.run();
+          }
+        });
+    return later;
   }
 
   @Override

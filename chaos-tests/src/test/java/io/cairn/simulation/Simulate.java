@@ -30,6 +30,10 @@ public final class Simulate {
 
   /** Seeds from {@code from} on, until one fails; two at a time. */
   public static Summary seeds(long from, long count) throws InterruptedException {
+    return seeds(from, count, Often.NOTHING);
+  }
+
+  private static Summary seeds(long from, long count, Often often) throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     Map<String, Integer> counts = new TreeMap<>();
     long events = 0;
@@ -39,13 +43,13 @@ public final class Simulate {
       for (long begun = 0; done < count; done++) {
         for (; begun < count && runs.size() < AHEAD; begun++) {
           long seed = from + begun;
-          runs.add(threads.submit(() -> Simulation.run(seed, false)));
+          runs.add(threads.submit(() -> Simulation.run(seed, false, often)));
         }
         Simulation.Result result = runs.remove().get();
         events += result.events();
         result.counts().forEach((what, times) -> counts.merge(what, times, Integer::sum));
         if (result.violation() != null) {
-          return new Summary(done + 1, Simulation.run(result.seed(), true), counts, events);
+          return new Summary(done + 1, Simulation.run(result.seed(), true, often), counts, events);
         }
       }
       return new Summary(done, null, counts, events);
@@ -58,12 +62,17 @@ public final class Simulate {
 
   /** A failing run for people: what broke, how to run it again, and its last moments. */
   public static String describe(Simulation.Result failed) {
+    return describe(failed, "");
+  }
+
+  private static String describe(Simulation.Result failed, String options) {
     return "seed "
         + failed.seed()
         + ": "
         + failed.violation()
         + "\nreplay: bin/simulate --seeds 1 --from "
         + failed.seed()
+        + options
         + "\n"
         + String.join("\n", failed.trace());
   }
@@ -96,12 +105,14 @@ public final class Simulate {
       }
     }
     long begin = System.nanoTime();
-    if (!only.isEmpty()) {
+    boolean drills = only.equals("drills");
+    if (!only.isEmpty() && !drills) {
       String failed =
           switch (only) {
             case "windows" -> windowWalks(from, seeds);
             case "joins" -> JoinWalk.firstFailure(from, seeds);
-            default -> "there are only windows and joins";
+            case "mirrors" -> MirrorWalk.firstFailure(from, seeds, new TreeMap<>());
+            default -> "there are only drills, mirrors, windows and joins";
           };
       System.out.printf(
           "%d seeds of %s from %d: %s, %.1f s%n",
@@ -112,18 +123,19 @@ public final class Simulate {
           (System.nanoTime() - begin) / 1e9);
       System.exit(failed == null ? 0 : 1);
     }
-    Summary summary = seeds(from, seeds);
+    Summary summary = seeds(from, seeds, drills ? Often.DRILLS : Often.NOTHING);
     summary.counts().forEach((what, times) -> System.out.printf("%9d  %s%n", times, what));
     System.out.printf(
         "%d seeds from %d, %d events, %.1f s%n",
         summary.seeds(), from, summary.events(), (System.nanoTime() - begin) / 1e9);
-    List<String> missed = Reached.missed(summary.counts());
+    List<String> missed =
+        drills ? Reached.missedDeaths(summary.counts()) : Reached.missed(summary.counts());
     if (summary.failed() == null && seeds >= Reached.SEEDS && !missed.isEmpty()) {
       System.out.println("never reached: " + missed);
       System.exit(1);
     }
     if (summary.failed() != null) {
-      System.out.println(describe(summary.failed()));
+      System.out.println(describe(summary.failed(), drills ? " --only drills" : ""));
       System.exit(1);
     }
   }

@@ -3,6 +3,7 @@ package io.cairn.simulation;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** One run of a whole cluster in virtual time, from a seed. */
@@ -30,8 +31,9 @@ public final class Simulation {
   private Simulation(long seed, boolean tracing, Often often) {
     this.seed = seed;
     this.world = new World(seed, tracing);
-    this.cluster = new Cluster(world, 3, 2 + world.random.nextInt(2));
-    this.script = new Script(cluster, FAULTS_UNTIL, often);
+    boolean drill = often == Often.DRILLS || (often == Often.NOTHING && seed % Drill.EVERY == 0);
+    this.cluster = new Cluster(world, 3, drill ? Drill.plan(seed) : null);
+    this.script = new Script(cluster, drill ? 0 : FAULTS_UNTIL, often);
     this.progress = new OutputProgress(cluster);
   }
 
@@ -73,10 +75,17 @@ public final class Simulation {
     cluster.start();
     script.start();
     progress.watch();
-    advance(FAULTS_UNTIL);
+    if (cluster.setup().drill() == null) {
+      advance(FAULTS_UNTIL);
+    } else {
+      new Drill(this, cluster).run();
+    }
     script.end();
     Recovery recovery = new Recovery(cluster, script.jobs(), progress);
     until(recovery::missing);
+    cluster.copyFaults().end();
+    Standbys standbys = new Standbys(cluster);
+    until(standbys::missing);
     if (seed % 4 == 0) {
       until(() -> recovery.unended(StopMode.DRAIN));
     } else if (seed % 4 == 1) {
@@ -87,11 +96,19 @@ public final class Simulation {
       until(() -> recovery.unended(StopMode.CANCEL));
       until(script.savepoints()::remaining);
     }
+    until(standbys::leftOver);
     recovery.countOrphans();
+    standbys.releasedCopiesAreDeleted();
   }
 
   private void advance(long untilMicros) {
-    while (world.next(untilMicros)) {
+    advanceWhile(() -> true, untilMicros - world.micros());
+  }
+
+  /** Lets time pass while a condition holds, which is tested after each event, up to a limit. */
+  void advanceWhile(BooleanSupplier condition, long limitMicros) {
+    long until = world.micros() + limitMicros;
+    while (condition.getAsBoolean() && world.next(until)) {
       cluster.pump();
       Violation.check();
     }
@@ -101,7 +118,7 @@ public final class Simulation {
    * Its time limit starts again as long as records that have piled up become fewer. They may pile
    * up only within the first such time, so that the waiting has an end.
    */
-  private void until(Supplier<String> missing) {
+  void until(Supplier<String> missing) {
     long piled = piledUp();
     long deadline = world.micros() + MILLIS_TO_RECOVER * World.MILLI;
     long pilesUntil = deadline;

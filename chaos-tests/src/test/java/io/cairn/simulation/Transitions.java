@@ -124,6 +124,7 @@ final class Transitions {
       CheckpointState was = old == null ? null : old.checkpoint(checkpoint.id());
       if (was != null && was.salvage().isEmpty() && !checkpoint.salvage().isEmpty()) {
         world.count("salvage begins: " + event.getClass().getSimpleName());
+        Violation.unless(!job.policy().hasStandbys(), "%s salvages despite standbys", job.id());
         salvaged(checkpoint);
       }
       if (was != checkpoint && (was == null || was.status() != checkpoint.status())) {
@@ -182,7 +183,7 @@ final class Transitions {
       }
     } else if (to == CheckpointStatus.ABORTED) {
       Restarts.aborted(faults, event, job, now);
-      Restarts.givenUp(event, was, now);
+      Restarts.givenUp(event, job, was, now);
     }
   }
 }

@@ -24,6 +24,9 @@ final class Uploads {
   private final Map<String, SnapshotHandle> known = new HashMap<>();
   private int files;
 
+  /** Stands for the index of a snapshot, which lists the paths of its files. */
+  record Index(long checkpoint, List<String> files) {}
+
   Uploads(SimAgent agent, SimStore store) {
     this.agent = agent;
     this.world = agent.cluster().world();
@@ -99,6 +102,9 @@ final class Uploads {
       world.count("incremental snapshot");
     }
     segments.add(content.path());
+    agent.cluster().indexes().put(content.path(), new Index(checkpoint, segments));
+    boolean large = attempt.graph().operator(task).equals(Standbys.LARGE_OPERATOR);
+    long claimedBytes = large ? agent.cluster().setup().stateBytes() : 0;
     SnapshotHandle handle =
         SnapshotHandle.newBuilder()
             .setSegment(content.path())
@@ -106,7 +112,7 @@ final class Uploads {
             .setIndexLength(content.state().length)
             .setIndexCrc32C(crc(content.state()))
             .addAllSegments(segments)
-            .setStateBytes(content.state().length)
+            .setStateBytes(Math.max(claimedBytes, content.state().length))
             .build();
     agent.disk().uploaded(attempt, checkpoint, task, handle);
     acknowledge(attempt, task, content.running(), handle);
@@ -141,18 +147,33 @@ final class Uploads {
     return (int) crc.getValue();
   }
 
-  /** Reads and verifies a snapshot and all it refers to. */
+  /**
+   * Reads and verifies a snapshot and all it refers to. As in the product, the index always comes
+   * from the store, and each file comes from one of the agent's copies if that has it.
+   */
   byte[] read(SimAttempt attempt, SnapshotHandle handle) throws IOException {
     for (String path : handle.getSegmentsList()) {
-      open(attempt, path).close();
+      if (copied(attempt, path) == null) {
+        open(attempt, path).close();
+      }
     }
     try (BlobInput in = open(attempt, handle.getSegment())) {
       byte[] state = new byte[handle.getIndexLength()];
-      in.readFully(handle.getIndexOffset(), state, 0, state.length);
+      byte[] copied = copied(attempt, handle.getSegment());
+      if (copied == null) {
+        in.readFully(handle.getIndexOffset(), state, 0, state.length);
+      } else {
+        world.count("task restores from a copy");
+        System.arraycopy(copied, (int) handle.getIndexOffset(), state, 0, state.length);
+      }
       Violation.unless(
           crc(state) == handle.getIndexCrc32C(), "%s has other bytes", handle.getSegment());
       return state;
     }
+  }
+
+  private byte[] copied(SimAttempt attempt, String path) {
+    return attempt.isOfAnotherJob() ? null : agent.copies().file(attempt.jobId(), path);
   }
 
   private BlobInput open(SimAttempt attempt, String path) throws IOException {

@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /** The kinds of random runs in which {@link PlantedBugs} looks for a bug. */
@@ -8,6 +9,8 @@ public enum Walk {
   CLUSTER_WITH_TRANSFERS(2_000, seed -> cluster(seed, Often.TRANSFERS)),
   CLUSTER_WITH_SAVEPOINTS(2_000, seed -> cluster(seed, Often.SAVEPOINTS)),
   CLUSTER_WITH_FAILURES_IN_CHECKPOINTS(2_000, seed -> cluster(seed, Often.MOMENTS)),
+  DRILLS(200, seed -> cluster(seed, Often.DRILLS)),
+  MIRRORS(100, seed -> MirrorWalk.firstFailure(seed, 1, new TreeMap<>())),
   WINDOWS(100, seed -> WindowWalk.firstFailure(seed, 1)),
   OUTAGES(100, seed -> OutageWalk.firstFailure(seed, 1)),
   JOINS(100, seed -> JoinWalk.firstFailure(seed, 1));
@@ -33,9 +36,9 @@ public enum Walk {
     return valueOf(walk).run.apply(seed);
   }
 
-  /** Whether it runs jobs that are written with the job API, on their real state. */
-  boolean runsRealJobs() {
-    return this == WINDOWS || this == OUTAGES || this == JOINS;
+  /** Returns whether a bug may be planted in the job API or in the storage module. */
+  boolean usesRealState() {
+    return this == MIRRORS || this == WINDOWS || this == OUTAGES || this == JOINS;
   }
 
   private static String cluster(long seed, Often often) {

@@ -143,6 +143,11 @@ final class World {
     queue.add(new Happening(micros + Math.max(0, delayMicros), asked, life, what));
   }
 
+  /** Drops everything that is to happen, except in these lives. */
+  void endAllBut(List<Life> lives) {
+    queue.removeIf(happening -> !lives.contains(happening.life()));
+  }
+
   /** Lets the next thing happen; false when nothing is left until that time. */
   boolean next(long untilMicros) {
     while (!queue.isEmpty() && queue.peek().micros() <= untilMicros) {

@@ -59,8 +59,8 @@ public final class SimulatedReplica implements ReplicatedState {
     /** Asks another replica to lead. */
     boolean transfer();
 
-    /** Something waits to be appended. */
-    void proposed();
+    /** These events wait to be appended in that term. */
+    void proposed(long term, List<Event> events);
 
     /**
      * Tells {@code then} once, within so many milliseconds: "" when this replica has applied all
@@ -200,7 +200,7 @@ public final class SimulatedReplica implements ReplicatedState {
   public CompletableFuture<List<Outcome>> propose(Term term, List<Event> events) {
     CompletableFuture<List<Outcome>> answer = proposer.propose(term, events);
     wanted.put(answer, term);
-    log.proposed();
+    log.proposed(term.value(), events);
     return answer;
   }
 
