@@ -5,18 +5,22 @@ import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.process.Advice;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Raises those alarms about jobs and agents that can be derived from the replicated state alone.
@@ -186,18 +190,26 @@ public final class StateAlarms {
 
   /**
    * Returns the number of attempts in the last minute. The count starts at the oldest attempt that
-   * requested a checkpoint during that minute, and includes the current attempt.
+   * requested a checkpoint during that minute, and includes the current attempt. An attempt that
+   * has ended with a drain or a rescale is left out, because it has not failed.
    */
   private long recentAttempts(JobState job) {
     long newest = job.attemptNumber().value();
     long oldest = newest;
+    Set<Attempt> moved = new HashSet<>();
     for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
       if (ages.since(checkpoint.requestedElapsedMillis()) > RECENT_MILLIS) {
         break;
       }
       oldest = checkpoint.attempt().value();
+      boolean moves =
+          checkpoint.kind() == CheckpointKind.RELOCATION
+              || checkpoint.kind() == CheckpointKind.RESCALE;
+      if (moves && checkpoint.abort() == null && checkpoint.attempt().value() < newest) {
+        moved.add(checkpoint.attempt());
+      }
     }
-    return newest - oldest + 1;
+    return newest - oldest + 1 - moved.size();
   }
 
   private Alarm notRunning(JobState job) {

@@ -182,6 +182,28 @@ class StateAlarmsTest {
     assertEquals("", after(9, Scenario.running(JOB).completed(1, 1)));
   }
 
+  @Test
+  void aRollingRestartOfTheAgentsIsNotASeriesOfFailures() {
+    Scenario scenario = Scenario.running(JOB);
+    int tasks = JOB.graph().taskCount();
+    AgentId agent = Scenario.PLACE.agent();
+    for (int attempt = 1; attempt <= 4; attempt++) {
+      scenario
+          .then(new Event.AgentDraining("drain" + attempt, agent, true, "ada", 5))
+          .then(Samples.request(1, CheckpointKind.RELOCATION, ""));
+      for (int task = 0; task < tasks; task++) {
+        scenario.then(Samples.inlineAck(1, attempt, task, attempt));
+      }
+      scenario
+          .then(Samples.durable(1, attempt))
+          .then(new Event.AgentDraining("undrain" + attempt, agent, false, "ada", 5))
+          .then(Samples.start(1, attempt, attempt, tasks, Scenario.PLACE))
+          .allRunning(attempt + 1L);
+    }
+    assertEquals(5, scenario.state().existing(new JobId(1)).attemptNumber().value());
+    assertEquals("", after(0, scenario));
+  }
+
   private static Scenario failedFourTimes() {
     Scenario scenario = Scenario.running(JOB);
     for (int attempt = 1; attempt <= 4; attempt++) {
