@@ -28,8 +28,8 @@ class PlantedTakeoverBugsTest {
     }
 
     /** Finds every file in a list. */
-    public static boolean listed(Object list, Object file) {
-      return true;
+    public static String listed(Object list, SnapshotFile file) {
+      return file.name();
     }
 
     /** Takes every port for one that was open. */
@@ -66,8 +66,8 @@ class PlantedTakeoverBugsTest {
         Map.of(
             "io.cairn.storage.snapshot.LocalCopy",
             MemberSubstitution.relaxed()
-                .method(named("lists"))
-                .replaceWith(Wrong.class.getMethod("listed", Object.class, Object.class))
+                .method(named("nameHere"))
+                .replaceWith(Wrong.class.getMethod("listed", Object.class, SnapshotFile.class))
                 .on(named("place"))));
   }
 

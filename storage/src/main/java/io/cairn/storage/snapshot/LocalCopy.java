@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,10 +16,10 @@ import org.slf4j.LoggerFactory;
  * This class is thread-safe.
  *
  * <p>A local file is used only if the local snapshot's list of files describes it exactly as the
- * snapshot that is being restored does. The file's length and CRC32C are checked too. There is one
- * exception, which makes the time of a restore independent of the size of the state: an immutable
- * file that this process has written or verified is not read again. RocksDB still checks each block
- * that it reads from such a file.
+ * snapshot that is being restored does, apart from a renaming by a rescale. The file's length and
+ * CRC32C are checked too. There is one exception, which makes the time of a restore independent of
+ * the size of the state: an immutable file that this process has written or verified is not read
+ * again. RocksDB still checks each block that it reads from such a file.
  */
 final class LocalCopy implements LocalFiles {
 
@@ -26,7 +27,7 @@ final class LocalCopy implements LocalFiles {
 
   private final Path directory;
   private final boolean verified;
-  private @Nullable Set<SnapshotFile> listed;
+  private @Nullable Map<SnapshotFile, String> names;
 
   /** Creates the copy in a directory. A missing or unreadable copy has no files. */
   LocalCopy(Path directory, boolean verified) {
@@ -37,34 +38,47 @@ final class LocalCopy implements LocalFiles {
   /** Returns a copy whose files are all checked before they are used. */
   static LocalCopy of(LocalSnapshot snapshot) {
     LocalCopy copy = new LocalCopy(snapshot.directory(), false);
-    copy.listed = new HashSet<>(snapshot.files());
+    copy.names = namesOf(snapshot.files());
     return copy;
   }
 
   @Override
   public boolean place(SnapshotFile file, Path target) throws IOException {
-    if (!lists(file)) {
+    String name = nameHere(file);
+    if (name == null) {
       return false;
     }
-    Path source = directory.resolve(file.name());
+    Path source = directory.resolve(name);
     return isIntact(source, file, verified && file.immutable()) && take(source, file, target);
   }
 
-  private synchronized boolean lists(SnapshotFile file) {
-    if (listed == null) {
-      listed = readList();
+  /** Returns the name that the file has in this copy, or null if the copy does not list it. */
+  private synchronized @Nullable String nameHere(SnapshotFile file) {
+    if (names == null) {
+      names = namesOf(readList());
     }
-    return listed.contains(file);
+    return names.get(identity(file));
   }
 
-  private Set<SnapshotFile> readList() {
+  private static Map<SnapshotFile, String> namesOf(List<SnapshotFile> files) {
+    Map<SnapshotFile, String> names = new HashMap<>();
+    files.forEach(file -> names.put(identity(file), file.name()));
+    return names;
+  }
+
+  /** Returns a description that is the same for all names that an immutable file has had. */
+  private static SnapshotFile identity(SnapshotFile file) {
+    return file.immutable() ? file.renamedTo("content") : file;
+  }
+
+  private List<SnapshotFile> readList() {
     try {
-      return new HashSet<>(LocalSnapshot.readList(directory).files());
+      return LocalSnapshot.readList(directory).files();
     } catch (NoSuchFileException e) {
-      return Set.of();
+      return List.of();
     } catch (IOException e) {
       LOG.warn("local copy in {} is not used: {}", directory, e.toString());
-      return Set.of();
+      return List.of();
     }
   }
 

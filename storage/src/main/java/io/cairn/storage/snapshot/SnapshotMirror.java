@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * snapshots share most of those files, so the mirror downloads only what the task has uploaded
  * since. A restore links the mirrored files, and downloads only the snapshot's small mutable files.
  *
- * <p>Each file is stored under a name that contains its whole {@linkplain SnapshotFile identity}.
- * An outdated mirror therefore merely lacks files, and can never supply a wrong one. The directory
- * has no list, and nothing in it is synced to the disk. Instead, a file that this process has not
- * downloaded itself is checked against its checksum before it is used.
+ * <p>Each file is stored under a name that contains its {@linkplain SnapshotFile#contentId
+ * identity}, length and checksum. An outdated mirror therefore merely lacks files, and can never
+ * supply a wrong one. The directory has no list, and nothing in it is synced to the disk. Instead,
+ * a file that this process has not downloaded itself is checked against its checksum before it is
+ * used.
  *
  * <p>Only one thread at a time may call {@link #advance}. Any thread may call the other methods.
  */
@@ -159,15 +160,13 @@ public final class SnapshotMirror implements LocalFiles {
     verified.clear();
   }
 
-  /** Returns a file name that differs for any two files. */
+  /** Returns a name that differs for any two contents, and survives a renaming by a rescale. */
   private static String nameOf(SnapshotFile file) {
-    String name = file.name().replace("%", "%25").replace("/", "%2F");
-    return file.writer()
+    return file.contentId()
         + "-"
         + file.length()
         + "-"
         + Integer.toHexString(file.crc32c())
-        + "-"
-        + name;
+        + ".sst";
   }
 }

@@ -70,6 +70,11 @@ public final class SnapshotRestore {
       throws IOException {
     SnapshotIndex index =
         StoredIndexes.read(store, request.jobRoot(), request.snapshot(), request.task());
+    // The outputs of compactions that had not ended are of no use to a restored state.
+    List<SnapshotIndex.StoredFile> needed =
+        index.files().stream()
+            .takeWhile(stored -> !stored.file().name().equals(LocalSnapshot.AHEAD_MARKER))
+            .toList();
     Path named = request.localCopy();
     LocalFiles copy =
         named == null
@@ -77,7 +82,7 @@ public final class SnapshotRestore {
             : LocalFiles.firstOf(List.of(LocalFiles.ofSnapshot(named, false), nearby));
     LongAdder reused = new LongAdder();
     LongAdder fetched = new LongAdder();
-    for (SnapshotIndex.StoredFile stored : index.files()) {
+    for (SnapshotIndex.StoredFile stored : needed) {
       Path parent = request.target().resolve(stored.file().name()).getParent();
       if (parent != null) {
         Files.createDirectories(parent);
@@ -85,13 +90,13 @@ public final class SnapshotRestore {
     }
     try (OpenSegments segments = new OpenSegments(store, request.jobRoot())) {
       ParallelFiles.forEach(
-          index.files(),
+          needed,
           () -> {
             BlockReader blocks = new BlockReader(segments, request.task());
             return stored -> place(request, copy, blocks, stored, reused, fetched);
           });
     }
-    List<SnapshotFile> files = index.files().stream().map(SnapshotIndex.StoredFile::file).toList();
+    List<SnapshotFile> files = needed.stream().map(SnapshotIndex.StoredFile::file).toList();
     return new RestoreResult(
         new LocalSnapshot(request.target(), files), reused.sum(), fetched.sum(), true);
   }
@@ -125,7 +130,8 @@ public final class SnapshotRestore {
    * @param target the directory to restore into, which must be empty or not exist
    * @throws CorruptSnapshotException if the copy is damaged
    */
-  public static RestoreResult restoreCopy(LocalSnapshot copy, Path target) throws IOException {
+  public static RestoreResult restoreCopy(LocalSnapshot whole, Path target) throws IOException {
+    LocalSnapshot copy = whole.withoutFilesAhead();
     Files.createDirectories(target);
     for (SnapshotFile file : copy.files()) {
       Path to = target.resolve(file.name());

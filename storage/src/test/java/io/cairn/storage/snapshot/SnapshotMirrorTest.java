@@ -123,6 +123,23 @@ final class SnapshotMirrorTest {
   }
 
   @Test
+  void aFileThatARescaleHasRenamedIsStillFound() throws Exception {
+    LocalSnapshot before = snapshot(WRITER, 2_000, 1);
+    var unused = advance(upload(before));
+    LocalSnapshot empty = snapshot(WRITER, 0);
+    Files.copy(before.directory().resolve("db/1.sst"), empty.directory().resolve("db/9.sst"));
+    LocalSnapshot renamed =
+        new LocalSnapshot(
+            empty.directory(),
+            List.of(empty.files().get(0), before.files().get(1).renamedTo("db/9.sst")));
+    StoredSnapshot stored = upload(renamed);
+    assertEquals(0, restore(renamed, stored, mirror));
+    assertEquals(
+        0,
+        restore(renamed, stored, LocalFiles.ofSnapshot(before.directory(), true).immutableOnly()));
+  }
+
+  @Test
   void aLargeSnapshotIsCopiedInSteps() throws Exception {
     int half = (int) SnapshotMirror.STEP_BYTES / 2;
     StoredSnapshot stored = upload(snapshot(WRITER, half, 1, 2, 3));
@@ -140,7 +157,7 @@ final class SnapshotMirrorTest {
         Files.isSameFile(
             own.directory().resolve("db/1.sst"),
             mirrored().stream()
-                .filter(file -> file.toString().endsWith("1.sst"))
+                .filter(file -> file.toString().contains(own.files().get(1).contentId().toString()))
                 .findFirst()
                 .orElseThrow()));
   }
