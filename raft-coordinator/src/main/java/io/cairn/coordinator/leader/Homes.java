@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.protocol.FormatLevel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,8 @@ final class Homes {
     agents.forEach(agent -> usable.add(agent.id()));
     boolean lost = !job.files().missing().all().isEmpty();
     boolean standbys = job.policy().hasStandbys();
+    // Below this level each task counts as a chain, so a home would part it from its neighbors.
+    boolean chained = view.state().members().format() >= FormatLevel.CHAIN_SLOTS;
     Map<TaskKey, AgentId> assigned = view.preparations().standbysOf(job.id());
     Map<Integer, Home> homes = new TreeMap<>();
     StateLocations.chainsOf(graph, Slots.chains(view.state(), graph))
@@ -67,7 +70,7 @@ final class Homes {
                 }
                 return;
               }
-              boolean matters = standbys || at.bytes() >= NewestSnapshots.LARGE_BYTES;
+              boolean matters = standbys || (chained && at.bytes() >= NewestSnapshots.LARGE_BYTES);
               if ((lost && at.reported()) || (matters && !even)) {
                 homes.put(head, new Home(at.agent(), at.stays() ? Tie.STAYS : Tie.PREPARED));
               } else if (matters || at.reported()) {

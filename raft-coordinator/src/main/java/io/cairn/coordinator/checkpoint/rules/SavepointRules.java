@@ -146,7 +146,7 @@ public final class SavepointRules {
       return job.id() + " is stopping with a savepoint already";
     }
     if (job.scale().wish() != null) {
-      return job.id() + " is being rescaled; wait until it is RUNNING";
+      return job.id() + " is being rescaled; wait until that is done";
     }
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     boolean ending =
