@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,9 @@ final class Jobs {
 
   private void submit(Event.SubmitJob submission) {
     if (named(submission.spec().name()) == null) {
-      people.propose(submission);
+      if (allowsStandbys() || !submission.spec().policy().hasStandbys()) {
+        people.propose(submission);
+      }
       world.after(200 * World.MILLI, cluster.eternal(), () -> submit(submission));
     }
   }
@@ -151,8 +154,16 @@ final class Jobs {
     change(job, values);
   }
 
+  /** The HTTP API, which is not simulated, holds the setting back below its format level. */
+  private boolean allowsStandbys() {
+    return cluster.ledger().state().members().format() >= FormatLevel.STANDBY_COPIES;
+  }
+
   /** Someone switches the job's standby copies on or off. */
   void switchStandbys(JobState job) {
+    if (!allowsStandbys()) {
+      return;
+    }
     world.count("person changes " + Setting.STANDBY_COPIES.shown());
     change(
         job, new TreeMap<>(Map.of(Setting.STANDBY_COPIES, job.policy().hasStandbys() ? 0L : 1L)));
