@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CoordinatorTest {
   /** The metrics of jobs that are not replicated. */
   private static final Pattern OF_HEARTBEATS =
-      Pattern.compile("^cairn_job_(alarm\\{|(input|watermark|late|future|bad)_)");
+      Pattern.compile("^cairn_job_(alarm\\{|(input|watermark|late|future|bad|move|standby)_)");
 
   private static final String JOB =
       """
