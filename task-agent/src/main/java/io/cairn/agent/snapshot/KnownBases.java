@@ -25,21 +25,21 @@ final class KnownBases {
    * @param own the task's own snapshot, or null if there is none
    * @param rescaledFrom the snapshots of the old tasks from which a rescale has built the task
    */
-  record Base(@Nullable StoredSnapshot own, List<StoredSnapshot> rescaledFrom) {
-    static final Base NONE = new Base(null, List.of());
+  record Reusable(@Nullable StoredSnapshot own, List<StoredSnapshot> rescaledFrom) {
+    static final Reusable NONE = new Reusable(null, List.of());
   }
 
-  private final Map<Task, SortedMap<Long, Base>> stored = new HashMap<>();
+  private final Map<Task, SortedMap<Long, Reusable>> stored = new HashMap<>();
 
   void put(long jobId, int task, long checkpointId, StoredSnapshot snapshot) {
-    put(jobId, task, checkpointId, new Base(snapshot, List.of()));
+    put(jobId, task, checkpointId, new Reusable(snapshot, List.of()));
   }
 
   /**
    * Replaces what is known about a task number in a checkpoint. Before a rescale, that number may
    * have belonged to another task.
    */
-  void put(long jobId, int task, long checkpointId, Base base) {
+  void put(long jobId, int task, long checkpointId, Reusable base) {
     stored.computeIfAbsent(new Task(jobId, task), t -> new TreeMap<>()).put(checkpointId, base);
   }
 
@@ -47,9 +47,9 @@ final class KnownBases {
    * Returns what a task can reuse from the base checkpoint. That is nothing if there is no base, or
    * if this agent does not know the task's part of it. The task must then upload a full snapshot.
    */
-  Base find(long jobId, int task, long baseCheckpoint) {
-    SortedMap<Long, Base> ofTask = stored.get(new Task(jobId, task));
-    return ofTask == null ? Base.NONE : ofTask.getOrDefault(baseCheckpoint, Base.NONE);
+  Reusable find(long jobId, int task, long baseCheckpoint) {
+    SortedMap<Long, Reusable> ofTask = stored.get(new Task(jobId, task));
+    return ofTask == null ? Reusable.NONE : ofTask.getOrDefault(baseCheckpoint, Reusable.NONE);
   }
 
   /** Forgets a job's snapshots of all checkpoints before the given one. */

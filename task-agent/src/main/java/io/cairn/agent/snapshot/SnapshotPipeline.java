@@ -204,7 +204,7 @@ public final class SnapshotPipeline {
 
   /** Works like {@link #restored} for a task that a rescale has built from these snapshots. */
   public void rescaled(long jobId, int task, long checkpointId, List<StoredSnapshot> old) {
-    bases.put(jobId, task, checkpointId, new KnownBases.Base(null, List.copyOf(old)));
+    bases.put(jobId, task, checkpointId, new KnownBases.Reusable(null, List.copyOf(old)));
   }
 
   /**
@@ -389,7 +389,7 @@ public final class SnapshotPipeline {
   private void upload(SnapshotId id, Upload upload, long baseCheckpoint) {
     long begun = System.nanoTime();
     LocalSnapshot files = upload.snapshot.local();
-    KnownBases.Base base = bases.find(id.jobId(), id.task(), baseCheckpoint);
+    KnownBases.Reusable base = bases.find(id.jobId(), id.task(), baseCheckpoint);
     UploadRequest request =
         new UploadRequest(
             upload.root,
