@@ -3,7 +3,6 @@ package io.cairn.storage.state;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
-import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -23,7 +22,7 @@ record Compaction(List<String> inputs, int outputLevel, long fileBytes) {
   /** Runs the compaction on the calling thread, and returns the paths of its output files. */
   List<String> run(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
     try (CompactionOptions options = new CompactionOptions()) {
-      options.setCompression(CompressionType.LZ4_COMPRESSION).setOutputFileSizeLimit(fileBytes);
+      options.setOutputFileSizeLimit(fileBytes);
       return db.compactFiles(options, family, inputs, outputLevel, 0, null);
     }
   }

@@ -32,7 +32,7 @@ record CompactionBudget(long fileBytes) {
   private static final int MAX_FILES_BY_TIME = 8;
 
   /** The number of sorted runs beyond which compactions count as falling behind. */
-  private static final int BEHIND_AT_RUNS = 40;
+  private static final int BEHIND_AT_RUNS = 56;
 
   /** The number of empty levels above the newest run, below which they also count as behind. */
   private static final int BEHIND_AT_LEVELS = 16;
@@ -44,7 +44,7 @@ record CompactionBudget(long fileBytes) {
    * The number of sorted runs at which there is no limit any more, because RocksDB would soon slow
    * the task's writes down.
    */
-  static final int UNLIMITED_AT_RUNS = 64;
+  static final int UNLIMITED_AT_RUNS = 80;
 
   /**
    * Returns the budget, or {@link Long#MAX_VALUE} if there is no limit.

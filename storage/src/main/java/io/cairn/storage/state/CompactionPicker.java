@@ -26,17 +26,24 @@ import java.util.Optional;
 final class CompactionPicker {
 
   /**
-   * The number of levels. It leaves room for the {@value #MAX_RUNS} runs of a full compaction, the
-   * same number of newer runs, and a gap.
+   * The number of levels. It leaves room for the runs of a full compaction, the same number of
+   * newer runs, and a gap. Not all {@value #MAX_RUNS} runs need a level, because some are in level
+   * 0.
    */
   static final int LEVELS = 48;
 
   /**
-   * The most sorted runs that may wait for a compaction, for a state of 5 GB or more. With this
-   * many, checkpoints upload random writes into 4 GB about three times, and with ten they upload
-   * them more than three and a half times. The price is that a read has more runs to search.
+   * The most sorted runs that may wait for a compaction. With this many, checkpoints upload random
+   * writes into 4 GB just under three times, and with 18 they upload them 3.2 times. The price is
+   * that a read has more runs to search.
    */
-  private static final int MAX_RUNS = 18;
+  private static final int MAX_RUNS = 22;
+
+  /**
+   * One more run may wait for each this many output files of the state. A state of up to 2 GB thus
+   * has no more runs than RocksDB would give it, and one of 4 GB reaches {@link #MAX_RUNS}.
+   */
+  private static final int FILES_PER_RUN = 11;
 
   private static final int CREEP_LIMIT_LEVEL = LEVELS / 2;
 
@@ -84,13 +91,10 @@ final class CompactionPicker {
     return picker.mergeAll().or(picker::closeGap).or(picker::mergeSimilar).or(picker::drain);
   }
 
-  /**
-   * Returns how many sorted runs may wait for a compaction. If that number grows with the square
-   * root of the state's size, the write amplification stays the same.
-   */
+  /** Returns how many sorted runs may wait for a compaction. */
   private int maxRuns() {
-    long root = (long) Math.sqrt((double) Level.totalBytes(levels) / fileBytes);
-    return (int) Math.max(StateResources.MAX_SORTED_RUNS, Math.min(MAX_RUNS, root));
+    long bySize = Level.totalBytes(levels) / fileBytes / FILES_PER_RUN;
+    return (int) Math.max(StateResources.MAX_SORTED_RUNS, Math.min(MAX_RUNS, bySize));
   }
 
   /** Returns how many of those runs are reserved for level 0, so that no drain is tiny. */

@@ -63,7 +63,7 @@ final class Compactor {
    * The number of sorted runs at which RocksDB slows writes down and starts compactions itself. It
    * is above {@link CompactionBudget#UNLIMITED_AT_RUNS}, so pacing never causes that.
    */
-  private static final int ROCKSDB_ACTS_AT_RUNS = 80;
+  private static final int ROCKSDB_ACTS_AT_RUNS = 88;
 
   /** The most compactions of one column family at a time: a drain and three nested merges. */
   private static final int MAX_PER_FAMILY = 4;

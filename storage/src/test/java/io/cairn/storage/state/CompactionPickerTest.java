@@ -36,9 +36,9 @@ class CompactionPickerTest {
   private long largestIncrement;
 
   @Test
-  void halfAnHourOfWritesIntoFourGigabytesIsUploadedThreeTimesInSmallSteps() {
-    run(4_000 * MB, 180);
-    assertTrue(uploaded <= 3 * 180 * WRITTEN, uploaded + " bytes");
+  void hoursOfWritesIntoFourGigabytesAreUploadedThreeTimesInSmallSteps() {
+    run(4_000 * MB, 1_000);
+    assertTrue(uploaded <= 3 * 1_000 * WRITTEN, uploaded + " bytes");
     assertTrue(largestIncrement <= 240 * MB, largestIncrement + " bytes at once");
   }
 
