@@ -25,8 +25,19 @@ record CompactionBudget(long fileBytes) {
    */
   private static final long BASIC_DATABASE_FILES = 768;
 
-  /** The budget of a task that writes little grows with time, by 12 MiB a second. */
-  private static final double FILES_PER_SECOND = 0.75;
+  /**
+   * The budget of a task that writes little grows with time, by 4 MiB a second. The rate must be
+   * far below that of the store, which many tasks share. Otherwise each slow checkpoint would allow
+   * a larger and slower one.
+   */
+  private static final double FILES_PER_SECOND = 0.25;
+
+  /**
+   * The same rate while leftovers of a rescale are removed, 10 MiB a second and at least one file.
+   * It is higher because the next rescale has to do the rest of that work while the job stands
+   * still.
+   */
+  private static final double CLIPPING_FILES_PER_SECOND = 0.625;
 
   /** That growth ends at 128 MiB. */
   private static final int MAX_FILES_BY_TIME = 8;
@@ -52,8 +63,9 @@ record CompactionBudget(long fileBytes) {
    * @param families the levels of each column family
    * @param flushedBytes the bytes that the task has flushed since the last checkpoint barrier
    * @param elapsed the time since the last snapshot
+   * @param clipping whether leftovers of a rescale are being removed
    */
-  long bytes(List<List<Level>> families, long flushedBytes, Duration elapsed) {
+  long bytes(List<List<Level>> families, long flushedBytes, Duration elapsed, boolean clipping) {
     long size = 0;
     int behind = 0;
     for (List<Level> levels : families) {
@@ -71,8 +83,9 @@ record CompactionBudget(long fileBytes) {
     }
     double fourfolds = Math.log(Math.max(1, (double) size / fileBytes / BASIC_DATABASE_FILES));
     double byWrites = flushedBytes * PER_FLUSHED_BYTE * (1 + fourfolds / Math.log(4));
-    double files = Math.min(MAX_FILES_BY_TIME, elapsed.toMillis() / 1e3 * FILES_PER_SECOND);
-    double bytes = Math.max(byWrites, Math.max(1, files) * fileBytes);
+    double rate = clipping ? CLIPPING_FILES_PER_SECOND : FILES_PER_SECOND;
+    double files = Math.min(MAX_FILES_BY_TIME, elapsed.toMillis() / 1e3 * rate);
+    double bytes = Math.max(byWrites, Math.max(clipping ? 1 : 0, files) * fileBytes);
     return (long) (bytes * Math.pow(2, behind / DOUBLES_EVERY));
   }
 }

@@ -71,12 +71,6 @@ final class Compactor {
   /** The most compactions of the database at a time, apart from one for each column family. */
   private static final int MAX_RUNNING = 8;
 
-  /**
-   * The least budget while leftovers of a rescale are removed, in output files. It is higher than
-   * usual, because the next rescale has to do the rest of that work while the job stands still.
-   */
-  private static final int CLIPPING_BUDGET_FILES = 3;
-
   private static final Duration BUSY_POLL = Duration.ofMillis(20);
   private static final Duration IDLE_POLL = Duration.ofSeconds(1);
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
@@ -327,14 +321,12 @@ final class Compactor {
       return;
     }
     Duration elapsed = Duration.ofNanos(System.nanoTime() - snapshotNanos);
-    long budget =
-        new CompactionBudget(fileBytes).bytes(levels, output.flushedBytes(cutting.get()), elapsed);
-    if (jobs.stream().anyMatch(job -> job.compaction().isEmpty())) {
-      budget = Math.max(budget, CLIPPING_BUDGET_FILES * fileBytes);
-    }
+    boolean clipping = jobs.stream().anyMatch(job -> job.compaction().isEmpty());
+    long flushed = output.flushedBytes(cutting.get());
+    long budget = new CompactionBudget(fileBytes).bytes(levels, flushed, elapsed, clipping);
     // The files that the last snapshot left out go into the next one too. They may take only half
-    // of the budget, because otherwise they might never be completed.
-    budget -= Math.min(budget / 2, output.unfinishedBytes());
+    // of the budget beyond its first two files, because otherwise they might never be completed.
+    budget -= Math.min(Math.max(0, budget / 2 - fileBytes), output.unfinishedBytes());
     // A compaction writes no more than it reads, so the directory need not be measured each time.
     long read = throttle.readBytes() - readBytes;
     if (read > Math.max(fileBytes / MEASUREMENTS_PER_FILE, (budget - writtenBytes) / 2)) {

@@ -57,7 +57,7 @@ class CompactionPickerTest {
     }
     assertEquals(
         Long.MAX_VALUE,
-        new CompactionBudget(FILE_BYTES).bytes(List.of(levels()), 0, Duration.ZERO));
+        new CompactionBudget(FILE_BYTES).bytes(List.of(levels()), 0, Duration.ZERO, false));
   }
 
   private void run(long size, int checkpoints) {
@@ -67,7 +67,8 @@ class CompactionPickerTest {
       long written = 0;
       for (long flush : FLUSHES) {
         long budget =
-            new CompactionBudget(FILE_BYTES).bytes(List.of(levels()), WRITTEN, Duration.ZERO);
+            new CompactionBudget(FILE_BYTES)
+                .bytes(List.of(levels()), WRITTEN, Duration.ZERO, false);
         // The compactor keeps back what the last snapshot left in incomplete files.
         written += compact(budget - running.size() * FILE_BYTES / 2 - written);
         add(0, flush);

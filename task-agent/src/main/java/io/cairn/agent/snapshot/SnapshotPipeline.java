@@ -5,6 +5,7 @@ import io.cairn.agent.OneLine;
 import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.v1.CheckpointComplete;
+import io.cairn.protocol.v1.CheckpointKind;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.KeptSnapshots;
 import io.cairn.protocol.v1.RunningCheckpoint;
@@ -82,6 +83,10 @@ public final class SnapshotPipeline {
     final TaskSnapshot snapshot;
     final String taskName;
     boolean begun;
+
+    /** Whether the tasks restart from this snapshot, which discards their running compactions. */
+    boolean endsAttempt;
+
     String root = "";
     volatile long uploadedBytes;
     volatile long totalBytes;
@@ -365,6 +370,9 @@ public final class SnapshotPipeline {
     for (RunningCheckpoint running : view.getRunningList()) {
       if (running.getCheckpointId() == id.checkpointId()) {
         upload.begun = true;
+        upload.endsAttempt =
+            running.getKind() == CheckpointKind.CHECKPOINT_KIND_RELOCATION
+                || running.getKind() == CheckpointKind.CHECKPOINT_KIND_RESCALE;
         upload.root = JobPaths.root(id.jobId(), running);
         workers.execute(() -> uploadSoon(id, upload, running.getBaseCheckpoint()));
         return;
@@ -397,7 +405,7 @@ public final class SnapshotPipeline {
             id.attempt(),
             agentId,
             upload.taskName,
-            mayBecomeBase(id, upload) ? files : files.withoutFilesAhead(),
+            mayBecomeBase(id, upload) && !upload.endsAttempt ? files : files.withoutFilesAhead(),
             base.own(),
             upload);
     var unused =
