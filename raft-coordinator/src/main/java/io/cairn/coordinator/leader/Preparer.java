@@ -137,13 +137,15 @@ final class Preparer {
       return standbys;
     }
     ClusterState state = view.state();
+    Resumption resumption = current.resumptions().get(job.id());
+    boolean heldBack = resumption != null && resumption.holdsNewCopiesBack(view, job);
     JobGraph graph = job.spec().graph();
     List<Placement> running = job.status() == JobStatus.RUNNING ? Slots.of(job) : List.of();
     StateLocations.chainsOf(graph, Slots.chains(state, graph))
         .forEach(
             (head, tasks) -> {
               AgentId standby = chosen.get(tasks.get(0));
-              if (standby != null) {
+              if (standby != null && (!heldBack || hasCopy(view, job, standby, tasks))) {
                 add(followers, standby, tasks);
               }
               AgentState owner = running.isEmpty() ? null : state.agent(running.get(head).agent());
@@ -153,6 +155,11 @@ final class Preparer {
               }
             });
     return standbys;
+  }
+
+  private static boolean hasCopy(
+      LeaderView view, JobState job, AgentId agent, List<TaskKey> tasks) {
+    return tasks.stream().anyMatch(view.copies(agent, job.id())::containsKey);
   }
 
   private static void add(

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.Attempt;
@@ -19,6 +20,20 @@ import org.jspecify.annotations.Nullable;
 record Resumption(Attempt attempt, long checkpointMillis) {
   /** The time that the tasks get to process their first records. */
   static final long FIRST_CHECKPOINT_MILLIS = 100;
+
+  /** The longest time for which new copies are held back after the first checkpoint is due. */
+  static final long HOLDS_COPIES_MILLIS = 2_000;
+
+  /**
+   * Returns whether the job's output still stands still. New standbys do not begin to copy then,
+   * because their downloads would compete with the checkpoint that ends the pause.
+   */
+  boolean holdsNewCopiesBack(LeaderView view, JobState job) {
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    return job.status() == JobStatus.RUNNING
+        && (newest == null || !newest.attempt().equals(attempt))
+        && view.elapsedMillis() - checkpointMillis < HOLDS_COPIES_MILLIS;
+  }
 
   /** Returns the job's resumption after the latest change, or null if it has none. */
   static @Nullable Resumption next(LeaderView view, JobState job, @Nullable Resumption before) {

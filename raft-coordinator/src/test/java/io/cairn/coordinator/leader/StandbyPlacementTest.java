@@ -133,6 +133,23 @@ final class StandbyPlacementTest {
   }
 
   @Test
+  void newStandbysBeginToCopyOnlyWhenTheOutputFlowsAgainOrAfterTwoSeconds() {
+    for (boolean completes : List.of(true, false)) {
+      Scenario s = withStandbys("east", "west", "north");
+      s.copies(standbys(s).get(2), Map.of(OUT_0, Scenario.copyOf(1)));
+      s.lose("a1");
+      s.run();
+      assertEquals(Map.of(), s.published().followers());
+      if (completes) {
+        long unused = s.checkpoint(CheckpointKind.PERIODIC);
+      } else {
+        s.elapse(Resumption.FIRST_CHECKPOINT_MILLIS + Resumption.HOLDS_COPIES_MILLIS);
+      }
+      assertEquals(2, s.published().followers().size());
+    }
+  }
+
+  @Test
   void theStandbysTakeOverAndGetStandbysOfTheirOwn() {
     Scenario s = withStandbys("east", "west", "north", "south");
     List<String> before = standbys(s);

@@ -2,9 +2,11 @@ package io.cairn.storage.snapshot;
 
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each file is stored under a name that contains its {@linkplain SnapshotFile#contentId
  * identity}, length and checksum. An outdated mirror therefore merely lacks files, and can never
- * supply a wrong one. The directory has no list, and nothing in it is synced to the disk. Instead,
- * a file that this process has not downloaded itself is checked against its checksum before it is
- * used.
+ * supply a wrong one. The directory has no list, and is not synced to the disk. Instead, a file
+ * that this process has not downloaded itself is checked against its checksum before it is used.
  *
  * <p>Only one thread at a time may call {@link #advance}. Any thread may call the other methods.
  */
@@ -130,6 +131,10 @@ public final class SnapshotMirror implements LocalFiles {
     boolean download = !nearby.place(stored.file(), partial);
     if (download) {
       blocks.fetch(stored, partial);
+      // Unwritten pages would pile up, and slow down the snapshots of this agent's own tasks.
+      try (FileChannel file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+        file.force(false);
+      }
     }
     Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     verified.add(name);
