@@ -130,8 +130,11 @@ class TakeoverIT {
     post("agents/" + owner + "/undrain", request());
   }
 
+  /** The sources keep their parallelism, because the audit of the output relies on it. */
   private void rescale() throws Exception {
-    post("jobs/1/rescale", request().put("parallelism", 3));
+    ObjectNode body = request();
+    body.putObject("operators").put("ledger", 3).put("lines", 3);
+    post("jobs/1/rescale", body);
     awaitAttempt(4);
     long first = job().path("lastCompleted").asLong();
     await("two more checkpoints", () -> job().path("lastCompleted").asLong() > first + 1);

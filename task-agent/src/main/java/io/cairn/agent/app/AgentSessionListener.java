@@ -171,6 +171,11 @@ final class AgentSessionListener implements SessionListener {
   }
 
   @Override
+  public boolean hasNewCopies() {
+    return follower.hasNews();
+  }
+
+  @Override
   public void ackSent(CheckpointComplete ack, long term) {
     history.ackSent(ack, term);
   }

@@ -35,6 +35,12 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   private static final long TICK_MILLIS = 25;
 
+  /**
+   * A heartbeat is sent early if a copy has been completed, because a move may be waiting for that.
+   * This is the least time between two heartbeats then.
+   */
+  private static final long EARLY_HEARTBEAT_MILLIS = 250;
+
   private final SessionClientSettings settings;
   private final ScheduledExecutorService thread;
   private final LongSupplier nanoClock;
@@ -61,6 +67,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private Welcome welcome = Welcome.getDefaultInstance();
   private long highestTerm;
   private long heartbeatDueMillis;
+  private long heartbeatSentMillis;
   private @Nullable CompletableFuture<Void> leaving;
   private volatile boolean closed;
 
@@ -196,7 +203,8 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     }
     seekSuccessor(
         session, LeaderSilence.isUnusual(silentMillis, welcome.getHeartbeatMillis()), now);
-    if (now >= heartbeatDueMillis) {
+    if (now >= heartbeatDueMillis
+        || (now - heartbeatSentMillis >= EARLY_HEARTBEAT_MILLIS && listener.hasNewCopies())) {
       sendHeartbeat(session, now);
       sendReports();
     }
@@ -382,6 +390,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   private void sendHeartbeat(CoordinatorLink session, long now) {
     long everyMillis = Math.max(TICK_MILLIS, welcome.getHeartbeatMillis());
+    heartbeatSentMillis = now;
     heartbeatDueMillis = now + everyMillis;
     AgentHeartbeat heartbeat =
         AgentHeartbeat.newBuilder()

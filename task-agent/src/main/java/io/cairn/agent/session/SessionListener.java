@@ -65,6 +65,11 @@ public interface SessionListener {
     return List.of();
   }
 
+  /** Returns whether a copy has reached a new checkpoint since the last call of {@link #copies}. */
+  default boolean hasNewCopies() {
+    return false;
+  }
+
   /** Called each time a checkpoint ack is sent, including when it is sent again. */
   void ackSent(CheckpointComplete ack, long term);
 

@@ -47,6 +47,7 @@ public final class Follower {
   private final long bytesPerSecond;
   private final SortedMap<CopyId, CopyProgress> copies = new TreeMap<>();
   private int running;
+  private boolean news;
   private long timerMillis = CopyProgress.NEVER;
 
   /** The time before which no step may begin, because of the bandwidth limit. */
@@ -101,6 +102,7 @@ public final class Follower {
 
   /** Returns the state of all copies, for the heartbeat. */
   public List<JobCopies> report() {
+    news = false;
     long now = now();
     Map<Long, JobCopies.Builder> jobs = new TreeMap<>();
     copies.forEach(
@@ -108,6 +110,11 @@ public final class Follower {
             jobs.computeIfAbsent(id.jobId(), job -> JobCopies.newBuilder().setJobId(job))
                 .addTasks(copy.report(id, now)));
     return jobs.values().stream().map(JobCopies.Builder::build).toList();
+  }
+
+  /** Returns whether a copy has been completed since the last {@link #report}. */
+  public boolean hasNews() {
+    return news;
   }
 
   private void beginDueWork() {
@@ -180,6 +187,7 @@ public final class Follower {
       SnapshotMirror.Progress step = disk.advance(id, wanted.root(), wanted.handle());
       return () -> {
         throttle(step.fetchedBytes(), begun);
+        news |= step.missingBytes() == 0;
         copy.advanced(wanted, step.missingBytes(), now());
       };
     } catch (IOException | RuntimeException e) { // some clients of blob stores throw unchecked

@@ -1,6 +1,7 @@
 package io.cairn.agent.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.protocol.v1.Follow;
@@ -133,12 +134,15 @@ final class FollowerTest {
     assertEquals(200, reported().getMissingBytes());
     pass(30);
     work.remove().run();
+    assertFalse(follower.hasNews());
     assertEquals(0, reported().getCheckpointId());
     assertEquals(100, reported().getMissingBytes());
     assertEquals(30, reported().getBehindMillis());
     finishWork();
+    assertTrue(follower.hasNews());
     assertEquals(1, reported().getCheckpointId());
     assertEquals(0, reported().getBehindMillis());
+    assertFalse(follower.hasNews());
     follow(1, 200);
     assertEquals(0, work.size(), "a new leader has repeated the message");
   }
