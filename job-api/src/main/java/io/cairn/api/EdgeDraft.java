@@ -47,7 +47,7 @@ record EdgeDraft<T>(
     Optional<ToLongFunction<? super T>> at = origin.at();
     Origin<Timestamped<T>> timestamped =
         origin.then(
-            Step.Kind.INSPECTS,
+            Step.Kind.ATTACHES_TIMESTAMPS,
             (record, inherited, out) -> {
               long millis = at.isPresent() ? at.get().applyAsLong(record) : inherited.get();
               out.emit(new Timestamped<>(millis, record));

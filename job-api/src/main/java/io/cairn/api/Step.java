@@ -38,7 +38,13 @@ public final class Step<T, R> {
     TRANSFORMS,
 
     /** The source's watermark is derived from the records that this step emits. */
-    ASSIGNS_WATERMARKS
+    ASSIGNS_WATERMARKS,
+
+    /**
+     * The step attaches the inherited timestamp to each record. Only if such a step follows must
+     * the earlier steps keep track of the timestamp.
+     */
+    ATTACHES_TIMESTAMPS
   }
 
   /** The code of a step. All tasks in the same process share one instance. */

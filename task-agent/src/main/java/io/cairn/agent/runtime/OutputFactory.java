@@ -96,9 +96,11 @@ final class OutputFactory {
         receivers.ports(index).ifPresent(ports -> writers.add(writer(edge, ports)));
         neighbours.addAll(receivers.neighbours(edge));
       }
+      boolean inherits =
+          edge.step().filter(last -> last.kind() == Step.Kind.ATTACHES_TIMESTAMPS).isPresent();
       for (Step<?, ?> on = edge.step().orElse(null); on != null; on = on.previous().orElse(null)) {
         if (on.previous().orElse(null) == step) {
-          keepsTimestamps.merge((Step<T, ?>) on, edge.timestamp().isPresent(), Boolean::logicalOr);
+          keepsTimestamps.merge((Step<T, ?>) on, inherits, Boolean::logicalOr);
         }
       }
     }

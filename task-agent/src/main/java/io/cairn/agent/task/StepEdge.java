@@ -38,7 +38,7 @@ public final class StepEdge<T, R> implements Output<R> {
   /**
    * Connects a step to the output for its results.
    *
-   * @param keepsTimestamps whether an operator downstream of the step needs the records' timestamps
+   * @param keepsTimestamps whether a later step needs the timestamps that the results inherit
    */
   public StepEdge(Step<T, R> step, boolean keepsTimestamps, TaskOutput<R> results, Owner owner) {
     boolean transforms = step.kind() == Step.Kind.TRANSFORMS;
