@@ -66,6 +66,12 @@ public final class AdminOptions {
     }
   }
 
+  /** Returns whether an option, a variable or the configuration file says where the cluster is. */
+  public boolean namesCluster() {
+    return (coordinators != null && !coordinators.isBlank())
+        || ClientConfig.read(System.getenv(), HomeDirectory.path()).addresses().isPresent();
+  }
+
   /**
    * Returns a client, for commands that send several requests.
    *

@@ -2,7 +2,9 @@ package io.cairn.cli.checkpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.admin.CheckpointName;
 import io.cairn.cli.admin.Confirmation;
 import io.cairn.cli.admin.RequestBodies;
 import io.cairn.cli.offline.InspectCommand;
@@ -108,9 +110,15 @@ public final class CheckpointCommand implements Runnable {
       mixinStandardHelpOptions = true)
   int abort(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
-          String job,
-      @Parameters(index = "1", paramLabel = "ID", description = "The checkpoint's id.") long id,
+      @Parameters(index = "0", paramLabel = "JOB", description = CheckpointName.JOB_HELP)
+          String typedJob,
+      @Parameters(
+              index = "1",
+              arity = "0..1",
+              hideParamSyntax = true,
+              paramLabel = "ID",
+              description = "The checkpoint's id, or a savepoint's name.")
+          @Nullable String typedId,
       @Option(
               names = "--reason",
               paramLabel = "TEXT",
@@ -118,6 +126,10 @@ public final class CheckpointCommand implements Runnable {
           @Nullable String reason,
       @Mixin Confirmation confirmation)
       throws InterruptedException {
+    CheckpointName name = CheckpointName.parse(typedJob, typedId);
+    String job = name.job();
+    String which = "which checkpoint? 'cairn checkpoint list " + job + "' shows their ids";
+    long id = name.id(admin).orElseThrow(() -> new CliException(ExitCode.USAGE, which));
     confirmation.require(spec, "Abort checkpoint " + id + " of " + job + "?");
     ObjectNode body = RequestBodies.byPerson();
     if (reason != null) {

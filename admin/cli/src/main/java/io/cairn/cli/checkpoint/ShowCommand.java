@@ -2,10 +2,14 @@ package io.cairn.cli.checkpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.admin.CheckpointName;
 import io.cairn.process.ExitCode;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,11 +41,15 @@ final class ShowCommand implements Callable<Integer> {
   @Mixin private AdminOptions admin = new AdminOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
-  private String job = "";
+  @Parameters(index = "0", paramLabel = "JOB", description = CheckpointName.JOB_HELP)
+  private String typedJob = "";
 
-  @Parameters(index = "1", paramLabel = "ID", description = "The checkpoint's id.")
-  private long id;
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "The checkpoint's id, or a savepoint's name (default: the newest completed).")
+  private @Nullable String typedId;
 
   @Option(
       names = "--limit",
@@ -53,11 +61,15 @@ final class ShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    CheckpointName name = CheckpointName.parse(typedJob, typedId);
+    String job = name.job();
+    OptionalLong named = name.id(admin);
+    long id = named.isPresent() ? named.getAsLong() : newest(job);
     String path = AdminOptions.ofJob(job, "/checkpoints/" + id);
     JsonNode checkpoint = admin.ask(client -> client.get(path));
     boolean needsEdges =
         !admin.output().format().isForPrograms() && LateBarrier.needsEdges(checkpoint);
-    JsonNode edges = needsEdges ? readEdges() : MissingNode.getInstance();
+    JsonNode edges = needsEdges ? readEdges(job) : MissingNode.getInstance();
     admin.show(
         spec,
         checkpoint,
@@ -65,8 +77,22 @@ final class ShowCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
+  private long newest(String job) throws InterruptedException {
+    JsonNode answer = admin.ask(client -> client.get(AdminOptions.ofJob(job, "")));
+    long id = answer.path("lastCompleted").asLong();
+    if (id == 0) {
+      throw new CliException(
+          ExitCode.FAILED,
+          job
+              + " has completed no checkpoint; 'cairn checkpoint list "
+              + job
+              + "' shows the others");
+    }
+    return id;
+  }
+
   /** Reads the edges of the job's graph. If that fails, the checkpoint is shown without them. */
-  private JsonNode readEdges() throws InterruptedException {
+  private JsonNode readEdges(String job) throws InterruptedException {
     try {
       return admin.client().get(AdminOptions.ofJob(job, "")).path("edges");
     } catch (AdminException unavailable) {

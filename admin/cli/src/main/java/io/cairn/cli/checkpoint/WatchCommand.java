@@ -1,6 +1,8 @@
 package io.cairn.cli.checkpoint;
 
 import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.admin.CheckpointName;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,15 +38,17 @@ final class WatchCommand implements Callable<Integer> {
   @Mixin private AdminOptions admin = new AdminOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+  @Parameters(index = "0", paramLabel = "JOB", description = CheckpointName.JOB_HELP)
   private String job = "";
 
   @Parameters(
       index = "1",
       paramLabel = "ID",
       arity = "0..1",
-      description = "The checkpoint's id (default: the one in progress, or else the next).")
-  private @Nullable Long id;
+      description =
+          "The checkpoint's id, or a savepoint's name (default: the checkpoint in progress, or"
+              + " else the next).")
+  private @Nullable String id;
 
   @Option(
       names = "--timeout",
@@ -55,7 +59,9 @@ final class WatchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    CheckpointWatch watch = new CheckpointWatch(spec, admin, job);
-    return watch.follow(id != null ? id : watch.awaitOne(seconds));
+    CheckpointName name = CheckpointName.parse(job, id);
+    OptionalLong named = name.id(admin);
+    CheckpointWatch watch = new CheckpointWatch(spec, admin, name.job());
+    return watch.follow(named.isPresent() ? named.getAsLong() : watch.awaitOne(seconds));
   }
 }

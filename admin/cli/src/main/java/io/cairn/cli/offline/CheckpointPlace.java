@@ -2,6 +2,7 @@ package io.cairn.cli.offline;
 
 import io.cairn.cli.CliException;
 import io.cairn.cli.TypedPlace;
+import io.cairn.cli.admin.CheckpointName;
 import io.cairn.process.ExitCode;
 import java.net.URI;
 import java.util.regex.Matcher;
@@ -16,24 +17,33 @@ import org.jspecify.annotations.Nullable;
  *     For a checkpoint it is the job's directory, such as {@code jobs/7}. For a savepoint it is the
  *     savepoint's own directory.
  * @param directory the checkpoint's directory. Like {@code jobRoot}, it is relative to the store's
- *     root.
+ *     root. It is empty if the user has named only the job.
  */
 record CheckpointPlace(URI root, String jobRoot, String directory) {
   private static final Pattern DIRECTORY =
       Pattern.compile("(?<root>.*?)/(?<job>jobs/[0-9]+)/(?<rest>(checkpoints|savepoints)/[^/]+)/?");
 
-  /** The pattern of a checkpoint's id or a savepoint's name. */
-  static final String ID_OR_NAME = "[a-z0-9][a-z0-9-]{0,83}";
+  private static final Pattern JOB_DIRECTORY = Pattern.compile("(?<root>.*)/(?<job>jobs/[0-9]+)/?");
 
   private static final Pattern SHORT =
-      Pattern.compile("(?:job-)?([0-9]{1,18})/(" + ID_OR_NAME + ")");
+      Pattern.compile("(?:job-)?([0-9]{1,18})/(" + CheckpointName.ID_OR_NAME + ")");
+
+  /** Returns the location that stands for the newest checkpoint or savepoint of a job. */
+  static CheckpointPlace newest(String root, String jobNumber) {
+    return new CheckpointPlace(TypedPlace.uri(root), "jobs/" + jobNumber, "");
+  }
+
+  /** Returns whether the directory must still be chosen, as the newest of the job. */
+  boolean isNewest() {
+    return directory.isEmpty();
+  }
 
   /**
    * Parses a location that the user typed.
    *
-   * <p>The long form is the URI or path of a checkpoint's or savepoint's directory. A savepoint's
-   * directory may have been copied anywhere. The short forms are {@code JOB/ID} for a checkpoint
-   * and {@code JOB/NAME} for a savepoint, where JOB is the job's number.
+   * <p>The long form is the URI or path of a job's, checkpoint's or savepoint's directory. A
+   * savepoint's directory may have been copied anywhere. The short forms are {@code JOB/ID} for a
+   * checkpoint and {@code JOB/NAME} for a savepoint, where JOB is the job's number.
    *
    * @param root the root of the blob store; only the short forms need it
    * @throws CliException if the text has none of these forms
@@ -57,6 +67,11 @@ record CheckpointPlace(URI root, String jobRoot, String directory) {
     String directory = typed.endsWith("/_metadata") ? parentOf(typed) : typed;
     URI whole = TypedPlace.uri(directory);
     Matcher parts = DIRECTORY.matcher(whole.getPath());
+    Matcher ofJob = JOB_DIRECTORY.matcher(whole.getPath());
+    if (ofJob.matches()) {
+      return new CheckpointPlace(
+          TypedPlace.withPath(whole, ofJob.group("root")), ofJob.group("job"), "");
+    }
     if (!parts.matches()) {
       return copied(typed, whole);
     }

@@ -1,6 +1,7 @@
 package io.cairn.cli.offline;
 
 import io.cairn.cli.CliException;
+import io.cairn.coordinator.leader.StorePaths;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,6 +41,9 @@ final class StoredPlaces {
    *     the checkpoint
    */
   static CheckpointPlace find(BlobStore store, CheckpointPlace place) throws IOException {
+    if (place.isNewest()) {
+      return newest(store, place);
+    }
     if (store.exists(place.directory())) {
       return place;
     }
@@ -53,6 +58,26 @@ final class StoredPlaces {
         .max(Comparator.comparingLong(savepoint -> idOf(savepoint.name())))
         .map(found -> new CheckpointPlace(place.root(), found.path(), found.path()))
         .orElseThrow(() -> gone(store, place, typed, savepoints));
+  }
+
+  /** Returns the job's checkpoint or savepoint with the highest id whose metadata is published. */
+  private static CheckpointPlace newest(BlobStore store, CheckpointPlace job) throws IOException {
+    TreeMap<Long, CheckpointPlace> places = new TreeMap<>(Comparator.reverseOrder());
+    for (BlobInfo found : store.list(job.jobRoot() + "/checkpoints")) {
+      places.put(
+          idOf("-" + found.name()), new CheckpointPlace(job.root(), job.jobRoot(), found.path()));
+    }
+    for (BlobInfo found : store.list(job.jobRoot() + "/savepoints")) {
+      places.put(idOf(found.name()), new CheckpointPlace(job.root(), found.path(), found.path()));
+    }
+    for (CheckpointPlace place : places.values()) {
+      if (store.exists(StorePaths.metadata(place.directory()))) {
+        return place;
+      }
+    }
+    throw failed(
+        "%s in %s has no completed checkpoint; 'cairn checkpoint trigger JOB --wait' takes one"
+            .formatted(job.jobRoot(), job.root()));
   }
 
   private static boolean isMeant(BlobInfo savepoint, String wanted) {

@@ -73,6 +73,23 @@ final class InspectCommandTest {
   }
 
   @Test
+  void aJobAloneMeansItsNewestCheckpoint() {
+    api.record("GET /api/v1/cluster", 200, "{\"blobStore\":\"" + Path.of(ROOT).toUri() + "\"}");
+    assertShowsTheSavepoint("shop");
+    assertShowsTheSavepoint("shop/nightly");
+    assertShowsTheSavepoint("1 --root ROOT");
+    assertShowsTheSavepoint("ROOT/jobs/1");
+    assertEquals(ExitCode.FAILED, inspect("2 --root ROOT"));
+    assertTrue(text.toString().contains("has no completed checkpoint"), text.toString());
+  }
+
+  @Test
+  void aDirectoryThatOnlyHasTheJobsNameIsNotTakenForACheckpoint() {
+    api.record("GET /api/v1/jobs/src", 200, "{\"id\":1}");
+    assertShowsTheSavepoint("src --root ROOT");
+  }
+
+  @Test
   void anIdThatIsAPathIsRefused() {
     assertEquals(ExitCode.USAGE, inspect("1 a/b --root ROOT"));
     assertTrue(text.toString().contains("neither a checkpoint's id"), text.toString());

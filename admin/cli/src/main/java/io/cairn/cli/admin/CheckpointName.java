@@ -1,0 +1,69 @@
+package io.cairn.cli.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.cli.CliException;
+import io.cairn.process.ExitCode;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A checkpoint as the user names it. Every command about a checkpoint accepts {@code JOB ID} and
+ * {@code JOB/ID}, and a savepoint's name in place of the id.
+ *
+ * @param job the job's name or id
+ * @param checkpoint a checkpoint's id or a savepoint's name; null if the user named only the job
+ */
+public record CheckpointName(String job, @Nullable String checkpoint) {
+  /** The pattern of a checkpoint's id or a savepoint's name. */
+  public static final String ID_OR_NAME = "[a-z0-9][a-z0-9-]{0,83}";
+
+  /** The help text of the first argument. */
+  public static final String JOB_HELP = "The job's name or id. JOB/ID may be given as one word.";
+
+  private static final String ID = "[0-9]{1,18}";
+
+  /**
+   * Parses the one or two arguments that the user typed.
+   *
+   * @throws CliException if the checkpoint is named twice, or its name is malformed
+   */
+  public static CheckpointName parse(String first, @Nullable String second) {
+    int slash = first.indexOf('/');
+    if (slash >= 0 && second != null) {
+      throw new CliException(
+          ExitCode.USAGE, "give either JOB ID or JOB/ID, but not '" + first + " " + second + "'");
+    }
+    String checkpoint = slash < 0 ? second : first.substring(slash + 1);
+    if (checkpoint != null && !checkpoint.matches(ID_OR_NAME)) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "'" + checkpoint + "' is neither a checkpoint's id nor a savepoint's name");
+    }
+    return new CheckpointName(slash < 0 ? first : first.substring(0, slash), checkpoint);
+  }
+
+  /**
+   * Returns the checkpoint's id, or nothing if the user named only the job. The cluster is asked
+   * only for the id of a savepoint.
+   *
+   * @throws CliException if the job has no savepoint of that name
+   */
+  public OptionalLong id(AdminOptions admin) throws InterruptedException {
+    if (checkpoint == null) {
+      return OptionalLong.empty();
+    }
+    if (checkpoint.matches(ID)) {
+      return OptionalLong.of(Long.parseLong(checkpoint));
+    }
+    JsonNode answer = admin.ask(client -> client.get(AdminOptions.ofJob(job, "/savepoints")));
+    for (JsonNode savepoint : answer.path("savepoints")) {
+      if (savepoint.path("name").asText().equals(checkpoint)) {
+        return OptionalLong.of(savepoint.path("checkpointId").asLong());
+      }
+    }
+    throw new CliException(
+        ExitCode.FAILED,
+        "%s has no savepoint '%s'; 'cairn savepoint list %s' shows those that it has"
+            .formatted(job, checkpoint, job));
+  }
+}
