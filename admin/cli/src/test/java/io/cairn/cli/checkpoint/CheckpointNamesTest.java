@@ -28,6 +28,7 @@ class CheckpointNamesTest {
             .record("GET " + JOB, 200, "{\"id\":1,\"lastCompleted\":22}")
             .record("GET " + JOB + "/checkpoints/22", 200, "{\"id\":22,\"state\":\"COMPLETED\"}")
             .record("POST " + JOB + "/checkpoints/22/abort", 200, "{}")
+            .record("GET /api/v1/cluster?consistency=stale", 200, "{}")
             .record(
                 "GET " + JOB + "/savepoints",
                 200,
@@ -51,7 +52,7 @@ class CheckpointNamesTest {
   void anIdOrASavepointsNameFollowsTheJobAfterASpaceOrASlash(String verb) {
     for (String name : new String[] {"shop 22", "shop/22", "shop nightly", "shop/nightly"}) {
       assertEquals(ExitCode.OK, checkpoint(verb + " " + name), text::toString);
-      assertTrue(text.toString().contains("checkpoint 22"), text::toString);
+      assertTrue(text.toString().contains("22 of shop"), text::toString);
     }
     assertEquals(ExitCode.FAILED, checkpoint(verb + " shop/weekly"));
     assertTrue(text.toString().contains("'cairn savepoint list shop'"), text::toString);
