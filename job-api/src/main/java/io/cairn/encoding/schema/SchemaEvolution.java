@@ -10,6 +10,7 @@ import io.cairn.encoding.schema.Schema.RecordType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether bytes that were written with one schema can be read correctly with another. This
@@ -17,8 +18,9 @@ import java.util.Optional;
  *
  * <p>Three kinds of change are allowed. A Java record class may gain {@code Optional} fields at its
  * end. An enum may gain constants at its end. A protobuf message may gain and lose fields. All
- * other changes are refused. The schema of a key must not change at all, because the same key must
- * always have the same bytes. The reasons are in docs/decisions/0016-recorded-schemas.md.
+ * other changes are refused. The same key must always have the same bytes, so a key may change only
+ * in the ways that {@link #keyDifference} describes. The reasons are in
+ * docs/decisions/0016-recorded-schemas.md.
  */
 @Internal
 public final class SchemaEvolution {
@@ -61,6 +63,44 @@ public final class SchemaEvolution {
   }
 
   /**
+   * Returns why stored keys cannot be found with the requested schema, or nothing if they can.
+   *
+   * <p>A key is found by its bytes, so every old key must be written exactly as before. An enum may
+   * gain constants at its end, a protobuf message may gain fields, and types may be renamed. A
+   * record may not gain components, because its bytes begin with their number.
+   */
+  public static Optional<String> keyDifference(Schema stored, Schema requested) {
+    return difference(stored, requested).or(() -> otherBytes(stored, requested));
+  }
+
+  /** Both schemas have the same shape, because {@link #difference} has accepted them. */
+  private static Optional<String> otherBytes(Schema stored, Schema requested) {
+    if (stored instanceof RecordType old && requested instanceof RecordType now) {
+      return old.components().size() == now.components().size()
+          ? otherBytes(types(old), types(now))
+          : Optional.of("record " + now.name() + " has a new component, which changes its bytes");
+    }
+    if (stored instanceof Plain old && requested instanceof Plain now) {
+      return otherBytes(old.arguments(), now.arguments());
+    }
+    if (requested instanceof ProtobufType now && !merged(stored, now).equals(now)) {
+      return Optional.of("message " + now.root() + " has lost a field that old keys may have");
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> otherBytes(List<Schema> stored, List<Schema> requested) {
+    return IntStream.range(0, stored.size())
+        .mapToObj(i -> otherBytes(stored.get(i), requested.get(i)))
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  private static List<Schema> types(RecordType record) {
+    return record.components().stream().map(Component::type).toList();
+  }
+
+  /**
    * Returns the schema to store once the state contains values of both schemas. For a protobuf
    * message, the result keeps the fields that the requested schema has dropped, because their
    * numbers still occur in old values. Call this method only if {@link #difference} has found no
@@ -97,13 +137,9 @@ public final class SchemaEvolution {
     }
     int from = 0;
     if (hasMapKeys(old)) {
-      if (!old.arguments().get(0).equals(now.arguments().get(0))) {
-        return Optional.of(
-            "the keys of the map were "
-                + old.arguments().get(0).text()
-                + " and are "
-                + now.arguments().get(0).text()
-                + ", but the type of keys must not change");
+      Optional<String> ofKeys = keyDifference(old.arguments().get(0), now.arguments().get(0));
+      if (ofKeys.isPresent()) {
+        return Optional.of("the bytes of a map's keys must not change: " + ofKeys.get());
       }
       from = 1;
     }

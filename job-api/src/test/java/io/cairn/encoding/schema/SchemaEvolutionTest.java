@@ -63,7 +63,28 @@ class SchemaEvolutionTest {
   }
 
   @Test
-  void keysOfMapsNeverChange() {
+  void keysMayChangeAsLongAsOldKeysKeepTheirBytes() {
+    String key = "record K{id:long,region:enum E{A,B}}";
+    assertEquals(Optional.empty(), ofKeys(key, "record Key{id:long,region:enum F{A,B,C}}"));
+    assertEquals(Optional.empty(), ofKeys("pair(enum E{A},int)", "pair(enum E{A,B},int)"));
+    assertTrue(ofKeys(key, "record K{id:long,region:enum E{B,A}}").isPresent());
+    assertTrue(ofKeys(key, key.replace("}}", "},more:optional(int)}")).isPresent());
+    assertTrue(
+        ofKeys("list(" + key + ")", "list(" + key.replace("}}", "},x:optional(int)})"))
+            .isPresent());
+    String message = "protobuf p.A{p.A{1 optional string,2 optional int64}}";
+    assertEquals(Optional.empty(), ofKeys(message, message.replace("}}", ",3 optional bool}}")));
+    assertEquals(Optional.empty(), ofKeys(message, message.replace("p.A", "p.B")));
+    assertTrue(ofKeys(message, message.replace(",2 optional int64", "")).isPresent());
+  }
+
+  private static Optional<String> ofKeys(String stored, String requested) {
+    return SchemaEvolution.keyDifference(Schema.parse(stored), Schema.parse(requested));
+  }
+
+  @Test
+  void keysOfMapsKeepTheirBytes() {
+    accepted("map<enum E{A,B},string>", "map<enum E{A,B,C},string>");
     accepted("map<string,record R{a:int}>", "map<string,record R{a:int,b:optional(int)}>");
     refused(
         "map<record R{a:int},string>",

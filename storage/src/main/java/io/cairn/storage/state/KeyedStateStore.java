@@ -192,10 +192,11 @@ public final class KeyedStateStore implements AutoCloseable {
 
   /**
    * Declares the schema of this store's keys. The schema is recorded when the first keyed state is
-   * created. From then on, the declared schema must equal the recorded one.
+   * created. From then on, the declared schema must give every key the same bytes as the recorded
+   * one.
    *
    * @param schema the schema of the key serializer
-   * @throws IncompatibleStateException if the stored keys have a different schema
+   * @throws IncompatibleStateException if the stored keys would get other bytes
    * @throws IllegalArgumentException if the schema allows two equal keys to be serialized as
    *     different bytes
    */

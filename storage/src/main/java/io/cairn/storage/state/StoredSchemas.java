@@ -61,18 +61,28 @@ final class StoredSchemas {
   }
 
   /**
-   * Records the schema of the keys if none is recorded yet. Otherwise, checks that the schema
-   * equals the recorded one exactly.
+   * Records the schema of the keys. The schema is rejected if it would give an existing key other
+   * bytes.
    */
   void key(String schema) throws RocksDBException {
-    checkKey("the keys", Schema.parse(checkLength("the keys", schema)));
+    Schema requested = Schema.parse(checkLength("the keys", schema));
+    checkKey("the keys", requested);
     @Nullable String stored = text(KEY_ROW);
-    if (stored == null) {
-      db.put(rows, writeOptions, KEY_ROW, utf8(schema));
-    } else if (!stored.equals(schema)) {
-      throw new IncompatibleStateException(
-          "the keys", stored, schema, "the serialized form of a key must never change");
+    if (schema.equals(stored)) {
+      return;
     }
+    Optional<String> difference =
+        stored == null
+            ? Optional.empty()
+            : SchemaEvolution.keyDifference(Schema.parse(stored), requested);
+    if (stored != null && difference.isPresent()) {
+      throw new IncompatibleStateException(
+          "the keys",
+          stored,
+          schema,
+          "the serialized form of a key must never change, but " + difference.get());
+    }
+    db.put(rows, writeOptions, KEY_ROW, utf8(schema));
   }
 
   /** Returns the schema of the keys, or null if none is recorded. */

@@ -138,7 +138,31 @@ class StateEvolutionTest {
   }
 
   @Test
-  void keysNeverChange() throws IOException {
+  void anEnumInAKeyMayGainAConstantButNotLoseItAgain() throws IOException {
+    byte[] key = {1};
+    next(
+        store -> {
+          store.declareKeys("enum Region{NORTH,SOUTH}");
+          var total = store.value("total", Serializers.longs());
+          store.setCurrentKey(key);
+          total.put(7L);
+        });
+    next(
+        store -> {
+          store.declareKeys("enum Region{NORTH,SOUTH,EAST}");
+          var total = store.value("total", Serializers.longs());
+          store.setCurrentKey(key);
+          assertEquals(7L, total.get());
+        });
+    next(
+        store ->
+            assertThrows(
+                IncompatibleStateException.class,
+                () -> store.declareKeys("enum Region{NORTH,SOUTH}")));
+  }
+
+  @Test
+  void keysKeepTheirBytes() throws IOException {
     next(
         store -> {
           store.declareKeys("long");
