@@ -4,6 +4,7 @@ import io.cairn.api.InputSplit;
 import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
+import io.cairn.api.Preflight;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.connect.RunningConnector.TaskConfigs;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * they could get inconsistent answers. Only the thread that runs the Cairn source may use this
  * class.
  */
-final class ConnectSource<T> implements Source<T> {
+final class ConnectSource<T> implements Source<T>, Preflight {
   private static final Duration IDLE_PAUSE = Duration.ofMillis(5);
 
   /** How long a connector's task may take to stop. After that, its replacement starts anyway. */
@@ -78,6 +80,11 @@ final class ConnectSource<T> implements Source<T> {
   ConnectSource(Connector connector, Conversion<T> conversion) {
     this.connector = connector;
     this.conversion = conversion;
+  }
+
+  @Override
+  public void preflight(TaskContext context) throws Exception {
+    Settings.preflight(connector, SourceConnector.class, connector.settings(context.operatorId()));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.cairn.connect;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.OperatorState;
+import io.cairn.api.Preflight;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The thread that runs the Cairn sink assigns the offsets. The outbox's delivery thread does
  * everything else.
  */
-final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Place, T>> {
+final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Place, T>>, Preflight {
   /**
    * The maximum number of records that are passed to the connector's task in one call. Kafka
    * Connect has the same default.
@@ -116,17 +118,31 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
   }
 
   @Override
+  public void preflight(TaskContext context) throws Exception {
+    Settings.preflight(connector, SinkConnector.class, settings(context));
+  }
+
+  @Override
   public void open(TaskContext context) throws IOException {
     OperatorState<Numbering.Next> kept =
         context.operatorState(
             "connect-places", Numbering.SERIALIZER, OperatorState.Redistribution.UNION);
     Place first =
         numbering.open(kept, context.instance(), context.parallelism(), System.currentTimeMillis());
-    Map<String, String> settings = connector.settings(context.operatorId());
-    settings.put("topics", topic);
     session =
         new SinkSession(
-            connector, settings, context.instance(), context.parallelism(), first, timeout);
+            connector,
+            settings(context),
+            context.instance(),
+            context.parallelism(),
+            first,
+            timeout);
+  }
+
+  private Map<String, String> settings(TaskContext context) throws IOException {
+    Map<String, String> settings = connector.settings(context.operatorId());
+    settings.put("topics", topic);
+    return settings;
   }
 
   private SinkSession session() {

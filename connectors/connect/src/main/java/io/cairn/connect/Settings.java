@@ -80,6 +80,24 @@ final class Settings {
   }
 
   /**
+   * Lets a connector validate its settings without starting it. Most connectors contact their
+   * server for this.
+   */
+  static void preflight(
+      io.cairn.connect.Connector described,
+      Class<? extends Connector> kind,
+      Map<String, String> settings)
+      throws IOException {
+    Connector connector = instantiate(described.type(), kind, "the connector");
+    Failures failures = described.failures(settings);
+    try {
+      validate(connector, settings, failures);
+    } catch (RuntimeException e) {
+      throw failures.failure(described + " cannot check its settings", e);
+    }
+  }
+
+  /**
    * Lets a connector validate its settings.
    *
    * @throws IOException if any settings are wrong; the message names each of them

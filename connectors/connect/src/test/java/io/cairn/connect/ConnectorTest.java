@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.Job;
+import io.cairn.api.Preflight;
 import io.cairn.api.Serializers;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.api.generator.GeneratorSource;
@@ -36,6 +37,16 @@ class ConnectorTest {
   @TempDir Path directory;
 
   record Count(String range, int number) {}
+
+  @Test
+  void thePreflightCheckLetsTheConnectorValidateItsSettings() throws Exception {
+    ((Preflight) NUMBERS.source(Count.class).get()).preflight(new MemoryContext());
+    ((Preflight) TABLE.sink(Count.class, "counts").get()).preflight(new MemoryContext());
+    Preflight wrong = (Preflight) NUMBERS.set("step", "0").source(Count.class).get();
+    IOException refusal =
+        assertThrows(IOException.class, () -> wrong.preflight(new MemoryContext()));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("step"), refusal::toString);
+  }
 
   @BeforeEach
   void reset() {

@@ -2,6 +2,7 @@ package io.cairn.jdbc;
 
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.OperatorState;
+import io.cairn.api.Preflight;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
 import io.cairn.api.outbox.OutboxStore;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * lock, another writer could insert the same rows first, and the database would refuse this
  * writer's rows as duplicates.
  */
-final class TableStore implements OutboxStore<Row> {
+final class TableStore implements OutboxStore<Row>, Preflight {
   /**
    * The maximum number of {@link Writing}s that are kept in operator state. A {@code Writing}
    * describes how rows are written. Those of older versions of the job are kept, because rows in
@@ -60,6 +61,11 @@ final class TableStore implements OutboxStore<Row> {
     this.login = database.access();
     this.writing = writing;
     known.put(writing.id(), writing);
+  }
+
+  @Override
+  public void preflight(TaskContext context) throws Exception {
+    TablePreflight.run(login, writing);
   }
 
   @Override

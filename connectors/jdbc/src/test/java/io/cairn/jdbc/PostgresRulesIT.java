@@ -175,6 +175,24 @@ class PostgresRulesIT extends TableRules {
   }
 
   @Test
+  void thePreflightCheckAsksTheServerAboutPrivilegesAndTheJobsOwnSql() throws Exception {
+    tables()
+        .execute(
+            "create user reader",
+            "create table read_only (id int, body text)",
+            "grant select on read_only to reader");
+    Database reader = Database.at(server.url().replace("=cairn", "=reader"));
+    assertSays(Tables.preflightFailure(reader.insert(Note.class, "read_only")), "may not insert");
+    tables().execute("grant insert on read_only to reader");
+    Tables.preflight(reader.insert(Note.class, "read_only"));
+
+    String sql = "insert into read_only (id, %s) select :id, :body where :body is not null";
+    Tables.preflight(database().execute(Note.class, sql.formatted("body")));
+    assertSays(
+        Tables.preflightFailure(database().execute(Note.class, sql.formatted("title"))), "title");
+  }
+
+  @Test
   void aUserWhoMayCreateNothingIsToldWhatToMakeAndCanUseAnOlderTableOfMarks() throws Exception {
     tables()
         .execute(

@@ -112,6 +112,24 @@ abstract class TableRules {
   }
 
   @Test
+  void thePreflightCheckFindsAMissingTableColumnOrIndex() throws Exception {
+    tables()
+        .execute(
+            "create table before_upgrade (id int)",
+            "create table after_upgrade (id int, body varchar(20))");
+    Tables.preflight(database().insert(Note.class, "after_upgrade"));
+    assertEquals(List.of(), tables().rows("select id from after_upgrade"));
+    assertSays(Tables.preflightFailure(database().insert(Note.class, "before_upgrade")), "body");
+    assertSays(
+        Tables.preflightFailure(database().insert(Note.class, "never_made"))
+            .toLowerCase(Locale.ROOT),
+        "never_made");
+    assertSays(
+        Tables.preflightFailure(database().upsert(Note.class, "after_upgrade", "id")),
+        "no unique index");
+  }
+
+  @Test
   void aTableThatDoesNotFitTheJobIsNoFaultOfItsRows() throws Exception {
     tables()
         .execute(

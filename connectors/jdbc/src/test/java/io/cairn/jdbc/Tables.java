@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Job;
+import io.cairn.api.Preflight;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
+import io.cairn.api.TaskContext;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.api.outbox.RefusedRecordsException;
 import io.cairn.api.outbox.RefusedRecordsException.Refusal;
 import io.cairn.local.LocalJob;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -107,6 +110,20 @@ record Tables(String url) {
   static <T extends Record> String failure(Supplier<Sink<T>> sink, List<T> records) {
     Exception thrown = assertThrows(RuntimeException.class, () -> write(sink, records));
     return trace(thrown);
+  }
+
+  /** Runs a sink's preflight check, which needs nothing of its context. */
+  static void preflight(Supplier<? extends Sink<?>> sink) throws Exception {
+    Object context =
+        Proxy.newProxyInstance(
+            Tables.class.getClassLoader(),
+            new Class<?>[] {TaskContext.class},
+            (proxy, method, arguments) -> null);
+    ((Preflight) sink.get()).preflight((TaskContext) context);
+  }
+
+  static String preflightFailure(Supplier<? extends Sink<?>> sink) {
+    return String.valueOf(assertThrows(Exception.class, () -> preflight(sink)).getMessage());
   }
 
   static String trace(Throwable thrown) {

@@ -54,6 +54,12 @@ final class Destinations {
     return LEGAL.matcher(topic).matches() && !INTERNAL.contains(topic);
   }
 
+  /** Returns the error for a sink whose own topic does not exist. */
+  static IllegalStateException missing(Kafka kafka, String topic) {
+    return new IllegalStateException(
+        "%s has no topic %s, which the job writes to; create it".formatted(kafka, topic));
+  }
+
   /** Causes missing topics and partitions to be looked up again, because they may exist by now. */
   void expire() {
     confirmed.clear();
@@ -89,8 +95,7 @@ final class Destinations {
     }
     int count = count(topic, Math.max(0, message.partition()));
     if (count == 0 && topic.equals(ownTopic)) {
-      throw new IllegalStateException(
-          "%s has no topic %s, which the job writes to; create it".formatted(kafka, topic));
+      throw missing(kafka, topic);
     }
     if (count == 0) {
       return MessageFault.of("its topic %s does not exist".formatted(topic));

@@ -2,6 +2,7 @@ package io.cairn.kafka;
 
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
+import io.cairn.api.Preflight;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
 import io.cairn.api.outbox.DeadLetterWriter;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the good messages in a batch fail together with a bad one and must be sent again. Only the task's
  * thread may use this class.
  */
-final class DirectSink<T> implements Sink<T> {
+final class DirectSink<T> implements Sink<T>, Preflight {
   /**
    * The limit on the size of the pending messages, which is twice the size of the producer's
    * buffer. The limit is reached only if a slow partition leaves an old message unacknowledged. The
@@ -78,6 +79,11 @@ final class DirectSink<T> implements Sink<T> {
     this.staging = staging;
     this.deadLetters =
         new DeadLetterTopic(output.kafka(), output.place(), output.deadLetterTopic());
+  }
+
+  @Override
+  public void preflight(TaskContext context) throws Exception {
+    TopicPreflight.ofSink(output.kafka(), output.place());
   }
 
   @Override

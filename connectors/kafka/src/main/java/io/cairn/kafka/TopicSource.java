@@ -3,6 +3,7 @@ package io.cairn.kafka;
 import io.cairn.api.InputProgress;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
+import io.cairn.api.Preflight;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.api.TaskMetrics;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * {@code open} it never waits for Kafka, because its {@link TopicFetcher} does that. Only the
  * task's thread may use this class.
  */
-final class TopicSource<T> implements Source<T> {
+final class TopicSource<T> implements Source<T>, Preflight {
   /**
    * Limits one poll to about a millisecond of work, because a checkpoint barrier has to wait until
    * the poll ends.
@@ -76,6 +77,11 @@ final class TopicSource<T> implements Source<T> {
   TopicSource(TopicInput<T> input) {
     this.input = input;
     this.form = input.form().get();
+  }
+
+  @Override
+  public void preflight(TaskContext context) throws Exception {
+    TopicPreflight.ofSource(input, context.operatorId());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.cairn.kafka;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.Preflight;
 import io.cairn.api.TaskContext;
 import io.cairn.api.outbox.OutboxStore;
 import io.cairn.api.outbox.RefusedRecord;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The transactional id contains the outbox's name. So a producer that takes the outbox over
  * aborts any transaction that an older producer has left open.
  */
-final class TopicStore implements OutboxStore<Message> {
+final class TopicStore implements OutboxStore<Message>, Preflight {
   /**
    * The time limit of a search for refused messages. Any that it misses are found by the next
    * search.
@@ -84,6 +85,11 @@ final class TopicStore implements OutboxStore<Message> {
     this.marks = new Marks(kafka);
     this.marksTopic = new MarksTopic(kafka, output.place());
     this.deadLetters = new DeadLetterTopic(kafka, output.place(), output.deadLetterTopic());
+  }
+
+  @Override
+  public void preflight(TaskContext context) throws Exception {
+    TopicPreflight.ofSink(kafka, output.place());
   }
 
   @Override

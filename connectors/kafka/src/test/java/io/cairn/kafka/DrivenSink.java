@@ -4,6 +4,7 @@ import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.OperatorState;
+import io.cairn.api.Preflight;
 import io.cairn.api.Serializer;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskBlocks;
@@ -51,6 +52,13 @@ final class DrivenSink implements AutoCloseable {
     this.context = context;
     this.sink = code.get();
     sink.open(context);
+  }
+
+  /** Runs the preflight check of a source or a sink. */
+  static void preflight(Supplier<?> code) throws Exception {
+    ((Preflight) code.get())
+        .preflight(
+            new Context(1, Optional.empty(), Optional.empty(), new HashMap<>(), new HashMap<>()));
   }
 
   /** Writes records in one checkpoint of a new sink, and returns the outages that it met. */

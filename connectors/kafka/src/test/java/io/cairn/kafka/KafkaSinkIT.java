@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -115,6 +116,34 @@ class KafkaSinkIT {
     return assertThrows(
             IllegalStateException.class, () -> DrivenSink.write(output, List.of(records)))
         .getMessage();
+  }
+
+  private static String preflightFailure(Supplier<?> code) {
+    return assertThrows(Exception.class, () -> DrivenSink.preflight(code)).getMessage();
+  }
+
+  @Test
+  void thePreflightCheckFindsAMissingTopicAMissingRightAndAWrongPassword() throws Exception {
+    Kafka user = broker.loggedIn(KafkaServer.PASSWORD);
+    var source = user.source("preflight", Messages.text());
+    var sink = user.sink("preflight", Messages.text());
+    assertHolds(
+        "has no topic preflight",
+        preflightFailure(broker.kafka().sink("preflight", Messages.text())));
+    broker.grant(TOPIC, "preflight", AclOperation.DESCRIBE);
+    assertHolds("lacks a topic that the job reads", preflightFailure(source));
+
+    broker.make("preflight", Map.of());
+    assertHolds("does not let the job read", preflightFailure(source));
+    assertHolds("denies access to topic preflight", preflightFailure(sink));
+    broker.grant(TOPIC, "preflight", AclOperation.READ);
+    broker.grant(TOPIC, "preflight", AclOperation.WRITE);
+    DrivenSink.preflight(source);
+    DrivenSink.preflight(sink);
+    assertEquals(0, broker.topics().size("preflight"));
+    assertHolds(
+        "refuses the job's login",
+        preflightFailure(broker.loggedIn("wrong").source("preflight", Messages.text())));
   }
 
   private static void assertHolds(String fragment, String text) {

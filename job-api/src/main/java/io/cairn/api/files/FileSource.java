@@ -3,6 +3,7 @@ package io.cairn.api.files;
 import io.cairn.api.InputProgress;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
+import io.cairn.api.Preflight;
 import io.cairn.api.SplitSource;
 import io.cairn.api.TaskContext;
 import io.cairn.storage.blob.BlobInfo;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the record type
  */
-public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
+public final class FileSource<T> implements SplitSource<T>, Preflight, AutoCloseable {
 
   /** Limits one poll to less than about a millisecond of work, because a barrier waits for it. */
   private static final int RECORDS_PER_POLL = 256;
@@ -108,6 +109,26 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
    */
   public static <T> FileSourceSettings<T> lines(URI file, LineParser<T> parser) {
     return new FileSourceSettings<>(file, parser);
+  }
+
+  /** Checks that the input exists. Of a single file, it also reads the header. */
+  @Override
+  public void preflight(TaskContext context) throws IOException {
+    if (settings.watched().isPresent()) {
+      try (InputFiles watchedFiles = InputFiles.watched(settings.file(), context)) {
+        var unused = watchedFiles.now();
+      }
+      return;
+    }
+    InputFiles found = InputFiles.find(settings.file(), context);
+    input = new SplitReader<>(found, settings.format(), null);
+    try {
+      if (!found.areSeveral()) {
+        var unused = input.open("").records().begin();
+      }
+    } finally {
+      close();
+    }
   }
 
   @Override

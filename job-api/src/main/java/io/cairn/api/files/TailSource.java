@@ -3,6 +3,7 @@ package io.cairn.api.files;
 import io.cairn.api.InputProgress;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
+import io.cairn.api.Preflight;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * -F} does. Each parallel instance of the source follows its own share of the logs. Only the task's
  * thread may use this class.
  */
-final class TailSource<T> implements Source<T> {
+final class TailSource<T> implements Source<T>, Preflight {
   /** Limits one poll to less than about a millisecond of work, because a barrier waits for it. */
   private static final int RECORDS_PER_POLL = 256;
 
@@ -50,6 +51,14 @@ final class TailSource<T> implements Source<T> {
     this.fromNow = fromNow;
     this.pace = new Pace(settings.ratePerSecond());
     this.outage = new Outage(settings.file().toString());
+  }
+
+  @Override
+  public void preflight(TaskContext context) throws IOException {
+    WatchedLogs logs = WatchedLogs.open(settings.file(), context);
+    try (InputFiles files = logs.files()) {
+      var unused = files.store().list("");
+    }
   }
 
   @Override

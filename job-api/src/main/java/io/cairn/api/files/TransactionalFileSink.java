@@ -3,6 +3,7 @@ package io.cairn.api.files;
 import io.cairn.api.DeliveryProgress;
 import io.cairn.api.Internal;
 import io.cairn.api.OperatorState;
+import io.cairn.api.Preflight;
 import io.cairn.api.Serializers;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -44,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the record type
  */
 public final class TransactionalFileSink<T>
-    implements SpoolingSink<T>, IdempotentWriter.Provider<T>, AutoCloseable {
+    implements SpoolingSink<T>, IdempotentWriter.Provider<T>, Preflight, AutoCloseable {
 
   /** The subdirectory for files that are being written or are waiting for their checkpoint. */
   public static final String PENDING = "pending";
@@ -114,6 +116,24 @@ public final class TransactionalFileSink<T>
   public Optional<DeliveryProgress> deliveryProgress() {
     String named = directory.toString().replaceFirst("//[^/]*@", "//").replaceFirst("\\?.*", "");
     return Optional.of(new DeliveryProgress(named, -1, Duration.ZERO, -1, 0));
+  }
+
+  /**
+   * Checks that the store answers. If the directory has content, the check also writes and deletes
+   * a hidden file in it. A missing directory is not created.
+   */
+  @Override
+  public void preflight(TaskContext context) throws IOException {
+    try (BlobStore files = context.openBlobStore(directory)) {
+      if (!files.list("").isEmpty()) {
+        String probe = "_preflight-" + UUID.randomUUID();
+        try {
+          files.create(probe).close();
+        } finally {
+          files.delete(probe);
+        }
+      }
+    }
   }
 
   @Override

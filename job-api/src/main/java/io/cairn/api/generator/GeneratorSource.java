@@ -3,6 +3,7 @@ package io.cairn.api.generator;
 import io.cairn.api.InputProgress;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
+import io.cairn.api.Preflight;
 import io.cairn.api.SplitSource;
 import io.cairn.api.TaskContext;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.function.LongFunction;
  *
  * @param <T> the record type
  */
-public final class GeneratorSource<T> implements SplitSource<T> {
+public final class GeneratorSource<T> implements SplitSource<T>, Preflight {
 
   /** Limits the work of one poll, because a barrier waits for it. */
   private static final int RECORDS_PER_POLL = 256;
@@ -60,6 +61,10 @@ public final class GeneratorSource<T> implements SplitSource<T> {
               + " records per second: both must be 0 or more, and the rate at most 1e9");
     }
   }
+
+  /** A generator has no external system, so nothing can be wrong with it. */
+  @Override
+  public void preflight(TaskContext context) {}
 
   @Override
   public void open(TaskContext context) {

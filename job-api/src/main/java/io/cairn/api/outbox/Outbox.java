@@ -5,6 +5,7 @@ import io.cairn.api.BadRecords;
 import io.cairn.api.DeliveryProgress;
 import io.cairn.api.Internal;
 import io.cairn.api.OperatorState;
+import io.cairn.api.Preflight;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.SpoolingSink;
@@ -54,7 +55,8 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the record type
  * @param <R> the type in which a record is staged
  */
-public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Provider<T> {
+public final class Outbox<T, R>
+    implements SpoolingSink<T>, IdempotentWriter.Provider<T>, Preflight {
   /** Name of the state that holds the staged blocks and the last mark confirmed by the store. */
   private static final String STATE = "outbox";
 
@@ -210,6 +212,18 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   @Override
   public Optional<DeliveryProgress> deliveryProgress() {
     return Optional.of(waitingOutput.progress(store.describe()));
+  }
+
+  /**
+   * Checks that staged output of the old version can be read. If the store implements {@link
+   * Preflight}, its check runs too.
+   */
+  @Override
+  public void preflight(TaskContext context) throws Exception {
+    var unused = context.blocks(STATE, form.schema());
+    if (store instanceof Preflight checked) {
+      checked.preflight(context);
+    }
   }
 
   @Override
