@@ -146,6 +146,7 @@ final class AttemptPreparation {
   private void restoreAll(
       TaskRestorer restorer, JobDefinition definition, BooleanSupplier cancelled)
       throws DeploymentException {
+    forgetBases();
     List<CompletableFuture<Void>> running = new ArrayList<>();
     for (TaskRestore restore : deploy.getRestoresList()) {
       HostedTask task = tasks.get(restore.getTask());
@@ -169,6 +170,28 @@ final class AttemptPreparation {
       }
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new DeploymentException(OneLine.of(cause), cause);
+    }
+  }
+
+  /**
+   * Keeps the tasks from building on what their numbers have uploaded for the restored checkpoint.
+   * Before an upgrade, a number may have belonged to another operator. A task that restores a
+   * snapshot builds on that one instead.
+   */
+  private void forgetBases() {
+    if (deploy.getNewCode()) {
+      long checkpoint = deploy.getRestoreCheckpoint();
+      services
+          .agentThread()
+          .execute(
+              () ->
+                  tasks
+                      .keySet()
+                      .forEach(
+                          task ->
+                              services
+                                  .pipeline()
+                                  .rescaled(deploy.getJobId(), task, checkpoint, List.of())));
     }
   }
 
@@ -199,10 +222,11 @@ final class AttemptPreparation {
     long checkpoint = deploy.getRestoreCheckpoint();
     try {
       StoredSnapshot from = SnapshotHandles.fromWire(restore.getHandle());
+      int numberThen = restore.hasFormerTask() ? restore.getFormerTask() : task.task();
       long begun = System.nanoTime();
       RestoreResult result =
           restorer.restore(
-              cut(task.jobId()), task.task(), task.name(), from, directories.state(task.task()));
+              cut(task.jobId()), numberThen, task.name(), from, directories.state(task.task()));
       services
           .meters()
           .restored(System.nanoTime() - begun, result.fetchedBytes(), result.reusedBytes());

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * jobs. A loader is <em>retired</em>, so that the next deployment gets a new one:
  *
  * <ul>
+ *   <li>when the job is deployed with other code or other arguments;
  *   <li>when the job has ended, or has had no task here for {@link #IDLE};
  *   <li>when the job's code could not be loaded, or has left a task behind that does not end;
  *   <li>after {@link #MAX_FAILURES} failures of the job's tasks on this agent.
@@ -56,11 +57,13 @@ final class JobLoaders implements AutoCloseable {
   final class Entry {
     private final JobClassLoader loader;
     private final JobJars.Pinned files;
+    private final JobSpec code;
     private int users = 1;
     private int failures;
     private long idleSinceNanos;
 
-    private Entry(JobClassLoader loader, JobJars.Pinned files) {
+    private Entry(JobClassLoader loader, JobJars.Pinned files, JobSpec code) {
+      this.code = code;
       this.loader = loader;
       this.files = files;
     }
@@ -123,14 +126,16 @@ final class JobLoaders implements AutoCloseable {
    * @throws IOException if the job's jars cannot be fetched
    */
   Entry take(long jobId, JobSpec spec) throws IOException {
-    Entry kept = reuse(jobId);
+    JobSpec code = spec.toBuilder().clearGraph().clearPolicy().build();
+    retire(entry -> entry.loader.jobId() == jobId && !entry.code.equals(code));
+    Entry kept = reuse(jobId, code);
     if (kept != null) {
       return kept;
     }
     JobJars.Pinned files = jars.fetch(spec.getJarSha256(), spec.getLibrariesList());
     Entry opened;
     try {
-      opened = new Entry(files.classPath().open(jobId), files);
+      opened = new Entry(files.classPath().open(jobId), files, code);
     } catch (Throwable e) {
       files.close();
       throw e;
@@ -143,11 +148,13 @@ final class JobLoaders implements AutoCloseable {
     return opened;
   }
 
-  private synchronized @Nullable Entry reuse(long jobId) {
+  private synchronized @Nullable Entry reuse(long jobId, JobSpec code) {
     Entry kept = reusable.get(jobId);
-    if (kept != null) {
-      kept.users++;
+    // A slow deployment of another version may have left its loader just now.
+    if (kept == null || !kept.code.equals(code)) {
+      return null;
     }
+    kept.users++;
     return kept;
   }
 

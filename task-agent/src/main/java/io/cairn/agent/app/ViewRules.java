@@ -30,7 +30,8 @@ public final class ViewRules {
         boolean halts =
             kind == CheckpointKind.CHECKPOINT_KIND_FINAL_SAVEPOINT
                 || kind == CheckpointKind.CHECKPOINT_KIND_RELOCATION
-                || kind == CheckpointKind.CHECKPOINT_KIND_RESCALE;
+                || kind == CheckpointKind.CHECKPOINT_KIND_RESCALE
+                || kind == CheckpointKind.CHECKPOINT_KIND_UPGRADE;
         orders = orders.trigger(new Barrier(running.getCheckpointId(), last, halts));
         if (running.hasUnalignAfterMillis()) {
           orders =

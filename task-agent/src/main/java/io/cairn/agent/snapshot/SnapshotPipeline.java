@@ -372,7 +372,8 @@ public final class SnapshotPipeline {
         upload.begun = true;
         upload.endsAttempt =
             running.getKind() == CheckpointKind.CHECKPOINT_KIND_RELOCATION
-                || running.getKind() == CheckpointKind.CHECKPOINT_KIND_RESCALE;
+                || running.getKind() == CheckpointKind.CHECKPOINT_KIND_RESCALE
+                || running.getKind() == CheckpointKind.CHECKPOINT_KIND_UPGRADE;
         upload.root = JobPaths.root(id.jobId(), running);
         workers.execute(() -> uploadSoon(id, upload, running.getBaseCheckpoint()));
         return;
