@@ -37,9 +37,11 @@ public final class FormatLevel {
    *       keeps taking checkpoints while its rescale is prepared. Agents name their zones.
    *   <li>10: A job may have libraries, which are jars beside its own. An operator may have a
    *       maximum parallelism.
+   *   <li>11: A job can be upgraded to new code, and keeps the specifications of its former
+   *       versions.
    * </ul>
    */
-  public static final int NEWEST = 10;
+  public static final int NEWEST = 11;
 
   /** The level from which snapshots may hold the in-flight records of unaligned checkpoints. */
   public static final int UNALIGNED_CHECKPOINTS = 4;
@@ -58,6 +60,9 @@ public final class FormatLevel {
 
   /** The level from which a job may have libraries. */
   public static final int LIBRARIES = 10;
+
+  /** The level from which a job can be upgraded. */
+  public static final int UPGRADES = 11;
 
   private FormatLevel() {}
 

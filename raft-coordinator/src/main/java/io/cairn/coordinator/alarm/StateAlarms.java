@@ -11,6 +11,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.process.Advice;
 import io.cairn.process.HostPort;
@@ -41,6 +43,9 @@ public final class StateAlarms {
   static final int FAILURES = 3;
 
   private static final long RECENT_MILLIS = 60_000;
+
+  /** How long a rollback raises a warning. The old version runs, so nobody has to act. */
+  private static final long ROLLED_BACK_MILLIS = 600_000;
 
   private final ClusterState state;
   private final Ages ages;
@@ -120,7 +125,23 @@ public final class StateAlarms {
     if (lost.filter(Alarm::isCritical).isPresent()) {
       return lost;
     }
-    return runningWell(job).or(() -> lost);
+    return runningWell(job).or(() -> lost).or(() -> rolledBack(job));
+  }
+
+  /** Warns that the job does not run the version that a user last asked for. */
+  private Optional<Alarm> rolledBack(JobState job) {
+    Upgrade upgrade = job.versions().upgrade();
+    if (upgrade == null
+        || upgrade.status() != UpgradeStatus.ROLLED_BACK
+        || ages.since(upgrade.sinceElapsedMillis()) > ROLLED_BACK_MILLIS) {
+      return Optional.empty();
+    }
+    String name = job.spec().name();
+    return Optional.of(
+        Alarm.warning(
+                AlarmKind.UPGRADE_ROLLED_BACK, name, "runs its old version: upgrade rolled back")
+            .because(upgrade.reason())
+            .next("cairn job logs " + name));
   }
 
   /**
@@ -191,7 +212,7 @@ public final class StateAlarms {
   /**
    * Returns the number of attempts in the last minute. The count starts at the oldest attempt that
    * requested a checkpoint during that minute, and includes the current attempt. An attempt that
-   * has ended with a drain or a rescale is left out, because it has not failed.
+   * has ended with a drain, a rescale or an upgrade is left out, because it has not failed.
    */
   private long recentAttempts(JobState job) {
     long newest = job.attemptNumber().value();
@@ -204,7 +225,8 @@ public final class StateAlarms {
       oldest = checkpoint.attempt().value();
       boolean moves =
           checkpoint.kind() == CheckpointKind.RELOCATION
-              || checkpoint.kind() == CheckpointKind.RESCALE;
+              || checkpoint.kind() == CheckpointKind.RESCALE
+              || checkpoint.kind() == CheckpointKind.UPGRADE;
       if (moves && checkpoint.abort() == null && checkpoint.attempt().value() < newest) {
         moved.add(checkpoint.attempt());
       }

@@ -54,7 +54,7 @@ public final class MetadataCodec {
             VERSION,
             clusterId,
             job.id(),
-            job.spec().withGraph(job.graphOf(checkpoint)),
+            job.specOf(checkpoint),
             checkpoint.id(),
             checkpoint.attempt(),
             checkpoint.kind(),

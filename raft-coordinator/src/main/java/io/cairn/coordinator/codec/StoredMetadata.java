@@ -15,7 +15,7 @@ import java.util.List;
  * @param version the version of the file format
  * @param clusterId the id of the cluster that took the checkpoint
  * @param job the job's id in that cluster
- * @param spec the job's specification
+ * @param spec the specification of the job's version that took the checkpoint
  * @param checkpoint the checkpoint's id
  * @param attempt the number of the job's deployment that took the checkpoint
  * @param kind why the checkpoint was requested

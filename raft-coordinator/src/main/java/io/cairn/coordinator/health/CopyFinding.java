@@ -128,7 +128,8 @@ record CopyFinding(AlarmKind kind, String what, String why, String next, long un
   private static Optional<CopyFinding> move(
       ClusterState state, JobState job, JobCopies.MoveProgress move) {
     boolean rescale = job.scale().wish() != null;
-    String what = rescale ? "its rescale waits" : "its move off a draining agent waits";
+    String other = job.versions().pending() == null ? "move off a draining agent" : "upgrade";
+    String what = "its " + (rescale ? "rescale" : other) + " waits";
     if (!move.fits()) {
       String next =
           "start another agent"

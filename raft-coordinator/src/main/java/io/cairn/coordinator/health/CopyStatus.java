@@ -40,7 +40,9 @@ public record CopyStatus(
   }
 
   private static boolean isToMove(ClusterState state, JobState job) {
-    return job.scale().wish() != null || DrainRules.isToMove(state, job);
+    return job.scale().wish() != null
+        || job.versions().pending() != null
+        || DrainRules.isToMove(state, job);
   }
 
   /** Reads a job's status from the board, which is empty unless this coordinator is the leader. */
@@ -63,7 +65,12 @@ public record CopyStatus(
       return null;
     }
     if (copies.move() != null) {
-      return copies.move();
+      // Most upgrades leave all state where it is.
+      boolean stays =
+          job.versions().pending() != null
+              && copies.move().fits()
+              && copies.move().targets().isEmpty();
+      return stays ? null : copies.move();
     }
     // A job with little state copies nothing and is not on the board, but it needs free slots too.
     boolean waits =

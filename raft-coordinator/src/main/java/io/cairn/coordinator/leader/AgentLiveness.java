@@ -43,12 +43,23 @@ public final class AgentLiveness {
    * @param diskFull whether its disk is full or was full recently
    * @param kept the snapshots that its own tasks have left on its disk
    * @param copies its copies of snapshots whose tasks run elsewhere
+   * @param fetched for each job, the id of the upgrade whose jars the agent has fetched
    */
   public record Reported(
       int stuckTasks,
       boolean diskFull,
       KeptSnapshots kept,
-      Map<JobId, Map<TaskKey, TaskCopy>> copies) {
+      Map<JobId, Map<TaskKey, TaskCopy>> copies,
+      Map<JobId, Long> fetched) {
+
+    /** Creates the status of an agent that has fetched no jars for an upgrade. */
+    public Reported(
+        int stuckTasks,
+        boolean diskFull,
+        KeptSnapshots kept,
+        Map<JobId, Map<TaskKey, TaskCopy>> copies) {
+      this(stuckTasks, diskFull, kept, copies, Map.of());
+    }
 
     /** Creates the status of an agent that has no copies. */
     public Reported(int stuckTasks, boolean diskFull, KeptSnapshots kept) {

@@ -96,10 +96,13 @@ final class AttemptDuties {
     AttemptState attempt = job.attempt();
     boolean failed = job.budget().failuresInRow() > 0;
     boolean drained = attempt != null && attempt.relocating();
+    // After an upgrade or its rollback, the tasks stay with their state.
+    boolean upgraded = job.versions().of(job.attemptNumber()) != null;
+    boolean even = job.scale().unproven() || !(failed || drained || upgraded);
     Map<Integer, Homes.Home> homes =
         move != null && move.graph().equals(graph) && !failed
             ? Homes.of(move.placement(), Slots.chains(view.state(), graph))
-            : Homes.of(view, job, graph, agents, job.scale().unproven() || !(failed || drained));
+            : Homes.of(view, job, graph, agents, even);
     return TaskPlacement.place(view, job, graph, agents, homes);
   }
 

@@ -117,6 +117,9 @@ final class CheckpointDuties {
     if (Move.isWanted(plan.view().state(), job)) {
       plan.wakeIn(Preparer.RENEW_MILLIS); // the progress of the copies is not an event in the log
     }
+    if (UpgradeDuties.requestCheckpoint(plan, job)) {
+      return;
+    }
     if (job.status() == JobStatus.RUNNING
         && rescales
         && plan.view().preparations().mayMove(plan.view().state(), job)) {
@@ -127,7 +130,9 @@ final class CheckpointDuties {
       if (job.unfinished().isEmpty()) {
         request(plan, job, CheckpointKind.FINAL_SAVEPOINT, 0);
       }
-    } else if (!rescales && RelocationDuties.isDue(plan.view(), job)) {
+    } else if (!rescales
+        && job.versions().inProgress() == null
+        && RelocationDuties.isDue(plan.view(), job)) {
       if (job.unfinished().isEmpty()) {
         request(plan, job, CheckpointKind.RELOCATION, RelocationDuties.dueMillis(job));
       }
@@ -157,8 +162,7 @@ final class CheckpointDuties {
     return stop != null && plan.isDue(stop.notBeforeElapsedMillis());
   }
 
-  private static void request(
-      Plan.Builder plan, JobState job, CheckpointKind kind, long dueMillis) {
+  static void request(Plan.Builder plan, JobState job, CheckpointKind kind, long dueMillis) {
     if (plan.isDue(dueMillis)) {
       plan.offer(
           new Action.Propose(

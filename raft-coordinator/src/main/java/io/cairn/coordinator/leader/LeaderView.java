@@ -132,6 +132,11 @@ record LeaderView(
     return agents.getOrDefault(agent, Seen.NEVER).reported().copiesOf(job);
   }
 
+  /** Returns the id of the job's upgrade whose jars an agent has fetched, or 0. */
+  long fetched(AgentId agent, JobId job) {
+    return agents.getOrDefault(agent, Seen.NEVER).reported().fetched().getOrDefault(job, 0L);
+  }
+
   boolean isDiskFull(AgentState agent) {
     return seen(agent).reported().diskFull();
   }

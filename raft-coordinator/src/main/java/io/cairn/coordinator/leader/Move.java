@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.DrainRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -13,6 +14,8 @@ import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.protocol.FormatLevel;
@@ -25,12 +28,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The preparation of a drain or a rescale. The job keeps running and checkpointing while the
- * <i>targets</i> copy the state that they will need. The targets are the agents that will run the
- * job's tasks afterwards. Only then are the sources stopped for the RELOCATION or RESCALE
- * checkpoint, so the pause does not depend on the size of the state. This class is immutable, and
- * exists only in the leader's memory. A new leader starts a new preparation, which finds the copies
- * already made.
+ * The preparation of a drain, a rescale or an upgrade. The job keeps running and checkpointing
+ * while the <i>targets</i> copy the state that they will need. The targets are the agents that will
+ * run the job's tasks afterwards. Only then are the sources stopped for the RELOCATION, RESCALE or
+ * UPGRADE checkpoint, so the pause does not depend on the size of the state. This class is
+ * immutable, and exists only in the leader's memory. A new leader starts a new preparation, which
+ * finds the copies already made.
  *
  * <p>The copying proceeds in rounds. Each round ends when all targets have copied one checkpoint,
  * which is the round's <i>goal</i>. If that checkpoint is recent, little has changed since, and the
@@ -83,20 +86,26 @@ record Move(
   /** Returns whether a user has asked for a move of this job that has not happened yet. */
   static boolean isWanted(ClusterState state, JobState job) {
     return job.status() == JobStatus.RUNNING
-        && (job.scale().wish() != null || DrainRules.isToMove(state, job));
+        && (job.scale().wish() != null
+            || job.versions().pending() != null
+            || (job.versions().starting() == null && DrainRules.isToMove(state, job)));
   }
 
   /**
-   * Returns whether a move of this job must be prepared. A job with little state moves at once, and
-   * so does one whose sources have been stopped already.
+   * Returns whether a move of this job must be prepared. A job with little state moves at once,
+   * unless the agents must fetch the jars for an upgrade. A job whose sources have been stopped
+   * already moves at once too.
    */
   static boolean needsPreparation(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
+    Upgrade upgrade = job.versions().pending();
     return state.members().format() >= FormatLevel.STANDBY_COPIES
         && attempt != null
         && !attempt.relocating()
         && job.unfinished().stream().noneMatch(open -> open.kind() == CheckpointKind.RESCALE)
-        && new NewestSnapshots(job).isLarge();
+        && (upgrade == null
+            ? new NewestSnapshots(job).isLarge()
+            : upgrade.status() == UpgradeStatus.PREPARING);
   }
 
   /** Plans the move of a running job. The result is null if the job does not fit anywhere. */
@@ -116,23 +125,49 @@ record Move(
     for (int task = 0; task < tasks.size(); task++) {
       Placement target = placement.get(task);
       for (TaskKey old : tasks.get(task).builtFrom(now)) {
-        if (!running.get(old.numberIn(now)).equals(target)) {
+        if (!running.get(old.numberIn(now)).equals(target) && !isDropped(job, old)) {
           copies.computeIfAbsent(target.agent(), absent -> new LinkedHashSet<>()).add(old);
         }
       }
     }
     Round first = Round.towards(1, job.newestCompleted(), view.elapsedMillis());
-    return new Move(graph, placement, copies, first, false);
+    boolean nothingToCopy =
+        job.versions().pending() != null
+            && (copies.isEmpty() || !new NewestSnapshots(job).isLarge());
+    return new Move(graph, placement, nothingToCopy ? Map.of() : copies, first, nothingToCopy);
+  }
+
+  private static boolean isDropped(JobState job, TaskKey task) {
+    Upgrade upgrade = job.versions().pending();
+    return upgrade != null && upgrade.request().dropped().contains(task.operator());
+  }
+
+  /** Returns the agents that will run the job's tasks. */
+  Set<AgentId> targets() {
+    Set<AgentId> targets = new LinkedHashSet<>();
+    placement.forEach(place -> targets.add(place.agent()));
+    return targets;
   }
 
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, JobGraph graph, List<AgentState> agents) {
-    boolean rescale = job.scale().wish() != null;
+    boolean rescale =
+        job.scale().wish() != null
+            || graph.operators().stream().anyMatch(node -> isRescaled(job, node));
     return TaskPlacement.place(
         view, job, graph, agents, Homes.of(view, job, graph, agents, rescale));
   }
 
+  private static boolean isRescaled(JobState job, OperatorNode wanted) {
+    OperatorNode now = job.spec().graph().operator(wanted.id());
+    return now != null && now.parallelism() != wanted.parallelism();
+  }
+
   private static JobGraph wantedGraph(JobState job) {
+    Upgrade upgrade = job.versions().pending();
+    if (upgrade != null) {
+      return upgrade.request().spec().graph();
+    }
     JobScale.Wish wish = job.scale().wish();
     JobGraph graph = job.spec().graph();
     return wish == null ? graph : graph.withParallelism(wish.parallelism());

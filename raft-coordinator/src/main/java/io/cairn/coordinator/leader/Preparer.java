@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The preparations include standbys and moves. A standby is an agent that keeps a copy of an
  * operator chain's state, so that it can take the chain over. A move is the relocation of tasks for
- * a rescale or for the drain of an agent. The agents that copy a job's state for either purpose are
- * the job's <em>followers</em>.
+ * a rescale, an upgrade or the drain of an agent. The agents that copy a job's state for either
+ * purpose are the job's <em>followers</em>.
  */
 final class Preparer {
   /**
@@ -127,6 +127,10 @@ final class Preparer {
       List<Standby> standbys = addStandbys(view, job, followers);
       if (move != null) {
         move.copies().forEach((agent, tasks) -> add(followers, agent, tasks));
+        if (job.versions().pending() != null) {
+          // A follower without tasks fetches only the jars.
+          move.targets().forEach(agent -> add(followers, agent, List.of()));
+        }
       }
       JobCopies.MoveProgress progress =
           isMoving ? JobCopies.MoveProgress.of(view, job, move) : null;

@@ -96,7 +96,7 @@ final class RestartPause {
       view.copies(agent.id(), job.id())
           .forEach((task, copy) -> missing.merge(task, copy.missingBytes(), Math::min));
     }
-    List<TaskKey> tasks = TaskKey.allOf(job.scale().graphOf(attempt.number(), job.spec().graph()));
+    List<TaskKey> tasks = TaskKey.allOf(job.graphOf(attempt.number()));
     Map<AgentId, Long> toDownload = new HashMap<>();
     for (int task = 0; task < Math.min(tasks.size(), attempt.placement().size()); task++) {
       AgentState agent = view.state().agent(attempt.placement().get(task).agent());

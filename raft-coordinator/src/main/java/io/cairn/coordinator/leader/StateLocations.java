@@ -92,7 +92,7 @@ final class StateLocations {
     }
     AttemptState attempt = job.attempt();
     if (attempt != null) {
-      List<TaskKey> ran = TaskKey.allOf(job.scale().graphOf(attempt.number(), job.spec().graph()));
+      List<TaskKey> ran = TaskKey.allOf(job.graphOf(attempt.number()));
       for (int task = 0; task < Math.min(ran.size(), attempt.placement().size()); task++) {
         Placement place = attempt.placement().get(task);
         Incarnation now = incarnations.get(place.agent());

@@ -33,7 +33,7 @@ final class TickDuty {
       boolean delayed =
           job.status() == JobStatus.RESTARTING
               && RestartPause.dueElapsedMillis(job) > view.state().elapsedMillis();
-      if (delayed || !job.unfinished().isEmpty()) {
+      if (delayed || job.versions().inProgress() != null || !job.unfinished().isEmpty()) {
         return true;
       }
     }

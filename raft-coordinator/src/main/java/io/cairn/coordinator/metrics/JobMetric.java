@@ -88,6 +88,11 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
               "checkpointCostPercent",
               "Percentage of the job's time that checkpoints cost",
               Pace::costPercent),
+          of("upgradesDone", "Upgrades that were done", job -> job.versions().done()),
+          of(
+              "upgradesRolledBack",
+              "Upgrades that were rolled back",
+              job -> job.versions().rolledBack()),
           of("numRestarts", "Attempts that failed", job -> job.counters().restarts()),
           of(
               "numberOfRetainedCheckpoints",

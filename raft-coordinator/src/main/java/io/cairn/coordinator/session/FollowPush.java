@@ -3,7 +3,10 @@ package io.cairn.coordinator.session;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -21,9 +24,11 @@ import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.FollowedSnapshot;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells one agent which snapshots it is to copy, as the {@link CopyBoard} says. An agent that
@@ -44,8 +49,22 @@ final class FollowPush {
   /** The jobs of which the agent has copies, according to its last heartbeat. */
   private Set<JobId> reported = Set.of();
 
-  /** Everything that a message depends on. The set is empty if the agent is not to follow. */
-  private record Sent(boolean ended, CheckpointId checkpoint, Set<TaskKey> tasks) {}
+  /**
+   * Everything that a message depends on.
+   *
+   * @param code the jars to fetch, or null if the agent is not to follow
+   */
+  private record Sent(
+      boolean ended, CheckpointId checkpoint, Set<TaskKey> tasks, @Nullable Code code) {}
+
+  /** The jars of a job. If {@code upgrade} is not 0, they are those of the job's next version. */
+  private record Code(long upgrade, String jarSha256, List<Library> libraries) {
+    static Code of(JobState job) {
+      Upgrade upgrade = job.versions().pending();
+      JobSpec spec = upgrade == null ? job.spec() : upgrade.request().spec();
+      return new Code(upgrade == null ? 0 : upgrade.id(), spec.jarSha256(), spec.libraries());
+    }
+  }
 
   FollowPush(
       FramedConnection<CoordinatorMessage> connection, Term term, AgentId agent, CopyBoard board) {
@@ -61,8 +80,7 @@ final class FollowPush {
    */
   void has(Set<JobId> jobs, ClusterState state) {
     reported = jobs;
-    sent.entrySet()
-        .removeIf(job -> job.getValue().tasks().isEmpty() && !jobs.contains(job.getKey()));
+    sent.entrySet().removeIf(job -> job.getValue().code() == null && !jobs.contains(job.getKey()));
     for (JobId job : jobs) {
       if (!sent.containsKey(job)) {
         sync(job, state);
@@ -87,7 +105,9 @@ final class FollowPush {
     JobState job = state.job(id);
     boolean ended = job == null || job.status().isEnded();
     Set<TaskKey> tasks = ended ? Set.of() : copies.followers().getOrDefault(agent, Set.of());
-    if (tasks.isEmpty() && !sent.containsKey(id) && !reported.contains(id)) {
+    Code code =
+        job == null || ended || !copies.followers().containsKey(agent) ? null : Code.of(job);
+    if (code == null && !sent.containsKey(id) && !reported.contains(id)) {
       return;
     }
     if (!connection.isWritable()) {
@@ -96,15 +116,16 @@ final class FollowPush {
     }
     CheckpointId newest =
         job == null || tasks.isEmpty() ? CheckpointId.NONE : job.newestCompleted();
-    Sent now = new Sent(ended, newest, tasks);
+    Sent now = new Sent(ended, newest, tasks, code);
     Sent before = sent.put(id, now);
     if (!now.equals(before)) {
       Follow.Builder follow =
           Follow.newBuilder().setTerm(term.value()).setJobId(id.value()).setEnded(ended);
-      if (job != null && !tasks.isEmpty()) {
+      if (job != null && code != null) {
         addSnapshots(follow, job, tasks);
-        if (before == null || before.tasks().isEmpty()) {
-          follow.addAllLibraries(LibraryHints.toWire(job.spec().libraries()));
+        follow.setJarSha256(code.jarSha256()).setUpgrade(code.upgrade());
+        if (before == null || !code.equals(before.code())) {
+          follow.addAllLibraries(LibraryHints.toWire(code.libraries()));
         }
       }
       connection.send(CoordinatorMessage.newBuilder().setFollow(follow).build());
@@ -120,7 +141,7 @@ final class FollowPush {
   }
 
   private static void addSnapshots(Follow.Builder follow, JobState job, Set<TaskKey> tasks) {
-    follow.setJarSha256(job.spec().jarSha256());
+
     NewestSnapshots snapshots = new NewestSnapshots(job);
     CheckpointState checkpoint = snapshots.checkpoint();
     if (checkpoint == null) {

@@ -26,6 +26,7 @@ import io.cairn.protocol.v1.OperatorBadRecords;
 import io.cairn.protocol.v1.RegionAttempt;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.TaskPlace;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -153,7 +154,10 @@ final class JobViews {
             .setAttempt(attempt.number().value())
             .setSpec(RecordCodec.encode(job.spec(), JobSpec.parser()))
             .setFormatLevel(state.members().format());
-    for (BadRecordOverride override : job.badRecords()) {
+    // The overrides were meant for the old version's code, and apply again after a rollback.
+    List<BadRecordOverride> overrides =
+        job.versions().starting() == null ? job.badRecords() : List.of();
+    for (BadRecordOverride override : overrides) {
       deploy.addBadRecords(
           OperatorBadRecords.newBuilder()
               .setOperator(override.operator())

@@ -9,10 +9,13 @@ import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
+import io.cairn.coordinator.checkpoint.state.FormerVersion;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.RecordCodec;
@@ -21,9 +24,9 @@ import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.OperatorRestore;
 import io.cairn.protocol.v1.TaskRestore;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +54,7 @@ final class TaskRestores {
   static boolean add(
       Deploy.Builder deploy, ClusterState state, JobState job, AttemptState attempt, Placement to) {
     CheckpointId from = attempt.restoreFrom();
+    deploy.setNewCode(job.versions().starting() != null);
     RestoreOrigin origin = job.savepoints().origin();
     if (from.isNone() && origin != null) {
       return addOrigin(deploy, state, job, attempt, origin, to);
@@ -72,7 +76,27 @@ final class TaskRestores {
       deploy.setRestoreRoot(StorePaths.checkpoint(job.id(), cut));
     }
     return new TaskRestores(job, attempt, job.graphOf(cut), cut)
-        .addShare(deploy, to, Collections.emptySortedSet());
+        .addShare(deploy, to, addDropped(deploy, job, cut));
+  }
+
+  /**
+   * Tells the agent whether other code has written the checkpoint, and which single states the
+   * upgrades since then have dropped. Returns everything that they have dropped.
+   */
+  private static SortedSet<String> addDropped(
+      Deploy.Builder deploy, JobState job, CheckpointState cut) {
+    SortedSet<String> dropped = new TreeSet<>();
+    FormerVersion writer = job.versions().of(cut.attempt());
+    if (writer != null && writer.replaced()) {
+      deploy.setNewCode(true);
+      dropped.addAll(writer.dropped());
+    }
+    Upgrade upgrade = job.versions().starting();
+    if (upgrade != null) {
+      dropped.addAll(upgrade.request().dropped());
+    }
+    deploy.addAllDroppedStates(dropped.stream().filter(RestoreWish::isState).toList());
+    return dropped;
   }
 
   /**
@@ -110,7 +134,7 @@ final class TaskRestores {
         .setRestoreCheckpoint(cut.id().value())
         .setRestoreOtherJob(true)
         .setLeaveTransactions(origin.leavesTransactions())
-        .setNewCode(origin.unproven())
+        .setNewCode(deploy.getNewCode() || origin.unproven())
         .addAllDroppedStates(origin.droppedStates())
         .setRestoreRoot(
             info == null ? StorePaths.job(source.id()) : StorePaths.checkpoint(source.id(), cut));
@@ -151,8 +175,10 @@ final class TaskRestores {
         if (handle == null) {
           return false;
         }
+        TaskRestore.Builder restore =
+            TaskRestore.newBuilder().setTask(first + instance).setHandle(message(handle));
         deploy.addRestores(
-            TaskRestore.newBuilder().setTask(first + instance).setHandle(message(handle)));
+            first == firstThen ? restore : restore.setFormerTask(firstThen + instance));
       }
     }
     return true;

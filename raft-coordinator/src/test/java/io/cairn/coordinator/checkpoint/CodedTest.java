@@ -16,6 +16,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.Arrays;
@@ -57,7 +58,9 @@ class CodedTest {
     assertPlaces(AgentStatus.class, "REGISTERED LOST DRAINING RETURNED FENCED");
     assertPlaces(AttemptStatus.class, "DEPLOYING RUNNING FAILED ENDED");
     assertPlaces(
-        CheckpointKind.class, "PERIODIC MANUAL FINAL SAVEPOINT FINAL_SAVEPOINT RELOCATION RESCALE");
+        CheckpointKind.class,
+        "PERIODIC MANUAL FINAL SAVEPOINT FINAL_SAVEPOINT RELOCATION RESCALE UPGRADE");
+    assertPlaces(UpgradeStatus.class, "PREPARING CUTTING STARTING DONE ROLLED_BACK");
     assertPlaces(
         CheckpointStatus.class,
         "REQUESTING EXECUTING COMMITTING COMPLETED ABORTED SUBSUMED DISCARDED");

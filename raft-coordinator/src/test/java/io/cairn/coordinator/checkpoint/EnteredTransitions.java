@@ -34,6 +34,7 @@ final class EnteredTransitions {
         "checkpoint",
         "COMMITTING->ABORTED TIMEOUT",
         "COMMITTING->ABORTED METADATA_FAILED",
+        "COMMITTING->ABORTED NEWER_ATTEMPT",
         "COMMITTING->ABORTED NEWER_COMPLETION",
         "COMMITTING->ABORTED FILES_GONE",
         "COMMITTING->ABORTED JOB_ENDED",
@@ -130,6 +131,8 @@ final class EnteredTransitions {
         "RELOCATION->CONCURRENT",
         "FINAL_SAVEPOINT->ALONE",
         "FINAL_SAVEPOINT->CONCURRENT",
+        "UPGRADE->ALONE",
+        "UPGRADE->CONCURRENT",
         "RESCALE->ALONE",
         "RESCALE->CONCURRENT");
     machine(
@@ -151,6 +154,19 @@ final class EnteredTransitions {
           "-->SUBSUMED",
           "-->DISCARDED");
     }
+    machine(
+        "upgrade",
+        "-->PREPARING",
+        "-->STARTING",
+        "-->ROLLED_BACK",
+        "PREPARING->CUTTING",
+        "PREPARING->STARTING",
+        "PREPARING->ROLLED_BACK",
+        "CUTTING->PREPARING",
+        "CUTTING->STARTING",
+        "CUTTING->ROLLED_BACK",
+        "STARTING->DONE",
+        "STARTING->ROLLED_BACK");
     machine("origin", "-->LEAVES_TRANSACTIONS", "-->COMMITS");
   }
 

@@ -70,6 +70,7 @@ final class JobInvariants {
   private final Map<CheckpointId, CheckpointStatus> decisions = new HashMap<>();
   private final FileInvariants files = new FileInvariants();
   private final PolicyInvariants policy = new PolicyInvariants();
+  private final UpgradeInvariants upgrades = new UpgradeInvariants();
   private long completed;
   private long aborted;
 
@@ -85,6 +86,7 @@ final class JobInvariants {
     } else {
       checkGrowth(old, job);
       SalvageInvariants.check(old, job);
+      upgrades.check(old, job);
       checkStatus(old, job);
       for (CheckpointState gone : old.checkpoints().values()) {
         require(

@@ -40,6 +40,8 @@ final class PolicyInvariants {
         failed |= observe(old, event, was, checkpoint);
         uncut |=
             checkpoint.kind() == CheckpointKind.RESCALE
+                || checkpoint.kind() == CheckpointKind.UPGRADE
+                || UpgradeInvariants.hasSwitched(old, job)
                 || checkpoint.kind() == CheckpointKind.FINAL_SAVEPOINT;
       }
     }
@@ -62,7 +64,7 @@ final class PolicyInvariants {
     require(
         checkpoint.base().equals(full ? CheckpointId.NONE : old.newestCompleted()),
         "another base than was asked for");
-    if (checkpoint.kind() == CheckpointKind.PERIODIC) {
+    if (checkpoint.kind() == CheckpointKind.PERIODIC && old.versions().starting() == null) {
       CheckpointSchedule schedule = old.schedule();
       require(!schedule.paused(), "a periodic checkpoint of a paused job");
       boolean wanted =

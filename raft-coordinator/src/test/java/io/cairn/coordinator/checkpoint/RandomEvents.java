@@ -30,8 +30,16 @@ final class RandomEvents {
   private final List<Event> past = new ArrayList<>();
   private int counter;
 
+  private boolean upgrades;
+
   RandomEvents(long seed) {
     random = new Random(seed);
+  }
+
+  /** Makes users upgrade their jobs too. Upgrades hold many other commands back. */
+  RandomEvents withUpgrades() {
+    upgrades = true;
+    return this;
   }
 
   /** Elapsed time before the event: mostly little, sometimes enough for a timeout. */
@@ -75,6 +83,10 @@ final class RandomEvents {
       return submit(state);
     }
     JobState job = live.get(random.nextInt(live.size()));
+    Event ofUpgrade = upgrades ? new UpgradeMoves(random).next(job, "u" + counter++) : null;
+    if (ofUpgrade != null) {
+      return ofUpgrade;
+    }
     return random.nextInt(200) == 0
         ? lost(job)
         : new JobMoves(random, state, job, "r" + counter++).next();

@@ -29,8 +29,8 @@ class RandomWalkTest {
       Walk.run(StateMachine::apply, only, EVENTS, log);
       return;
     }
-    System.out.println("random walk over seeds 1 to " + SEEDS);
-    LongStream.rangeClosed(1, SEEDS)
+    System.out.println("random walk over seeds " + -SEEDS / 3 + " to " + SEEDS);
+    LongStream.rangeClosed(-SEEDS / 3, SEEDS)
         .parallel()
         .forEach(
             seed -> {

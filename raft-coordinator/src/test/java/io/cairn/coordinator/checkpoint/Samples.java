@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -172,6 +173,32 @@ public final class Samples {
       values.put((Setting) namesAndValues[i], ((Number) namesAndValues[i + 1]).longValue());
     }
     return new Event.SettingsChanged(requestId, new JobId(job), "ada", 1_234, values);
+  }
+
+  /** The same job with a jar whose hash repeats this hexadecimal digit. */
+  public static JobSpec withJar(JobSpec spec, char digit) {
+    return new JobSpec(
+        spec.name(),
+        spec.graph(),
+        String.valueOf(digit).repeat(64),
+        spec.entryClass(),
+        spec.arguments(),
+        spec.policy(),
+        spec.libraries());
+  }
+
+  /** A user upgrades a job, with a time limit of 20 s. */
+  public static Event upgrade(long job, String requestId, JobSpec to, String... dropped) {
+    return upgrade(job, requestId, to, List.of(dropped), Map.of());
+  }
+
+  /** A user upgrades a job, and changes settings with it. */
+  public static Event upgrade(
+      long job, String requestId, JobSpec to, List<String> dropped, Map<Setting, Long> settings) {
+    return new Event.UpgradeJob(
+        requestId,
+        new JobId(job),
+        new UpgradeRequest(to, dropped, new TreeMap<>(settings), 20_000, "ada"));
   }
 
   /** A person gives a checkpoint up. */

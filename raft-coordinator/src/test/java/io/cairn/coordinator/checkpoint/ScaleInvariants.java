@@ -48,7 +48,7 @@ final class ScaleInvariants {
     require(
         !job.scale().unproven() || job.status() != JobStatus.RUNNING,
         "a parallelism with which every task runs is unproven");
-    if (old != null && !old.spec().graph().equals(graph)) {
+    if (old != null && !old.spec().equals(job.spec()) && !UpgradeInvariants.hasSwitched(old, job)) {
       require(
           job.spec().withGraph(old.spec().graph()).equals(old.spec()),
           "more than the graph was changed");

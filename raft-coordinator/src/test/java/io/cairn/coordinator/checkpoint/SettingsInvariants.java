@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.SettingsChange;
 import io.cairn.coordinator.checkpoint.state.SettingsHistory;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,16 +33,28 @@ final class SettingsInvariants {
             "a new job has other settings than it was submitted with");
       } else if (!same(old.schedule(), job.schedule())
           && !old.schedule().settings().equals(job.schedule().settings())) {
+        Event cause = UpgradeInvariants.isDone(old, job) ? ofUpgrade(job, after) : event;
         require(
-            event instanceof Event.SettingsChanged change
+            cause instanceof Event.SettingsChanged change
                 && change.job().equals(job.id())
                 && outcome.isAccepted(),
             "settings changed without a person");
-        checkChange((Event.SettingsChanged) event, old, job, after);
+        checkChange((Event.SettingsChanged) cause, old, job, after);
       }
       checkJitter(old, job, after);
     }
     checkHistory(before, after);
+  }
+
+  /** Returns the change that the user has asked for together with the job's upgrade. */
+  private static Event ofUpgrade(JobState job, ClusterState after) {
+    Upgrade upgrade = job.versions().upgrade();
+    return new Event.SettingsChanged(
+        "upgrade-" + upgrade.id(),
+        job.id(),
+        upgrade.request().who(),
+        after.wallMillis(),
+        upgrade.request().settings());
   }
 
   private void checkChange(

@@ -12,6 +12,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +55,7 @@ final class TransitionLog {
       observePolicy(old, job);
       observeScale(old, job);
       observeHold(old, job);
+      observeUpgrade(old.versions().upgrade(), job.versions().upgrade());
     } else if (job.savepoints().origin() != null) {
       boolean leaves = job.savepoints().origin().leavesTransactions();
       count("origin", null, leaves ? "LEAVES_TRANSACTIONS" : "COMMITS");
@@ -89,6 +92,13 @@ final class TransitionLog {
         }
         count("checkpoint", was == null ? null : was.status(), checkpoint.status() + reason);
       }
+    }
+  }
+
+  private void observeUpgrade(@Nullable Upgrade was, @Nullable Upgrade now) {
+    UpgradeStatus from = was == null || now == null || was.id() != now.id() ? null : was.status();
+    if (now != null && from != now.status()) {
+      count("upgrade", from, now.status().toString());
     }
   }
 

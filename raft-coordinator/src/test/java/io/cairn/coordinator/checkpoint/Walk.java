@@ -20,7 +20,8 @@ public final class Walk {
 
   /** Throws AssertionError with the seed and the step when an invariant breaks. */
   static ClusterState run(Apply machine, long seed, int events, TransitionLog log) {
-    RandomEvents source = new RandomEvents(seed);
+    // Walks with a negative seed have upgrades.
+    RandomEvents source = seed < 0 ? new RandomEvents(seed).withUpgrades() : new RandomEvents(seed);
     Invariants invariants = new Invariants();
     ClusterState state = ClusterState.empty();
     for (int i = 0; i < events; i++) {

@@ -26,6 +26,7 @@ import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
@@ -38,6 +39,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class FormatLevelTest {
@@ -67,6 +71,9 @@ class FormatLevelTest {
     if (level >= 10) {
       events.add(new Event.SubmitJob("libraries", jobWithLibraries()));
     }
+    if (level >= 11) {
+      events.addAll(upgrades());
+    }
     return StateMachine.apply(ClusterState.empty(), new Batch(5, 1_700_000_000_000L, events))
         .next();
   }
@@ -76,6 +83,52 @@ class FormatLevelTest {
     return Samples.spec("libraries", new JobGraph(List.of(limited), List.of(), 8), Samples.POLICY)
         .withLibraries(
             List.of(new Library("b".repeat(64), 4, "b.jar"), new Library("a".repeat(64), 0, "")));
+  }
+
+  /** Job 6 is rescaled and upgraded. Its second upgrade is rolled back. */
+  static List<Event> upgrades() {
+    Placement place = new Placement(new AgentId("a5"), new Incarnation(5));
+    JobSpec first = Samples.sourceOnly("upgraded");
+    JobSpec second = Samples.withJar(first, '2');
+    JobSpec third = Samples.withJar(first, '3');
+    List<Event> events = new ArrayList<>();
+    events.add(Samples.register("a5", "n5", 8));
+    events.add(new Event.SubmitJob("upgraded", first));
+    events.addAll(attemptWithCheckpoint(1, 1, place));
+    events.add(new Event.RescaleJob("wider", new JobId(6), 2, new TreeMap<>(), "ada"));
+    events.add(new Event.RestartJob("now", new JobId(6), "ada"));
+    events.addAll(attemptWithCheckpoint(2, 2, place));
+    events.add(Samples.upgrade(6, "second", second, "read/position"));
+    events.add(Samples.request(6, CheckpointKind.UPGRADE, ""));
+    events.addAll(
+        List.of(
+            Samples.inlineAck(6, 2, 0, 3), Samples.inlineAck(6, 2, 1, 3), Samples.durable(6, 3)));
+    events.add(Samples.start(6, 2, 3, 1, place));
+    events.add(Samples.status(6, 3, 0, TaskPhase.RUNNING, 0));
+    events.add(Samples.request(6, CheckpointKind.PERIODIC, ""));
+    events.addAll(List.of(Samples.inlineAck(6, 3, 0, 4), Samples.durable(6, 4)));
+    events.add(new Event.RestartJob("again", new JobId(6), "ada"));
+    events.add(
+        Samples.upgrade(6, "third", third, List.of("read/count"), Map.of(Setting.RETAINED, 5L)));
+    events.add(Samples.start(6, 3, 4, 1, place));
+    events.add(Samples.status(6, 4, 0, TaskPhase.RUNNING, 0));
+    events.add(new Event.UpgradeOverdue(new JobId(6)));
+    events.add(Samples.status(6, 4, 0, TaskPhase.FAILED, 0));
+    return events;
+  }
+
+  private static List<Event> attemptWithCheckpoint(int number, int tasks, Placement place) {
+    List<Event> events = new ArrayList<>();
+    events.add(Samples.start(6, number - 1, number - 1, tasks, place));
+    for (int task = 0; task < tasks; task++) {
+      events.add(Samples.status(6, number, task, TaskPhase.RUNNING, 0));
+    }
+    events.add(Samples.request(6, CheckpointKind.PERIODIC, ""));
+    for (int task = 0; task < tasks; task++) {
+      events.add(Samples.inlineAck(6, number, task, number));
+    }
+    events.add(Samples.durable(6, number));
+    return events;
   }
 
   private static List<Event> jobWithAGoalOfWhichARegionIsDown() {
@@ -199,6 +252,23 @@ class FormatLevelTest {
         spec.libraries().stream().map(Library::path).toList());
     assertEquals("b.jar", spec.libraries().get(0).name());
     assertEquals(4, spec.graph().operators().get(0).maxParallelism());
+  }
+
+  @Test
+  void aSnapshotOfLevel11HasTheVersionThatTookEachCheckpoint() throws Exception {
+    JobState job =
+        SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-level-11.txt")))
+            .existing(new JobId(6));
+
+    assertEquals(
+        List.of("0 with 1", "0 with 2", "0 with 2", "2 with 1"),
+        job.checkpoints().all().entries().values().stream()
+            .map(job::specOf)
+            .map(spec -> spec.jarSha256().charAt(0) + " with " + spec.graph().taskCount())
+            .toList());
+    assertEquals(Set.of("read/position"), job.versions().of(new Attempt(2)).dropped());
+    assertEquals("read/0 failed: why", job.versions().upgrade().reason());
+    assertEquals("2".repeat(64), job.spec().jarSha256());
   }
 
   @Test

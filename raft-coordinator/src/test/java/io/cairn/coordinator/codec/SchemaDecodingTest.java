@@ -176,6 +176,8 @@ class SchemaDecodingTest {
             "copied",
             Samples.spec("copied", graph, Samples.POLICY.with(Setting.STANDBY_COPIES, 1))),
         new Event.SubmitJob("libraries", FormatLevelTest.jobWithLibraries()),
+        Samples.upgrade(1, "upgrade", Samples.spec("job", graph, Samples.POLICY), "read/position"),
+        new Event.UpgradeOverdue(job),
         new Event.SubmitJob("side", Samples.spec("side", withSideOutput, Samples.POLICY)),
         new Event.TaskStatusUpdate(
             job, attempt, 0, TaskPhase.FAILED, checkpoint, "why", SalvageWait.NONE, true));

@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -185,6 +186,7 @@ public record CheckpointJson(
       JobId job,
       JobGraph now,
       JobScale scale,
+      JobVersions versions,
       CheckpointState checkpoint,
       @Nullable List<Placement> placement,
       Boolean detailed)
@@ -196,13 +198,14 @@ public record CheckpointJson(
           job.id(),
           job.spec().graph(),
           job.scale(),
+          job.versions(),
           checkpoint,
           same && attempt != null ? attempt.placement() : null,
           detailed);
     }
 
     JobGraph graph() {
-      return scale.graphOf(checkpoint.attempt(), now);
+      return versions.graphOf(checkpoint.attempt(), scale, now);
     }
 
     String agentOf(int task) {

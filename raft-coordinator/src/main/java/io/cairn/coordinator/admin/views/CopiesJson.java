@@ -100,7 +100,7 @@ public record CopiesJson(
   /**
    * The progress of a move.
    *
-   * @param kind DRAIN or RESCALE
+   * @param kind DRAIN, RESCALE or UPGRADE
    * @param fits false while the move waits for free slots
    * @param targets at most {@link #MAX_LISTED} of the agents that copy state
    */
@@ -112,8 +112,9 @@ public record CopiesJson(
       long totalBytes,
       String trouble) {
     static MoveJson of(JobState job, JobCopies.MoveProgress move) {
+      String kind = job.scale().wish() == null ? "DRAIN" : "RESCALE";
       return new MoveJson(
-          job.scale().wish() == null ? "DRAIN" : "RESCALE",
+          job.versions().pending() == null ? kind : "UPGRADE",
           move.fits(),
           move.targets().stream().limit(MAX_LISTED).map(AgentId::value).toList(),
           move.missingBytes(),

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  *     without state. If that checkpoint belongs to another cluster, the origin also names that
  *     cluster's blob store
  * @param rescale the pending rescale; absent if there is none
+ * @param upgrade the newest upgrade; absent if there has been none
  * @param standby the job's standbys; only in the answer about a single job that wants standbys
  * @param move the progress of a drain or a rescale that is copying state or waiting for slots; only
  *     in the answer about a single job
@@ -85,6 +86,7 @@ public record JobJson(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PaceJson pace,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OriginJson origin,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScaleJson rescale,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UpgradeJson upgrade,
     @JsonInclude(JsonInclude.Include.NON_NULL) CopiesJson.@Nullable StandbysJson standby,
     @JsonInclude(JsonInclude.Include.NON_NULL) CopiesJson.@Nullable MoveJson move,
     List<OperatorNode> operators,
@@ -228,7 +230,8 @@ public record JobJson(
    */
   static Inputs detailed(
       ClusterState state, JobState job, Predicate<OperatorNode> shown, JsonCache kept) {
-    AttemptState attempt = job.attempt();
+    // The placement of another version does not fit the graph.
+    AttemptState attempt = job.versions().of(job.attemptNumber()) == null ? job.attempt() : null;
     JobGraph graph = job.spec().graph();
     List<OperatorNode> nodes = graph.operators().stream().filter(shown).toList();
     boolean all = nodes.size() == graph.operators().size();
@@ -269,6 +272,7 @@ public record JobJson(
         PaceJson.of(job, state == null ? 0 : state.elapsedMillis()),
         OriginJson.of(job),
         ScaleJson.of(job),
+        UpgradeJson.of(job),
         copies == null ? null : copies.standby(),
         copies == null ? null : copies.move(),
         job.spec().graph().operators().stream()

@@ -1,7 +1,5 @@
 package io.cairn.coordinator.checkpoint.event;
 
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
@@ -12,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
+import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
@@ -19,6 +18,7 @@ import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.SavepointName;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -281,16 +281,10 @@ public sealed interface Event {
       @Field(4) CheckpointId checkpoint)
       implements OfJob {}
 
-  /**
-   * These segments are lost or damaged, although checkpoints need them. An empty list means that
-   * all segments are intact.
-   */
+  /** Checkpoints need these lost or damaged segments. An empty list means that all are intact. */
   @Field(value = 32, level = 5)
   record FilesMissing(@Field(1) JobId job, @Field(2) List<SegmentPath> segments) implements OfJob {
-    /**
-     * The maximum number of segments in one event. Any further missing segments are reported once
-     * the listed ones are no longer missing.
-     */
+    /** The most segments in one event. Others are reported once these are no longer missing. */
     public static final int MAX_SEGMENTS = 256;
 
     public FilesMissing {
@@ -350,16 +344,7 @@ public sealed interface Event {
     public RescaleJob {
       Text.asked(requestId, who);
       operators = Collections.unmodifiableSortedMap(new TreeMap<>(operators));
-      if (operators.size() > JobGraph.MAX_OPERATORS) {
-        throw new IllegalArgumentException("at most " + JobGraph.MAX_OPERATORS + " operators");
-      }
-      operators.forEach(OperatorNode::checkParallelism);
-      if (parallelism != 0) {
-        OperatorNode.checkParallelism("every operator", parallelism);
-      }
-      if (parallelism == 0 && operators.isEmpty()) {
-        throw new IllegalArgumentException("give a parallelism, or that of some operators");
-      }
+      JobScale.checkRequest(parallelism, operators);
     }
   }
 
@@ -383,6 +368,19 @@ public sealed interface Event {
       this(requestId, job, who, CheckpointId.NONE);
     }
   }
+
+  /** A user replaces the code of a job. The rule allocates the upgrade's id. */
+  @Field(value = 35, level = 11, feature = "upgrading a job")
+  record UpgradeJob(@Field(1) String requestId, @Field(2) JobId job, @Field(3) UpgradeRequest to)
+      implements OfJob, Asked {
+    public UpgradeJob {
+      Text.name("request id", requestId);
+    }
+  }
+
+  /** The time limit for the present step of a job's upgrade has passed. */
+  @Field(value = 36, level = 11)
+  record UpgradeOverdue(@Field(1) JobId job) implements OfJob {}
 
   /** A user overrides what an operator does with bad records, from the next attempt on. */
   @Field(value = 34, level = 7, feature = "a policy for bad records")

@@ -29,6 +29,10 @@ final class BadRecordRules {
     if (job.status().isEnded() && !endedBadly(job)) {
       return Verdict.conflict(state, job.id() + " has ended: " + job.status());
     }
+    Verdict upgrading = UpgradeRules.mustWait(state, job);
+    if (upgrading != null) {
+      return upgrading;
+    }
     if (job.spec().graph().operator(wanted.operator()) == null) {
       List<String> known = job.spec().graph().operators().stream().map(OperatorNode::id).toList();
       return Verdict.invalid(

@@ -121,6 +121,10 @@ public final class CheckpointRules {
     if (rescale != null) {
       return rescale;
     }
+    String upgrade = UpgradeRules.obstacle(job, kind);
+    if (upgrade != null || job.versions().starting() != null) {
+      return upgrade; // A new version takes its first checkpoint even if periodic ones are off.
+    }
     int open = job.unfinishedProgress();
     if (kind == CheckpointKind.PERIODIC) {
       return periodicObstacle(job.schedule(), open);

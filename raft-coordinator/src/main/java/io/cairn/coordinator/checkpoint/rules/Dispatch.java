@@ -35,10 +35,12 @@ public final class Dispatch {
     on(Event.MemberRemoved.class, MemberRules::remove);
     on(Event.LeaderStarted.class, MemberRules::lead);
     on(Event.FormatRaised.class, MemberRules::raise);
+    on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
     once(Event.SubmitJob.class, "submit", SubmitRules::submit);
     once(Event.RestoreJob.class, "restore", ForeignRules::restore);
     once(Event.StopJob.class, "stop", ofJob(JobRules::stop));
     once(Event.RescaleJob.class, "rescale", ofJob(RescaleRules::rescale));
+    once(Event.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));
     once(Event.RestartJob.class, "restart", ofJob(RescaleRules::restart));
     once(Event.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
     once(Event.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
@@ -62,7 +64,10 @@ public final class Dispatch {
     if (rule == null) {
       throw new IllegalStateException("no rule for " + event.getClass());
     }
-    return rule.apply(state, event);
+    Verdict verdict = rule.apply(state, event);
+    return verdict.outcome().isAccepted()
+        ? new Verdict(UpgradeSteps.after(verdict.next(), event), verdict.outcome())
+        : verdict;
   }
 
   private static <E extends Event> void on(Class<E> kind, Rule<E> rule) {

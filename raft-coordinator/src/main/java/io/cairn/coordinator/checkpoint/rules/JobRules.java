@@ -100,15 +100,21 @@ final class JobRules {
   /**
    * Ends the job as FAILED if too many attempts have failed in a row. The job does not end while it
    * has unfinished checkpoints, because one of them may still complete and reset the count of
-   * failures.
+   * failures. Nor does it end during an upgrade, which has another version to try.
    */
   static ClusterState giveUpIfExhausted(ClusterState state, JobId id) {
     JobState job = state.existing(id);
-    boolean exhausted = job.budget().failuresInRow() > job.policy().get(Setting.MAX_RESTARTS);
-    if (job.status() != JobStatus.RESTARTING || !exhausted || !job.unfinished().isEmpty()) {
+    if (!isExhausted(job) || job.versions().inProgress() != null) {
       return state;
     }
     return end(state, job, JobStatus.FAILED, job.reason());
+  }
+
+  /** Returns whether the job has used up its restarts, and no checkpoint can give them back. */
+  static boolean isExhausted(JobState job) {
+    return job.status() == JobStatus.RESTARTING
+        && job.budget().failuresInRow() > job.policy().get(Setting.MAX_RESTARTS)
+        && job.unfinished().isEmpty();
   }
 
   /** Fails the attempt and then the job, because another attempt would fail in the same way. */
@@ -146,6 +152,10 @@ final class JobRules {
     }
     if (event.mode() == StopMode.CANCEL) {
       return Verdict.accepted(end(state, job, JobStatus.CANCELLED, "cancelled by a person"));
+    }
+    Verdict upgrading = UpgradeRules.mustWait(state, job);
+    if (upgrading != null) {
+      return upgrading;
     }
     if (event.mode() == StopMode.SAVEPOINT) {
       return SavepointRules.stop(state, job, event);

@@ -16,8 +16,8 @@ import java.util.function.IntPredicate;
 /**
  * Decides which failover regions restart when tasks fail. Only the regions of the failed tasks
  * restart. The other regions keep running, because they exchange no records with the failed ones. A
- * job that is stopping, moving to other agents or rescaling restarts as a whole, because each of
- * these operations needs one checkpoint that all tasks take together.
+ * job that is stopping, moving to other agents, rescaling or upgrading restarts as a whole, because
+ * each of these operations needs one checkpoint that all tasks take together.
  *
  * <p>An attempt is one deployment of a job, and each restart begins a new one. A region is down
  * while it waits for the next attempt.
@@ -86,6 +86,7 @@ public final class RegionRules {
         && job.savepoints().stop() == null
         && !attempt.relocating()
         && attempt.finalCompleted().isNone()
+        && job.versions().inProgress() == null
         && job.scale().wish() == null
         && !job.scale().unproven();
   }

@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestartBudget;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
@@ -48,6 +49,10 @@ final class RescaleRules {
 
   static Verdict rescale(ClusterState state, Event.RescaleJob event) {
     JobState job = state.existing(event.job());
+    Verdict upgrading = UpgradeRules.mustWait(state, job);
+    if (upgrading != null) {
+      return upgrading;
+    }
     String obstacle = obstacle(state, job);
     if (obstacle != null) {
       return Verdict.conflict(state, obstacle);
@@ -95,11 +100,7 @@ final class RescaleRules {
           + job.status()
           + "; submit it again with another parallelism, and it continues";
     }
-    CheckpointState newest = job.checkpoint(job.newestCompleted());
-    if (job.draining()
-        || job.status() == JobStatus.STOPPING
-        || job.savepoints().stop() != null
-        || (newest != null && newest.kind().endsJob())) {
+    if (StopRules.isStopping(job)) {
       return job.id() + " is stopping";
     }
     return (job.scale().wish() != null && !isPreparing(state, job)) || job.scale().unproven()
@@ -214,6 +215,11 @@ final class RescaleRules {
     return over(state.with(kept), kept, reason, REPLACED);
   }
 
+  /** Ends the attempt, if there is one, so that a job with another graph or code can follow. */
+  static ClusterState over(ClusterState state, JobState job) {
+    return over(state, job, REPLACED);
+  }
+
   private static boolean isWaiting(JobState job) {
     return job.scale().wish() != null && job.status() == JobStatus.RUNNING;
   }
@@ -235,7 +241,7 @@ final class RescaleRules {
     ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);
     JobState held =
         next.existing(job.id())
-            .withStatus(JobStatus.RESTARTING)
+            .withStatus(job.attempt() == null ? JobStatus.SUBMITTED : JobStatus.RESTARTING)
             .withBudget(new RestartBudget(0, state.elapsedMillis()));
     AttemptState attempt = job.attempt();
     return next.with(
@@ -289,13 +295,18 @@ final class RescaleRules {
     if (obstacle != null) {
       return Verdict.rejected(state, obstacle.code(), obstacle.reason());
     }
+    String by = event.who().isEmpty() ? "" : " by " + event.who();
+    Upgrade upgrade = job.versions().starting();
+    if (upgrade != null) {
+      return Verdict.accepted(
+          UpgradeRules.rollBack(state, job, upgrade, "the job was restarted" + by));
+    }
     if (job.attempt() == null) {
       return Verdict.accepted(state);
     }
     AbortCause cause =
         new AbortCause(
             AbortReason.PERSON, "the job was restarted", AbortCause.NO_TASK, event.who());
-    String by = event.who().isEmpty() ? "" : " by " + event.who();
     ClusterState back = from.isNone() ? state : HoldRules.backTo(state, job, from);
     String reason = "restarted" + (from.isNone() ? "" : " from checkpoint " + from) + by;
     ClusterState over = over(back, back.existing(job.id()), reason, cause);

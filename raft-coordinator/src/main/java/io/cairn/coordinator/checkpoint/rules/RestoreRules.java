@@ -135,8 +135,8 @@ final class RestoreRules {
     return new Resolved(origin, Outcome.Code.INVALID, "");
   }
 
-  private static @Nullable String misfit(
-      String what, JobGraph old, JobGraph graph, RestoreWish wish) {
+  /** Returns why a job with this graph cannot take over the old state, or null if it can. */
+  static @Nullable String misfit(String what, JobGraph old, JobGraph graph, RestoreWish wish) {
     if (old.keyGroups() != graph.keyGroups()) {
       return what
           + " has "

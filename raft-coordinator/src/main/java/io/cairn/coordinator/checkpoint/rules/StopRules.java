@@ -29,6 +29,15 @@ public final class StopRules {
 
   private StopRules() {}
 
+  /** Returns whether the job is on its way to its end, or a user has asked it to stop. */
+  static boolean isStopping(JobState job) {
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    return job.draining()
+        || job.status() == JobStatus.STOPPING
+        || job.savepoints().stop() != null
+        || (newest != null && newest.kind().endsJob());
+  }
+
   /** Returns whether the job should take its final savepoint now. */
   static boolean isDue(JobState job, long elapsedMillis) {
     JobSavepoints.Stop stop = job.savepoints().stop();

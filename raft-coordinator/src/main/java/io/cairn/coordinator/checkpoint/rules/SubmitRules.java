@@ -52,6 +52,11 @@ public final class SubmitRules {
       return Verdict.conflict(
           state, sameName.id() + " is called " + spec.name() + " and has not ended");
     }
+    return unusableLibrary(state, spec);
+  }
+
+  /** Returns a refusal if the file of a library may be deleted at any time, or else null. */
+  static @Nullable Verdict unusableLibrary(ClusterState state, JobSpec spec) {
     if (spec.libraries().isEmpty()) {
       return null;
     }

@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
@@ -35,6 +36,11 @@ final class TaskRules {
       return Verdict.ignored(state, "attempt " + event.attempt() + " is not live");
     }
     AttemptTask known = attempt.tasks().get(event.task());
+    Upgrade upgrade = job.versions().starting();
+    if (event.phase() == TaskPhase.FAILED && upgrade != null) {
+      String reason = graph.taskName(event.task()) + " failed: " + event.reason();
+      return Verdict.accepted(UpgradeRules.rollBack(state, job, upgrade, reason));
+    }
     if (event.phase() == TaskPhase.FAILED && !attempt.status().isLive()) {
       return Verdict.accepted(RegionRules.failMore(state, job, task -> task == event.task()));
     }
@@ -80,7 +86,8 @@ final class TaskRules {
   private static boolean isNew(ClusterState state, JobState job) {
     return state.members().format() >= RegionRules.LEVEL
         && job.status() == JobStatus.DEPLOYING
-        && job.newestCompleted().isNone();
+        && job.newestCompleted().isNone()
+        && job.versions().inProgress() == null;
   }
 
   /**

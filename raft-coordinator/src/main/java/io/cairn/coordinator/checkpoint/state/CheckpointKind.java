@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.checkpoint.value.Field;
 
 /** Why a checkpoint was requested. */
 public enum CheckpointKind implements Coded {
@@ -30,7 +31,13 @@ public enum CheckpointKind implements Coded {
    * The job is being rescaled. The sources stop at the barrier, and the job continues with the new
    * parallelism.
    */
-  RESCALE;
+  RESCALE,
+  /**
+   * The job is being upgraded. The sources stop at the barrier, and the new version continues from
+   * there.
+   */
+  @Field(level = 11)
+  UPGRADE;
 
   /**
    * Returns whether the checkpoint is self-contained, has a name, and is kept until a user deletes
@@ -47,8 +54,8 @@ public enum CheckpointKind implements Coded {
 
   /**
    * Returns whether the checkpoint may be unaligned, which makes in-flight records part of its
-   * state. The end of a job, a rescale and a savepoint all need a checkpoint without in-flight
-   * records.
+   * state. The end of a job, a rescale, an upgrade and a savepoint all need a checkpoint without
+   * in-flight records.
    */
   public boolean mayBeUnaligned() {
     return this == PERIODIC || this == MANUAL || this == RELOCATION;

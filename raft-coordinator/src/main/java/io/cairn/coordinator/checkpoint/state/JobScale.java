@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
@@ -48,6 +49,25 @@ public record JobScale(
     /** Copies the list. */
     public Wish {
       parallelism = List.copyOf(parallelism);
+    }
+  }
+
+  /**
+   * Checks the bounds of a request to rescale.
+   *
+   * @param parallelism the parallelism of the operators that are not listed, or 0
+   * @throws IllegalArgumentException if a value is out of range, or if nothing is requested
+   */
+  public static void checkRequest(int parallelism, Map<String, Integer> operators) {
+    if (operators.size() > JobGraph.MAX_OPERATORS) {
+      throw new IllegalArgumentException("at most " + JobGraph.MAX_OPERATORS + " operators");
+    }
+    operators.forEach(OperatorNode::checkParallelism);
+    if (parallelism != 0) {
+      OperatorNode.checkParallelism("every operator", parallelism);
+    }
+    if (parallelism == 0 && operators.isEmpty()) {
+      throw new IllegalArgumentException("give a parallelism, or that of some operators");
     }
   }
 

@@ -91,6 +91,11 @@ public record JobSpec(
     return new JobSpec(name, other, jarSha256, entryClass, arguments, policy, libraries);
   }
 
+  /** Returns the same job with other initial settings. */
+  public JobSpec withPolicy(CheckpointPolicy other) {
+    return new JobSpec(name, graph, jarSha256, entryClass, arguments, other, libraries);
+  }
+
   /** Computes the hash of the whole specification. The result is not cached here. */
   public long computeHash() {
     Hash64 hash = Hash64.of("spec").add(name).add(jarSha256).add(entryClass).add(graph.keyGroups());

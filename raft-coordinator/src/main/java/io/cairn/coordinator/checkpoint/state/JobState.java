@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *     a savepoint, and the state of its rescaling
  * @param badRecords the users' overrides of what operators do with records that they fail to
  *     process. The list is sorted by operator
+ * @param versions the upgrades of the job, and the specifications that it had before them
  */
 @Editable
 @Field(4)
@@ -57,7 +58,8 @@ public record JobState(
     @NotStored("computed from the checkpoints and the records of segments") JobFiles files,
     @Field CheckpointSchedule schedule,
     @Field JobSavepoints savepoints,
-    @Field(value = 50, level = 7) List<BadRecordOverride> badRecords)
+    @Field(value = 50, level = 7) List<BadRecordOverride> badRecords,
+    @Field(value = 52, level = 11, sparse = true) JobVersions versions)
     implements Hashed, JobStateEdit.With {
 
   public static JobState submitted(JobId id, JobSpec spec) {
@@ -76,7 +78,8 @@ public record JobState(
         JobFiles.EMPTY,
         CheckpointSchedule.of(spec.policy()),
         JobSavepoints.NONE,
-        List.of());
+        List.of(),
+        JobVersions.NONE);
   }
 
   /**
@@ -94,9 +97,48 @@ public record JobState(
     return savepoints.scale();
   }
 
-  /** Returns the graph with which a checkpoint was taken. The job may have been rescaled since. */
+  /** Returns the graph with which a checkpoint was taken. The job may have another one by now. */
   public JobGraph graphOf(CheckpointState checkpoint) {
-    return scale().graphOf(checkpoint.attempt(), spec.graph());
+    return graphOf(checkpoint.attempt());
+  }
+
+  /**
+   * Returns the graph of the newest attempt, or of an attempt whose checkpoints are still known.
+   */
+  public JobGraph graphOf(Attempt number) {
+    return versions.graphOf(number, scale(), spec.graph());
+  }
+
+  /** Returns the specification of the version that took a checkpoint, with the parallelism then. */
+  public JobSpec specOf(CheckpointState checkpoint) {
+    FormerVersion version = versions.of(checkpoint.attempt());
+    return version == null
+        ? spec.withGraph(graphOf(checkpoint))
+        : version.specOf(checkpoint.attempt());
+  }
+
+  /**
+   * Returns the specifications whose jars may still be needed. Besides the present one, these are
+   * the two sides of an upgrade in progress, and those of checkpoints whose metadata still exists.
+   */
+  public List<JobSpec> specsInUse() {
+    List<JobSpec> specs = new ArrayList<>(List.of(spec));
+    Upgrade upgrade = versions.inProgress();
+    if (upgrade != null) {
+      specs.addAll(List.of(upgrade.before(), upgrade.request().spec()));
+    }
+    for (CheckpointState checkpoint : checkpoints.live().values()) {
+      FormerVersion version = versions.of(checkpoint.attempt());
+      if (version != null) {
+        specs.add(version.spec());
+      }
+    }
+    return specs;
+  }
+
+  /** Returns a copy that runs another version from its next attempt on. No task may be running. */
+  public JobState withVersion(JobSpec next) {
+    return withVersions(versions.leaving(this)).withSpec(next).withScale(JobScale.NONE);
   }
 
   /** Returns the number of the newest attempt, or NONE before the first. */
@@ -221,6 +263,7 @@ public record JobState(
       schedule.addTo(hash);
     }
     savepoints.addTo(hash);
+    versions.addTo(hash);
     for (BadRecordOverride override : badRecords) {
       override.addTo(hash);
     }

@@ -31,12 +31,18 @@ public final class LibraryUse {
   /** The generations that jobs use, by the hash of the library. */
   private final Map<String, NavigableSet<Long>> used = new HashMap<>();
 
-  /** Collects the libraries of all jobs, including ended ones, because those can be restarted. */
+  /**
+   * Collects the libraries of all jobs, including ended ones, because those can be restarted. The
+   * libraries of a former version of a job count while its checkpoints can be restored.
+   */
   public LibraryUse(ClusterState state) {
     this.generation = state.lastJob();
     for (JobState job : state.jobs().values()) {
-      for (Library library : job.spec().libraries()) {
-        used.computeIfAbsent(library.sha256(), first -> new TreeSet<>()).add(library.generation());
+      for (JobSpec spec : job.specsInUse()) {
+        for (Library library : spec.libraries()) {
+          used.computeIfAbsent(library.sha256(), first -> new TreeSet<>())
+              .add(library.generation());
+        }
       }
     }
   }

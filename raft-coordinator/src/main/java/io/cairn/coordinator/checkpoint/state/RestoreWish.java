@@ -85,7 +85,7 @@ public record RestoreWish(
   }
 
   /** Returns whether the entry names a single state and not a whole operator. */
-  static boolean isState(String dropped) {
+  public static boolean isState(String dropped) {
     return dropped.indexOf('/') >= 0;
   }
 

@@ -1,0 +1,78 @@
+package io.cairn.coordinator.admin.commands;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Body.OptionalField;
+import io.cairn.coordinator.http.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The HTTP command that replaces the code of a job. */
+public final class UpgradeCommands {
+  private UpgradeCommands() {}
+
+  /** The body of the request. It is that of a {@link Submission}, with an optional name. */
+  private record NewVersion(
+      @OptionalField String name,
+      Submission.Graph graph,
+      String jarSha256,
+      String entryClass,
+      @OptionalField SortedMap<String, String> arguments,
+      @OptionalField @JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> policy,
+      @OptionalField @Nullable RestoreRequest restore,
+      @OptionalField List<LibraryCommands.Named> libraries,
+      @OptionalField @Nullable Long timeoutMillis) {
+
+    UpgradeRequest request(JobSpec old, String who) {
+      if (restore != null && (restore.fresh() || !restore.savepoint().isEmpty())) {
+        throw Body.wrong(
+            "restore",
+            "may only have dropState, because an upgrade continues from the job's state");
+      }
+      JobSpec spec =
+          new JobSpec(
+              name.isEmpty() ? old.name() : name,
+              graph.checked(),
+              jarSha256,
+              entryClass,
+              arguments,
+              old.policy(),
+              LibraryCommands.Named.checked(libraries));
+      return new UpgradeRequest(
+          spec,
+          restore == null ? List.of() : restore.dropState(),
+          new TreeMap<>(CheckpointingCommands.settings("policy", policy)),
+          timeoutMillis == null ? UpgradeRequest.DEFAULT_TIMEOUT_MILLIS : timeoutMillis,
+          who);
+    }
+  }
+
+  /** Begins the upgrade. The reply has its id, and the job's JSON shows how it goes on. */
+  public static CompletableFuture<Reply> upgrade(
+      Command command, PlainSecretCheck secrets, LibraryCommands libraries) {
+    Body body = command.body();
+    String requestId = body.requestId();
+    JobState job = command.job();
+    UpgradeRequest request =
+        JobCommands.checked(
+            () -> body.as(NewVersion.class).request(job.spec(), body.whoOr("unknown")));
+    JobSpec spec = request.spec();
+    return secrets.unlessIn(
+        spec,
+        () ->
+            libraries
+                .resolve(spec.libraries())
+                .thenApply(found -> request.withSpec(spec.withLibraries(found)))
+                .thenCompose(
+                    to -> command.propose(new Event.UpgradeJob(requestId, job.id(), to), "id")));
+  }
+}

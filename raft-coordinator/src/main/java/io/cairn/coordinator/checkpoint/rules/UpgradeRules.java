@@ -1,0 +1,194 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.AbortCause;
+import io.cairn.coordinator.checkpoint.state.AbortReason;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.JobVersions;
+import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules that begin and end the upgrade of a job, and that say what else may happen meanwhile.
+ * {@link UpgradeSteps} leads an upgrade from one status to the next. See decision 67.
+ *
+ * <p>The <em>cut</em> is the last checkpoint of the old version. The new version starts from it.
+ * Sinks commit only up to the newest completed checkpoint, so the new version has no effect outside
+ * the cluster until it completes one. Until then, the old version can go on from the cut.
+ */
+final class UpgradeRules {
+  private UpgradeRules() {}
+
+  static Verdict upgrade(ClusterState state, Event.UpgradeJob event) {
+    JobState job = state.existing(event.job());
+    UpgradeRequest request = event.to();
+    Verdict refusal = refusal(state, job, request);
+    if (refusal != null) {
+      return refusal;
+    }
+    CheckpointPolicy policy;
+    try {
+      policy = CheckpointSchedule.of(job.spec().policy()).with(request.settings()).policy();
+    } catch (IllegalArgumentException outOfRange) {
+      return Verdict.invalid(state, String.valueOf(outOfRange.getMessage()));
+    }
+    Upgrade last = job.versions().upgrade();
+    Upgrade upgrade =
+        new Upgrade(
+            last == null ? 1 : last.id() + 1,
+            UpgradeStatus.PREPARING,
+            request.withSpec(request.spec().withPolicy(policy)),
+            job.spec(),
+            CheckpointId.NONE,
+            state.elapsedMillis(),
+            0,
+            "");
+    return Verdict.accepted(with(state, job, upgrade), upgrade.id());
+  }
+
+  private static @Nullable Verdict refusal(
+      ClusterState state, JobState job, UpgradeRequest request) {
+    String busy = busy(job);
+    if (busy != null) {
+      return Verdict.conflict(state, job.id() + " " + busy);
+    }
+    JobSpec spec = request.spec();
+    if (!spec.name().equals(job.spec().name())) {
+      return Verdict.invalid(
+          state, "the job is called " + job.spec().name() + ", and an upgrade cannot rename it");
+    }
+    String misfit =
+        RestoreRules.misfit(
+            "the old version",
+            job.spec().graph(),
+            spec.graph(),
+            RestoreWish.continuing(request.dropped()));
+    if (misfit != null) {
+      return Verdict.invalid(state, misfit);
+    }
+    if (job.versions().isFull(job.checkpoints())) {
+      return Verdict.rejected(
+          state,
+          Outcome.Code.LIMIT,
+          job.id()
+              + " has checkpoints of too many former versions; delete old savepoints, or stop the"
+              + " job with a savepoint and submit the new version");
+    }
+    String lack = Slots.lack(state, job, spec.graph());
+    return lack == null ? SubmitRules.unusableLibrary(state, spec) : Verdict.conflict(state, lack);
+  }
+
+  private static @Nullable String busy(JobState job) {
+    if (job.status().isEnded()) {
+      return "has ended: " + job.status() + "; submit the new version, and it continues";
+    }
+    if (StopRules.isStopping(job)) {
+      return "is stopping";
+    }
+    if (job.versions().inProgress() != null) {
+      return "is being upgraded already; wait until that is done";
+    }
+    return job.scale().wish() != null || job.scale().unproven()
+        ? "is being rescaled; wait until that is done"
+        : null;
+  }
+
+  /** Returns the refusal of a command that must wait for the upgrade, or null if none runs. */
+  static @Nullable Verdict mustWait(ClusterState state, JobState job) {
+    return job.versions().inProgress() == null
+        ? null
+        : Verdict.conflict(state, job.id() + " is being upgraded; wait until that is done");
+  }
+
+  /** Returns why upgrading forbids a checkpoint of this kind now, or null if it does not. */
+  static @Nullable String obstacle(JobState job, CheckpointKind kind) {
+    Upgrade upgrade = job.versions().inProgress();
+    if (upgrade == null) {
+      return kind == CheckpointKind.UPGRADE ? "nobody wants the job to be upgraded" : null;
+    }
+    boolean first = kind == CheckpointKind.PERIODIC || kind == CheckpointKind.FINAL;
+    boolean allowed =
+        switch (upgrade.status()) {
+          case PREPARING -> kind != CheckpointKind.RELOCATION;
+          // A savepoint of the new version would outlive a rollback.
+          case STARTING -> first && job.unfinishedProgress() == 0;
+          default -> false;
+        };
+    return allowed ? null : "the job is being upgraded";
+  }
+
+  static ClusterState with(ClusterState state, JobState job, Upgrade upgrade) {
+    return state.with(job.withVersions(job.versions().with(upgrade)));
+  }
+
+  /** Ends the old version's attempt, and gives the job the new version. */
+  static ClusterState switchOver(ClusterState state, JobState job, Upgrade upgrade) {
+    ClusterState over = RescaleRules.over(state, job);
+    Upgrade starting =
+        upgrade
+            .with()
+            .status(UpgradeStatus.STARTING)
+            .cut(job.newestCompleted())
+            .sinceElapsedMillis(state.elapsedMillis())
+            .done();
+    return with(over, over.existing(job.id()).withVersion(upgrade.request().spec()), starting);
+  }
+
+  /**
+   * Makes the upgrade final, because the new version has completed a checkpoint. The settings
+   * change only here, so that a rollback has none to undo. Overrides for bad records end with the
+   * code that they were meant for, as they do when other code is submitted.
+   */
+  static ClusterState done(ClusterState state, JobState job, Upgrade upgrade) {
+    UpgradeRequest request = upgrade.request();
+    ClusterState next =
+        state.with(job.withVersions(job.versions().asDone(upgrade)).withBadRecords(List.of()));
+    if (request.settings().isEmpty()) {
+      return next;
+    }
+    Event.SettingsChanged change =
+        new Event.SettingsChanged(
+            "upgrade-" + upgrade.id(),
+            job.id(),
+            request.who(),
+            state.wallMillis(),
+            request.settings());
+    return SettingsRules.change(next, change).next();
+  }
+
+  /**
+   * Gives the upgrade up. The old version restarts if its sources have stopped for the cut, or if
+   * the new version has taken its place.
+   */
+  static ClusterState rollBack(ClusterState state, JobState job, Upgrade upgrade, String reason) {
+    boolean switched = upgrade.status() == UpgradeStatus.STARTING;
+    boolean halted = upgrade.status() == UpgradeStatus.CUTTING && job.status() == JobStatus.RUNNING;
+    AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "not upgraded: " + reason);
+    // COMMIT POINT: a COMMITTING checkpoint of the new version is aborted too, so a MetadataDurable
+    // that follows is ignored, and no sink ever commits output of this version.
+    ClusterState next = switched ? abortCheckpoints(state, job, cause) : state;
+    if ((switched || halted) && !job.status().isEnded()) {
+      next = RescaleRules.over(next, next.existing(job.id()), cause.detail(), cause);
+    }
+    JobState now = next.existing(job.id());
+    JobState old = switched ? now.withVersion(upgrade.before()) : now;
+    JobVersions versions = old.versions().asRolledBack(upgrade, reason, state.elapsedMillis());
+    return JobRules.giveUpIfExhausted(next.with(old.withVersions(versions)), job.id());
+  }
+
+  private static ClusterState abortCheckpoints(ClusterState state, JobState job, AbortCause cause) {
+    return Ending.abortAll(state, job, open -> open.kind().isProgress(), cause);
+  }
+}

@@ -1,0 +1,230 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.state.AbortReason;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads the upgrade of a job from one status to the next. The step follows from the job's state
+ * alone, and is taken in the same log entry as the event that made it possible. The rules of other
+ * events therefore need to know little about upgrades, and a new leader has nothing to recover.
+ *
+ * <p>The <em>cut</em> is the last checkpoint of the old version. The new version starts from it.
+ */
+public final class UpgradeSteps {
+  /**
+   * How long the old version's sinks get to commit the cut. A sink that is slower, perhaps because
+   * its store is down, leaves the commit to the same sink of the new version.
+   */
+  static final long COMMIT_MILLIS = 5_000;
+
+  /**
+   * The number of the new version's attempts that may be lost with an agent. A single loss is
+   * hardly the fault of the new code, but code can also crash its agents.
+   */
+  static final int TOLERATED_LOSSES = 2;
+
+  private UpgradeSteps() {}
+
+  /** Takes the steps that an accepted event has made possible. */
+  static ClusterState after(ClusterState state, Event event) {
+    if (event instanceof Event.OfJob of) {
+      return step(state, state.job(of.job()));
+    }
+    ClusterState next = state;
+    if (event instanceof Event.AgentLost || event instanceof Event.RegisterAgent) {
+      for (JobState job : state.jobs().values()) {
+        next = step(next, next.job(job.id()));
+      }
+    }
+    return next;
+  }
+
+  private static ClusterState step(ClusterState state, @Nullable JobState job) {
+    Upgrade upgrade = job == null ? null : job.versions().inProgress();
+    if (job == null || upgrade == null) {
+      return state;
+    }
+    boolean switched = upgrade.status() == UpgradeStatus.STARTING;
+    if (switched && !job.newestCompleted().equals(upgrade.cut())) {
+      return UpgradeRules.done(state, job, upgrade);
+    }
+    if (job.status().isEnded()) {
+      return UpgradeRules.rollBack(state, job, upgrade, "the job is " + job.status());
+    }
+    if (switched) {
+      return starting(state, job, upgrade);
+    }
+    if (job.status() == JobStatus.STOPPING) {
+      return UpgradeRules.rollBack(state, job, upgrade, "the job's input has ended");
+    }
+    if (job.status() != JobStatus.RUNNING) {
+      return withoutCut(state, job, upgrade);
+    }
+    return upgrade.status() == UpgradeStatus.CUTTING
+        ? cutting(state, job, upgrade)
+        : preparing(state, job, upgrade);
+  }
+
+  private static ClusterState preparing(ClusterState state, JobState job, Upgrade upgrade) {
+    return job.unfinished().stream().anyMatch(open -> open.kind() == CheckpointKind.UPGRADE)
+        ? UpgradeRules.with(state, job, upgrade.withStatus(UpgradeStatus.CUTTING))
+        : state;
+  }
+
+  private static ClusterState cutting(ClusterState state, JobState job, Upgrade upgrade) {
+    // No checkpoint may begin after the cut, so the cut is the last one.
+    CheckpointState cut = job.existing(job.counters().lastCheckpoint());
+    if (cut.cause() != null) {
+      return UpgradeRules.rollBack(state, job, upgrade, aborted("its cut", cut));
+    }
+    if (cut.status().isUnfinished()) {
+      return state;
+    }
+    Upgrade complete = upgrade.withCut(cut.id()).withSinceElapsedMillis(cut.endedElapsedMillis());
+    if (UpgradeCut.uncommittedSink(job, any -> true) == null) {
+      return switchIfItFits(state, job, complete);
+    }
+    return upgrade.cut().isNone() ? UpgradeRules.with(state, job, complete) : state;
+  }
+
+  private static ClusterState switchIfItFits(ClusterState state, JobState job, Upgrade upgrade) {
+    String lack = Slots.lack(state, job, upgrade.request().spec().graph());
+    return lack == null
+        ? UpgradeRules.switchOver(state, job, upgrade)
+        : UpgradeRules.rollBack(state, job, upgrade, lack);
+  }
+
+  /**
+   * Handles an old version that does not run. Its newest checkpoint serves as the cut if it can.
+   * Otherwise the old version is started again, so that it can take a cut.
+   */
+  private static ClusterState withoutCut(ClusterState state, JobState job, Upgrade upgrade) {
+    Upgrade waiting = upgrade.withStatus(UpgradeStatus.PREPARING).withCut(CheckpointId.NONE);
+    boolean lastChance = job.status() == JobStatus.HELD || JobRules.isExhausted(job);
+    // A checkpoint that is being salvaged or is COMMITTING may yet become the newest one.
+    if (job.unfinishedProgress() == 0) {
+      String obstacle = obstacle(state, job, upgrade);
+      // In-flight records may have a type that the new version has changed. So a job that has only
+      // failed once is given the chance to take an aligned cut.
+      boolean urgent = lastChance || job.budget().failuresInRow() > 1;
+      if (obstacle == null && (urgent || UpgradeCut.isAligned(job))) {
+        return UpgradeRules.switchOver(state, job, waiting);
+      }
+      if (obstacle != null && lastChance) {
+        return UpgradeRules.rollBack(state, job, waiting, obstacle);
+      }
+    }
+    return upgrade.status() == UpgradeStatus.CUTTING
+        ? UpgradeRules.with(state, job, waiting)
+        : state;
+  }
+
+  private static @Nullable String obstacle(ClusterState state, JobState job, Upgrade upgrade) {
+    String loss = UpgradeCut.obstacle(job, upgrade.request());
+    return loss == null ? Slots.lack(state, job, upgrade.request().spec().graph()) : loss;
+  }
+
+  /** Watches the new version. {@link TaskRules} rolls back at once if one of its tasks fails. */
+  private static ClusterState starting(ClusterState state, JobState job, Upgrade upgrade) {
+    CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());
+    AbortReason abort = last == null ? null : last.abort();
+    if (last != null
+        && abort != null
+        && (abort.isFailure() || abort == AbortReason.PERSON)
+        && job.versions().of(last.attempt()) == null) {
+      return UpgradeRules.rollBack(state, job, upgrade, aborted("its first checkpoint", last));
+    }
+    if (job.budget().failuresInRow() > TOLERATED_LOSSES || JobRules.isExhausted(job)) {
+      return UpgradeRules.rollBack(state, job, upgrade, job.reason());
+    }
+    boolean runs = job.status() == JobStatus.RUNNING;
+    if (runs == (upgrade.runningElapsedMillis() > 0)) {
+      return state;
+    }
+    long since = runs ? Math.max(1, state.elapsedMillis()) : 0;
+    return UpgradeRules.with(state, job, upgrade.withRunningElapsedMillis(since));
+  }
+
+  private static String aborted(String what, CheckpointState checkpoint) {
+    String detail = checkpoint.detail().isEmpty() ? "" : ": " + checkpoint.detail();
+    return what + " " + checkpoint.id() + " was aborted, " + checkpoint.abort() + detail;
+  }
+
+  /**
+   * Returns when the present step of the job's upgrade is overdue, by the clock in the replicated
+   * state. The result is {@link Long#MAX_VALUE} if no upgrade is in progress, or if the step has a
+   * limit of its own, as the copying of state and the checkpoint of the cut have.
+   */
+  public static long deadlineElapsedMillis(ClusterState state, JobState job) {
+    Upgrade upgrade = job.versions().inProgress();
+    if (upgrade == null) {
+      return Long.MAX_VALUE;
+    }
+    UpgradeRequest request = upgrade.request();
+    long limit = request.timeoutMillis();
+    if (upgrade.status() == UpgradeStatus.CUTTING) {
+      if (upgrade.cut().isNone()) {
+        return Long.MAX_VALUE;
+      }
+      limit = UpgradeCut.obstacle(job, request) == null ? Math.min(limit, COMMIT_MILLIS) : limit;
+    } else if (upgrade.status() == UpgradeStatus.PREPARING
+        && job.status() == JobStatus.RUNNING
+        && Slots.lack(state, job, request.spec().graph()) == null) {
+      return Long.MAX_VALUE;
+    }
+    long due = upgrade.sinceElapsedMillis() + limit;
+    return due < 0 ? Long.MAX_VALUE : due;
+  }
+
+  static Verdict overdue(ClusterState state, Event.UpgradeOverdue event) {
+    JobState job = state.existing(event.job());
+    Upgrade upgrade = job.versions().inProgress();
+    if (upgrade == null || state.elapsedMillis() < deadlineElapsedMillis(state, job)) {
+      return Verdict.ignored(state, "no upgrade of " + job.id() + " is overdue");
+    }
+    String late = "timed out after " + upgrade.request().timeoutMillis() + " ms: ";
+    if (upgrade.status() == UpgradeStatus.STARTING) {
+      return Verdict.accepted(UpgradeRules.rollBack(state, job, upgrade, late + lacking(job)));
+    }
+    String obstacle = obstacle(state, job, upgrade);
+    if (obstacle == null && job.unfinishedProgress() == 0) {
+      return Verdict.accepted(UpgradeRules.switchOver(state, job, upgrade));
+    }
+    String why = obstacle == null ? "the old version is " + job.status() : obstacle;
+    return Verdict.accepted(UpgradeRules.rollBack(state, job, upgrade, late + why));
+  }
+
+  /** Says how far the new version has come. */
+  private static String lacking(JobState job) {
+    AttemptState attempt = job.attempt();
+    JobGraph graph = job.spec().graph();
+    if (attempt == null || !job.status().hasLiveAttempt()) {
+      return "the new version is still " + job.status();
+    }
+    for (int task = 0; task < graph.taskCount(); task++) {
+      if (attempt.tasks().get(task) == null) {
+        return graph.taskName(task) + " of the new version has not started";
+      }
+    }
+    for (CheckpointState open : job.unfinished()) {
+      for (int task = 0; open.kind().isProgress() && task < open.taskCount(); task++) {
+        if (!open.isAcked(task)) {
+          return graph.taskName(task) + " has not acknowledged the first checkpoint";
+        }
+      }
+    }
+    return "the new version has completed no checkpoint";
+  }
+}

@@ -1,0 +1,140 @@
+package io.cairn.coordinator.checkpoint.state;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.NotStored;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The upgrades of a job, and the versions that it had earlier. The present version is the job's
+ * specification. An attempt is one deployment of a job, and each attempt runs exactly one version.
+ * This class is immutable.
+ *
+ * @param upgrade the newest upgrade, or null if there has been none
+ * @param former the versions of older attempts. The key is the last attempt that ran the version
+ * @param done the number of upgrades that were done
+ * @param rolledBack the number of upgrades that were rolled back
+ * @param hash the hash of all this, which is computed once because specifications can be large
+ */
+public record JobVersions(
+    @Field(1) @Nullable Upgrade upgrade,
+    @Field(2) SortedMap<Attempt, FormerVersion> former,
+    @Field(3) long done,
+    @Field(4) long rolledBack,
+    @NotStored("computed from the other components") long hash) {
+
+  /** The value of a job that was never upgraded. */
+  public static final JobVersions NONE = new JobVersions(null, new TreeMap<>(), 0, 0, 0);
+
+  /**
+   * The size of the former versions from which a further upgrade is refused. A job is one record of
+   * a Raft snapshot, which has at most twice this size. An ordinary version takes a few kilobytes.
+   */
+  private static final long MAX_FORMER_BYTES = 8 << 20;
+
+  /** Copies the map, and computes the hash. */
+  public JobVersions {
+    former = Collections.unmodifiableSortedMap(new TreeMap<>(former));
+    Hash64 all = Hash64.of("versions").add(done).add(rolledBack);
+    if (upgrade != null) {
+      upgrade.addTo(all);
+    }
+    former.forEach((last, version) -> version.addTo(all.add(last.value())));
+    hash = all.add(former.size()).end();
+  }
+
+  /** Returns the upgrade that is in progress, or null if there is none. */
+  public @Nullable Upgrade inProgress() {
+    return upgrade != null && upgrade.status().isInProgress() ? upgrade : null;
+  }
+
+  /** Returns the upgrade whose new version the job does not have yet, or null if there is none. */
+  public @Nullable Upgrade pending() {
+    return upgrade != null && upgrade.isBeforeSwitch() ? upgrade : null;
+  }
+
+  /** Returns the upgrade that waits for its first checkpoint, or null if there is none. */
+  public @Nullable Upgrade starting() {
+    return upgrade != null && upgrade.status() == UpgradeStatus.STARTING ? upgrade : null;
+  }
+
+  /** Returns the version that an attempt ran, or null if the job has not changed version since. */
+  public @Nullable FormerVersion of(Attempt attempt) {
+    SortedMap<Attempt, FormerVersion> later = former.tailMap(attempt);
+    return later.isEmpty() ? null : later.get(later.firstKey());
+  }
+
+  /** Returns the graph that an attempt had. The other arguments describe the present version. */
+  public JobGraph graphOf(Attempt attempt, JobScale scale, JobGraph now) {
+    FormerVersion version = of(attempt);
+    return version == null ? scale.graphOf(attempt, now) : version.specOf(attempt).graph();
+  }
+
+  /** Returns whether the former versions that these checkpoints need leave no room for another. */
+  public boolean isFull(Checkpoints checkpoints) {
+    return needed(checkpoints).values().stream().mapToLong(FormerVersion::estimatedBytes).sum()
+        > MAX_FORMER_BYTES;
+  }
+
+  private SortedMap<Attempt, FormerVersion> needed(Checkpoints checkpoints) {
+    SortedMap<Attempt, FormerVersion> needed = new TreeMap<>();
+    for (CheckpointState checkpoint : checkpoints.values()) {
+      FormerVersion version = of(checkpoint.attempt());
+      if (version != null) {
+        needed.put(former.tailMap(checkpoint.attempt()).firstKey(), version);
+      }
+    }
+    return needed;
+  }
+
+  /** Returns a copy in which the upgrade has come further, but is still in progress. */
+  public JobVersions with(Upgrade now) {
+    return new JobVersions(now, former, done, rolledBack, 0);
+  }
+
+  /**
+   * Returns a copy in which the job's present version is a former one. Versions to which no known
+   * checkpoint belongs are forgotten.
+   */
+  JobVersions leaving(JobState job) {
+    SortedMap<Attempt, FormerVersion> kept = needed(job.checkpoints());
+    // If the last attempt belongs to a former version already, the present one has never run.
+    FormerVersion last = of(job.attemptNumber());
+    if (job.attempt() != null) {
+      kept.put(
+          job.attemptNumber(),
+          last == null ? new FormerVersion(job.spec(), job.scale(), false, new TreeSet<>()) : last);
+    }
+    return new JobVersions(upgrade, kept, done, rolledBack, 0);
+  }
+
+  /** Returns a copy in which the upgrade is DONE. */
+  public JobVersions asDone(Upgrade ended) {
+    SortedMap<Attempt, FormerVersion> all = new TreeMap<>(former);
+    all.replaceAll((last, version) -> version.replacedWithout(ended.request().dropped()));
+    return new JobVersions(ended.withStatus(UpgradeStatus.DONE), all, done + 1, rolledBack, 0);
+  }
+
+  /** Returns a copy in which the upgrade is ROLLED_BACK. */
+  public JobVersions asRolledBack(Upgrade ended, String reason, long elapsedMillis) {
+    Upgrade now =
+        ended
+            .withStatus(UpgradeStatus.ROLLED_BACK)
+            .withReason(reason)
+            .withSinceElapsedMillis(elapsedMillis);
+    return new JobVersions(now, former, done, rolledBack + 1, 0);
+  }
+
+  /** Adds the versions to a hash. It adds nothing for a job that was never upgraded. */
+  void addTo(Hash64 other) {
+    if (upgrade != null) {
+      other.add("versions").add(hash);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.cairn.coordinator.checkpoint.state;
+
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.Editable;
+import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.Text;
+
+/**
+ * The newest upgrade of a job. Times are by the clock in the replicated state, which stands still
+ * while there is no leader. This class is immutable.
+ *
+ * @param id the upgrade's number within its job, from 1
+ * @param before the specification of the old version
+ * @param cut the checkpoint from which the new version starts. It is NONE until that checkpoint is
+ *     known and complete, and for a job that has no checkpoint
+ * @param sinceElapsedMillis the time from which the present step's limit counts, or the time of the
+ *     rollback
+ * @param runningElapsedMillis since when all tasks of the new version run, or 0 if they do not
+ * @param reason why the upgrade was rolled back; empty in any other status
+ */
+@Editable
+public record Upgrade(
+    @Field(1) long id,
+    @Field(2) UpgradeStatus status,
+    @Field(3) UpgradeRequest request,
+    @Field(4) JobSpec before,
+    @Field(5) CheckpointId cut,
+    @Field(6) long sinceElapsedMillis,
+    @Field(7) long runningElapsedMillis,
+    @Field(8) String reason)
+    implements UpgradeEdit.With {
+
+  /**
+   * How long the new version runs before its first checkpoint begins. That checkpoint makes the
+   * upgrade final, so code that fails on its first records must get the time to fail. The output
+   * pauses meanwhile, so the time is short.
+   */
+  public static final long TRIAL_MILLIS = 500;
+
+  /** Shortens the reason to its limit. */
+  public Upgrade {
+    reason = Text.reason(reason);
+  }
+
+  /** Returns whether the upgrade is in progress, and the job still has the old version. */
+  public boolean isBeforeSwitch() {
+    return status == UpgradeStatus.PREPARING || status == UpgradeStatus.CUTTING;
+  }
+
+  void addTo(Hash64 hash) {
+    request.addTo(hash.add(id).add(status.code()));
+    hash.add(before.computeHash()).add(cut.value());
+    hash.add(sinceElapsedMillis).add(runningElapsedMillis).add(reason);
+  }
+}

@@ -1,0 +1,65 @@
+package io.cairn.coordinator.checkpoint.state;
+
+import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.Text;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A user's request to replace the code of a job. This class is immutable.
+ *
+ * @param spec the new version. Its policy has no effect, because a job keeps its settings
+ * @param dropped the operators and states that are discarded, as in {@link RestoreWish}
+ * @param settings the settings that change when the upgrade is done
+ * @param timeoutMillis the time limit for each step of the upgrade that has none of its own
+ * @param who the user's name, which is not empty
+ */
+public record UpgradeRequest(
+    @Field(1) JobSpec spec,
+    @Field(2) List<String> dropped,
+    @Field(3) SortedMap<Setting, Long> settings,
+    @Field(4) long timeoutMillis,
+    @Field(5) String who) {
+
+  /**
+   * The time limit if the user names none. A new version that hangs pauses the output for this
+   * long. A sound one needs seconds, because its jars and its state are on the agents already.
+   */
+  public static final long DEFAULT_TIMEOUT_MILLIS = 120_000;
+
+  private static final long MAX_TIMEOUT_MILLIS = 24 * 3_600_000L;
+
+  /** Checks the bounds, and copies the collections. */
+  public UpgradeRequest {
+    dropped = RestoreWish.continuing(dropped).dropped();
+    settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+    if (timeoutMillis < 1 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
+      throw new IllegalArgumentException(
+          "timeoutMillis must be 1 to " + MAX_TIMEOUT_MILLIS + ", is " + timeoutMillis);
+    }
+    if (Text.name("who", who).isEmpty()) {
+      throw new IllegalArgumentException("the name of the user who upgrades the job is empty");
+    }
+  }
+
+  /** Returns the same request for another specification. */
+  public UpgradeRequest withSpec(JobSpec other) {
+    return new UpgradeRequest(other, dropped, settings, timeoutMillis, who);
+  }
+
+  /** Returns whether the new version loses all or some of an operator's state. */
+  public boolean dropsStateOf(String operator) {
+    return dropped.stream().anyMatch(each -> RestoreWish.operatorOf(each).equals(operator));
+  }
+
+  void addTo(Hash64 hash) {
+    hash.add(spec.computeHash()).add(timeoutMillis).add(who);
+    dropped.forEach(hash::add);
+    hash.add(dropped.size());
+    settings.forEach((setting, value) -> hash.add(setting.code()).add(value));
+    hash.add(settings.size());
+  }
+}
