@@ -51,7 +51,7 @@ final class BlockReader {
 
   /** Receives the content of each block, in order. */
   @FunctionalInterface
-  private interface Sink {
+  interface Sink {
     void take(ByteBuffer block) throws IOException;
   }
 
@@ -79,8 +79,12 @@ final class BlockReader {
   }
 
   private void read(SnapshotIndex.StoredFile stored, Sink sink) throws IOException {
+    checkWhole(stored, read(stored.blocks(), sink));
+  }
+
+  /** Reads and verifies consecutive blocks of a file, and returns their joint checksum. */
+  int read(List<SnapshotIndex.Block> blocks, Sink sink) throws IOException {
     int crc = 0;
-    List<SnapshotIndex.Block> blocks = stored.blocks();
     for (int first = 0; first < blocks.size(); ) {
       int end = endOfRun(blocks, first);
       List<SnapshotIndex.Block> run = blocks.subList(first, end);
@@ -95,7 +99,7 @@ final class BlockReader {
       }
       first = end;
     }
-    checkWhole(stored, crc);
+    return crc;
   }
 
   /**

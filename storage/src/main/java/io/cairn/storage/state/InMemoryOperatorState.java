@@ -59,27 +59,30 @@ final class InMemoryOperatorState implements OperatorStateStore {
 
   /** Reads the operator state from a file. Returns an empty state if the file does not exist. */
   static InMemoryOperatorState read(Path file) throws IOException {
+    return Files.exists(file)
+        ? read(Files.readAllBytes(file), new SealedBytes.Origin(file.toString(), 0, ""))
+        : new InMemoryOperatorState();
+  }
+
+  /** Reads the operator state from the content of a file. */
+  static InMemoryOperatorState read(byte[] content, SealedBytes.Origin origin) throws IOException {
     InMemoryOperatorState state = new InMemoryOperatorState();
-    if (Files.exists(file)) {
-      byte[] content = Files.readAllBytes(file);
-      var origin = new SealedBytes.Origin(file.toString(), 0, "");
-      Map<String, OperatorStateEntry> entries =
-          switch (magic(content)) {
-            case LISTS_MAGIC ->
-                SealedBytes.unseal(
-                    LISTS_MAGIC, content, origin, in -> readEntries(in, OperatorStateEntry::read));
-            case BLOBS_MAGIC ->
-                SealedBytes.unseal(
-                    BLOBS_MAGIC,
-                    content,
-                    origin,
-                    in -> readEntries(in, InMemoryOperatorState::readBlob));
-            // This reads the newest format. A file with an unknown magic string also takes this
-            // path, because the resulting error message is the most helpful one.
-            default -> SealedBytes.unseal(ROWS_MAGIC, content, origin, state::readEntriesAndRows);
-          };
-      entries.forEach(state::put);
-    }
+    Map<String, OperatorStateEntry> entries =
+        switch (magic(content)) {
+          case LISTS_MAGIC ->
+              SealedBytes.unseal(
+                  LISTS_MAGIC, content, origin, in -> readEntries(in, OperatorStateEntry::read));
+          case BLOBS_MAGIC ->
+              SealedBytes.unseal(
+                  BLOBS_MAGIC,
+                  content,
+                  origin,
+                  in -> readEntries(in, InMemoryOperatorState::readBlob));
+          // This reads the newest format. A file with an unknown magic string also takes this
+          // path, because the resulting error message is the most helpful one.
+          default -> SealedBytes.unseal(ROWS_MAGIC, content, origin, state::readEntriesAndRows);
+        };
+    entries.forEach(state::put);
     return state;
   }
 
