@@ -60,6 +60,11 @@
       <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
+      <!-- Decompresses the blocks of stored state for the look-up of a key. -->
+      <groupId>io.airlift</groupId>
+      <artifactId>aircompressor</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
     </dependency>

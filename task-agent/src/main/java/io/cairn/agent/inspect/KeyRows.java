@@ -1,0 +1,96 @@
+package io.cairn.agent.inspect;
+
+import io.cairn.agent.inspect.rows.RowCursor;
+import io.cairn.storage.state.KeyGroups;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Visits the rows of one key in one state. In a state that is ordered by time, it jumps from the
+ * place of the key at one time to its place at the next time, within the key's group.
+ */
+public final class KeyRows implements RowCursor {
+  private final StateLayout state;
+  private final byte[] key;
+  private final int keyGroup;
+  private final RowCursor.Seekable rows;
+  private final BooleanSupplier mayContinue;
+  private boolean givenUp;
+
+  /** Creates a cursor over all rows of the key. */
+  public KeyRows(OperatorReader reader, StateLayout state, byte[] key) throws IOException {
+    this(reader, state, key, OperatorReader.MAX_ROW_BYTES, () -> true);
+  }
+
+  /** Creates a cursor that gives up its search once {@code mayContinue} returns false. */
+  KeyRows(
+      OperatorReader reader,
+      StateLayout state,
+      byte[] key,
+      int maxRowBytes,
+      BooleanSupplier mayContinue)
+      throws IOException {
+    StoredOperator operator = reader.operator();
+    this.state = state;
+    this.key = key;
+    this.keyGroup = KeyGroups.ofKey(key, operator.keyGroups());
+    this.mayContinue = mayContinue;
+    byte[] from = state.prefix(keyGroup, Long.MIN_VALUE, key);
+    this.rows =
+        reader
+            .task(KeyGroups.ownerOf(keyGroup, operator.keyGroups(), operator.tasks().size()))
+            .rows()
+            .rows(
+                state.name(),
+                from,
+                state.isOrderedByTime() ? StateLayout.groupStart(keyGroup + 1) : after(from),
+                maxRowBytes);
+  }
+
+  /** Returns the first key that is greater than all keys with a prefix. */
+  private static byte[] after(byte[] prefix) {
+    int length = prefix.length;
+    while (prefix[length - 1] == -1) {
+      length--;
+    }
+    byte[] next = Arrays.copyOf(prefix, length);
+    next[length - 1]++;
+    return next;
+  }
+
+  @Override
+  public boolean next() throws IOException {
+    while (rows.next()) {
+      if (!state.isOrderedByTime()) {
+        return true;
+      }
+      long time = StateLayout.time(rows.key());
+      byte[] wanted = state.prefix(keyGroup, time, key);
+      int order = state.compareKeys(rows.key(), wanted);
+      if (order == 0) {
+        return true;
+      }
+      givenUp = !mayContinue.getAsBoolean();
+      if (givenUp || (order > 0 && time == Long.MAX_VALUE)) {
+        return false;
+      }
+      rows.skipTo(order < 0 ? wanted : state.prefix(keyGroup, time + 1, key));
+    }
+    return false;
+  }
+
+  boolean hasGivenUp() {
+    return givenUp;
+  }
+
+  @Override
+  public byte[] key() {
+    return rows.key();
+  }
+
+  @Override
+  public byte[] value() {
+    return rows.value();
+  }
+}

@@ -1,0 +1,223 @@
+package io.cairn.agent.inspect;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.cairn.agent.inspect.rows.RowCursor;
+import io.cairn.agent.inspect.rows.StoredRows;
+import io.cairn.agent.inspect.values.BadValueException;
+import io.cairn.agent.inspect.values.ValueCodec;
+import io.cairn.api.KeyGroupRange;
+import io.cairn.api.Serializer;
+import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.snapshot.BlockCopies;
+import io.cairn.storage.snapshot.SnapshotReader;
+import io.cairn.storage.state.KeyGroups;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the state of one operator in a checkpoint, directly from the blob store. It opens a task's
+ * snapshot when it is first needed. Only one thread may use an instance.
+ */
+public final class OperatorReader implements Closeable {
+  /** The largest row that a scan accepts. A diff holds up to four times as much in memory. */
+  public static final int MAX_ROW_BYTES = 96 << 20;
+
+  private static final String SCHEMA_PREFIX = "schema/";
+
+  private final StoredOperator operator;
+  private final SnapshotReader reader;
+  private final Map<String, Serializer<?>> custom;
+  private final Map<Integer, Task> tasks = new HashMap<>();
+
+  /**
+   * The snapshot of one task.
+   *
+   * @param keySchema the schema of the keys, or null if the task has recorded none
+   * @param schemas the schema of each keyed state, by name
+   */
+  public record Task(
+      StoredRows rows, @Nullable String keySchema, SortedMap<String, String> schemas) {}
+
+  /**
+   * Creates a reader without reading anything.
+   *
+   * @param custom the job's own serializers by their schema, as far as they are available
+   */
+  public OperatorReader(
+      BlobStore store,
+      StoredOperator operator,
+      BlockCopies copies,
+      Map<String, Serializer<?>> custom) {
+    this.operator = operator;
+    this.reader = new SnapshotReader(store, operator.jobRoot(), copies);
+    this.custom = custom;
+  }
+
+  /** Returns the operator. */
+  public StoredOperator operator() {
+    return operator;
+  }
+
+  /** Returns the reader of the files, which counts the bytes that are fetched. */
+  public SnapshotReader files() {
+    return reader;
+  }
+
+  /** Returns the job's own serializers by their schema. */
+  public Map<String, Serializer<?>> custom() {
+    return custom;
+  }
+
+  /** Opens the snapshot of a task. */
+  public Task task(int instance) throws IOException {
+    Task task = tasks.get(instance);
+    if (task == null) {
+      StoredRows rows =
+          new StoredRows(reader, operator.taskName(instance), operator.tasks().get(instance));
+      String keySchema = null;
+      SortedMap<String, String> schemas = new TreeMap<>();
+      RowCursor all = rows.rows(StoredRows.METADATA, new byte[0], new byte[] {-1}, MAX_ROW_BYTES);
+      while (all.next()) {
+        String name = new String(all.key(), StandardCharsets.UTF_8);
+        if (name.equals("key")) {
+          keySchema = new String(all.value(), StandardCharsets.UTF_8);
+        } else if (name.startsWith(SCHEMA_PREFIX)) {
+          schemas.put(
+              name.substring(SCHEMA_PREFIX.length()),
+              new String(all.value(), StandardCharsets.UTF_8));
+        }
+      }
+      task = new Task(rows, keySchema, schemas);
+      tasks.put(instance, task);
+    }
+    return task;
+  }
+
+  /** Returns the schema of the keys, or nothing if the operator has no keyed state of Cairn. */
+  public Optional<String> keySchema() throws IOException {
+    for (int instance = 0; instance < operator.tasks().size(); instance++) {
+      String schema = task(instance).keySchema();
+      if (schema != null) {
+        return Optional.of(schema);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the codec of the keys. It shows them as bytes if their schema is not recorded. */
+  public ValueCodec keys() throws IOException {
+    return ValueCodec.of(keySchema().orElse("?"), custom);
+  }
+
+  /**
+   * Returns the bytes of a key that a person typed: a scalar as it is, and a record as JSON.
+   *
+   * @throws InspectException if the operator has no keys, or the text is not one of them
+   */
+  public byte[] parseKey(String typed) throws IOException {
+    Optional<String> schema = keySchema();
+    if (schema.isEmpty()) {
+      boolean tables = states().stream().anyMatch(one -> one.kind() == StateLayout.Kind.TABLE);
+      throw new InspectException(
+          tables
+              ? "only Flink can read the keys of "
+                  + operator.id()
+                  + "; 'cairn state top', 'diff' and 'export' show them in hexadecimal"
+              : "the operator " + operator.id() + " has no keyed state");
+    }
+    try {
+      return keys().encode(TextNode.valueOf(typed));
+    } catch (BadValueException e) {
+      throw new InspectException(
+          "bad key%s: %s; the keys of %s are of type %s"
+              .formatted(
+                  e.path().isEmpty() ? "" : " field " + e.path(),
+                  e.getMessage(),
+                  operator.id(),
+                  schema.get()));
+    }
+  }
+
+  /** Returns the keyed states of all tasks, sorted by name. */
+  public List<StateLayout> states() throws IOException {
+    SortedMap<String, String> schemas = new TreeMap<>();
+    for (int instance = 0; instance < operator.tasks().size(); instance++) {
+      // A schema only ever grows, so the longest one can read the values of all tasks.
+      task(instance)
+          .schemas()
+          .forEach(
+              (name, one) -> schemas.merge(name, one, (a, b) -> a.length() >= b.length() ? a : b));
+    }
+    return layouts(schemas);
+  }
+
+  List<StateLayout> layouts(SortedMap<String, String> schemas) {
+    return schemas.entrySet().stream()
+        .map(state -> new StateLayout(state.getKey(), state.getValue(), custom))
+        .toList();
+  }
+
+  /** Returns the size of the files that hold a state. */
+  public long storedBytes(StateLayout state) throws IOException {
+    long bytes = 0;
+    for (int instance = 0; instance < operator.tasks().size(); instance++) {
+      bytes += task(instance).rows().storedBytes(state.name());
+    }
+    return bytes;
+  }
+
+  /** Returns the rows of one task in a state, without those that a rescale has left behind. */
+  public RowCursor rows(String state, int instance) throws IOException {
+    KeyGroupRange range =
+        KeyGroups.rangeOf(instance, operator.keyGroups(), operator.tasks().size());
+    return task(instance)
+        .rows()
+        .rows(
+            state,
+            StateLayout.groupStart(range.first()),
+            StateLayout.groupStart(range.last() + 1),
+            MAX_ROW_BYTES);
+  }
+
+  /** Returns the rows of all tasks in a state. Their order does not depend on the parallelism. */
+  public RowCursor rows(String state) throws IOException {
+    return new RowCursor() {
+      private int instance;
+      private RowCursor current = rows(state, 0);
+
+      @Override
+      public boolean next() throws IOException {
+        while (!current.next()) {
+          if (instance + 1 == operator.tasks().size()) {
+            return false;
+          }
+          current = rows(state, ++instance);
+        }
+        return true;
+      }
+
+      @Override
+      public byte[] key() {
+        return current.key();
+      }
+
+      @Override
+      public byte[] value() {
+        return current.value();
+      }
+    };
+  }
+
+  @Override
+  public void close() throws IOException {
+    reader.close();
+  }
+}
