@@ -285,6 +285,40 @@ paths:
       responses:
         "200": {description: The job, content: {application/json: {schema: {$ref: "#/components/schemas/Job"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/upgrade:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: upgradeJob
+      x-role: operator
+      tags: [jobs]
+      summary: Replace a job's code, and roll back if the new version fails; needs format level 11
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, jarSha256, entryClass, graph]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                who: {$ref: "#/components/schemas/Who"}
+                name: {type: string, description: "If given, it must be the job's name"}
+                jarSha256: {type: string, pattern: "^[0-9a-f]{64}$"}
+                libraries: {$ref: "#/components/schemas/Libraries"}
+                entryClass: {type: string}
+                arguments: {type: object, additionalProperties: {type: string}}
+                graph: {$ref: "#/components/schemas/Graph"}
+                policy: {$ref: "#/components/schemas/Policy"}
+                restore:
+                  type: object
+                  properties:
+                    dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids or as OPERATOR/STATE"}
+                timeoutMillis: {type: integer, format: int64, default: 120000, description: "The longest time from the cut to the new version's first checkpoint"}
+      responses:
+        "200":
+          description: The upgrade has begun. The job's field `upgrade` shows how it goes on
+          content: {application/json: {schema: {type: object, required: [id], properties: {id: {$ref: "#/components/schemas/Id"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/stop:
     parameters: [{$ref: "#/components/parameters/job"}]
     post:
@@ -598,6 +632,121 @@ paths:
           description: The newest lines, in chronological order. A follower gets them from the leader
           content: {application/json: {schema: {type: object, required: [lines], properties: {lines: {type: array, items: {$ref: "#/components/schemas/JobLine"}}}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/state:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: lookUpKey
+      x-role: admin
+      tags: [jobs]
+      summary: Get the state of one key in a checkpoint or savepoint
+      description: An agent reads the blob store, which may take several seconds. The audit log records the request without the key.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [operator, key]
+              properties:
+                who: {$ref: "#/components/schemas/Who"}
+                operator: {type: string}
+                key: {type: string, maxLength: 4096, description: "The key as for `cairn state get --key`"}
+                checkpoint: {type: integer, format: int64, description: "A retained checkpoint. Without it and `savepoint`, the newest completed one is read"}
+                savepoint: {$ref: "#/components/schemas/SavepointName"}
+      responses:
+        "200":
+          description: The key's states, open windows and timers
+          content: {application/json: {schema: {$ref: "#/components/schemas/KeyState"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/taps:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: openTap
+      x-role: admin
+      tags: [jobs]
+      summary: Begin to sample the records that an operator emits
+      description: The tap exists only in the leader's memory. It is removed when nobody has read it for 10 s.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, operator]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                who: {$ref: "#/components/schemas/Who"}
+                operator: {type: string}
+                instance: {type: integer, minimum: 0, description: "One task of the operator. Without it, all tasks are sampled"}
+                rate: {type: integer, minimum: 1, maximum: 100, default: 10, description: "The most records per second"}
+                forMillis: {type: integer, minimum: 1, maximum: 600000, default: 30000}
+                limit: {type: integer, minimum: 1, maximum: 60000, default: 60000, description: "The tap ends after this many records"}
+      responses:
+        "200":
+          description: The tap and its bounds
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tap, jobId, job, operator, rate, forMillis, limit]
+                properties:
+                  tap: {type: string}
+                  jobId: {$ref: "#/components/schemas/Id"}
+                  job: {type: string}
+                  operator: {type: string}
+                  rate: {type: integer}
+                  forMillis: {type: integer}
+                  limit: {type: integer}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/taps/{id}/read:
+    parameters: [{$ref: "#/components/parameters/job"}, {$ref: "#/components/parameters/tap"}]
+    post:
+      operationId: readTap
+      x-role: admin
+      tags: [jobs]
+      summary: Get the records that a tap has sampled
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                who: {$ref: "#/components/schemas/Who"}
+                after: {type: integer, format: int64, default: 0, description: "`next` of the previous answer. The leader forgets the entries up to it"}
+      responses:
+        "200":
+          description: The entries that follow `after`, which may be none
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tap, jobId, job, operator, next, entries]
+                properties:
+                  tap: {type: string}
+                  jobId: {$ref: "#/components/schemas/Id"}
+                  job: {type: string}
+                  operator: {type: string}
+                  next: {$ref: "#/components/schemas/Count"}
+                  entries: {type: array, items: {$ref: "#/components/schemas/TapEntry"}}
+                  ended: {type: string, enum: [TIME, LIMIT, JOB, FAILED], description: "Present if no more entries will follow. `JOB` means that the job has ended"}
+                  reason: {type: string, description: "Why the tap has ended, for people"}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/taps/{id}/close:
+    parameters: [{$ref: "#/components/parameters/job"}, {$ref: "#/components/parameters/tap"}]
+    post:
+      operationId: closeTap
+      x-role: admin
+      tags: [jobs]
+      summary: End a tap
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object, properties: {who: {$ref: "#/components/schemas/Who"}}}}}
+      responses:
+        "200":
+          description: The tap does not exist any more
+          content: {application/json: {schema: {type: object}}}
+        default: {$ref: "#/components/responses/Problem"}
   /copies:
     get:
       operationId: copies
@@ -803,6 +952,7 @@ components:
     limit: {name: limit, in: query, description: "The greatest number of rows. A value above 1000 counts as 1000", schema: {type: integer, minimum: 1, default: 20}}
     job: {name: job, in: path, required: true, description: "The job's number, `job-` and its number, or its name. The forms `id:7` and `name:7` are never ambiguous", schema: {type: string}}
     checkpoint: {name: id, in: path, required: true, schema: {type: integer, minimum: 1}}
+    tap: {name: id, in: path, required: true, description: "The field `tap` of the answer that opened the tap", schema: {type: string}}
     member: {name: id, in: path, required: true, schema: {type: string}}
     savepoint: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/SavepointName"}}
   requestBodies:
@@ -904,6 +1054,8 @@ components:
         - peer-refused
         - damaged
         - foreign-store
+        - look-up-failed
+        - no-such-tap
         - no-such-jar
         - no-such-library
         - not-the-newest
@@ -1193,6 +1345,40 @@ components:
                     local: {$ref: "#/components/schemas/Count"}
                     taskCount: {$ref: "#/components/schemas/Count"}
     JobState: {type: string, enum: [SUBMITTED, DEPLOYING, RUNNING, SALVAGING, RESTARTING, HELD, STOPPING, FINISHED, FAILED, CANCELLED]}
+    TapEntry:
+      type: object
+      description: A record, which has `task` and one of `value`, `text` and `trouble`; or a notice
+      required: [at]
+      properties:
+        at: {type: integer, format: int64, description: "When the record was emitted, by its agent's clock"}
+        task: {type: string}
+        sideOutput: {type: string, description: "Absent for the main output"}
+        timestamp: {type: integer, format: int64, description: "The record's event time, if the task knows it"}
+        value: {description: "The record, decoded by its schema"}
+        text: {type: string, description: "The record's own text, or the beginning of JSON that is too long"}
+        cut: {type: boolean, description: "Whether `text` was cut after 4,096 characters"}
+        trouble: {type: string, description: "Why the record cannot be shown"}
+        notice: {type: string, description: "A sentence about the tap, such as that the job has restarted"}
+    KeyState:
+      type: object
+      additionalProperties: true
+      description: The checkpoint that was read, and the fields of `cairn state get -o json`. Integers may need 64 bits
+      required: [jobId, job, checkpoint, requestedAt, operator, key, found]
+      properties:
+        jobId: {$ref: "#/components/schemas/Id"}
+        job: {type: string}
+        checkpoint: {$ref: "#/components/schemas/Id"}
+        savepoint: {$ref: "#/components/schemas/SavepointName"}
+        requestedAt: {type: integer, format: int64, description: "When the checkpoint was requested"}
+        operator: {type: string}
+        key: {description: "The key, decoded"}
+        keyGroup: {type: integer}
+        task: {type: string}
+        found: {type: boolean, description: "Whether the checkpoint has anything for this key"}
+        states: {type: array, items: {type: object}, description: "Each has `name`, `kind` and `value`. `truncated` is true if it has more than 100 entries"}
+        windows: {type: array, items: {type: object}}
+        timers: {type: array, items: {type: object}}
+        notes: {type: array, items: {type: string}}
     Job:
       type: object
       required: [id, name, state, attempt, tasks, slots, runningTasks, restarts, reason, lastCompleted, running, counts, checkpointing, operators]
@@ -1241,6 +1427,7 @@ components:
             who: {type: string}
         standby: {$ref: "#/components/schemas/Standbys"}
         move: {$ref: "#/components/schemas/Move"}
+        upgrade: {$ref: "#/components/schemas/Upgrade"}
         lastCompletedAt: {type: integer, format: int64, description: "When the last checkpoint completed, in milliseconds since 1970. It is absent if there was none"}
         edges:
           type: array
@@ -1320,7 +1507,7 @@ components:
       description: Present while a drain or a rescale copies state or waits for slots. The list of all jobs does not have this field
       required: [kind, fits, targets, missingBytes, totalBytes, trouble]
       properties:
-        kind: {type: string, enum: [DRAIN, RESCALE]}
+        kind: {type: string, enum: [DRAIN, RESCALE, UPGRADE]}
         fits: {type: boolean, description: False while the move waits for free slots}
         targets: {type: array, maxItems: 100, items: {type: string}, description: The agents that copy state}
         missingBytes: {type: integer, minimum: 0, description: How much the targets must still download}
@@ -1392,6 +1579,18 @@ components:
         properties:
           sha256: {type: string, pattern: "^[0-9a-f]{64}$"}
           name: {type: string, description: "The name of the file, for messages. It is cut to 128 characters"}
+    Upgrade:
+      type: object
+      description: The job's newest upgrade
+      required: [id, status, reason, oldJarSha256, newJarSha256, who]
+      properties:
+        id: {$ref: "#/components/schemas/Id"}
+        status: {type: string, enum: [PREPARING, CUTTING, STARTING, DONE, ROLLED_BACK]}
+        reason: {type: string, description: "Why it was rolled back"}
+        cut: {type: integer, format: int64, description: "The checkpoint at which the old version stops; absent until there is one"}
+        oldJarSha256: {type: string}
+        newJarSha256: {type: string}
+        who: {type: string}
     Submission:
       type: object
       required: [requestId, name, jarSha256, entryClass, graph]
@@ -1450,7 +1649,7 @@ components:
          end_to_end_duration, checkpointed_size, state_size, num_subtasks, num_acknowledged_subtasks, tasks]
       properties:
         id: {$ref: "#/components/schemas/Id"}
-        kind: {type: string, enum: [PERIODIC, MANUAL, FINAL, SAVEPOINT, FINAL_SAVEPOINT, RELOCATION, RESCALE]}
+        kind: {type: string, enum: [PERIODIC, MANUAL, FINAL, SAVEPOINT, FINAL_SAVEPOINT, RELOCATION, RESCALE, UPGRADE]}
         state: {$ref: "#/components/schemas/CheckpointState"}
         attempt: {$ref: "#/components/schemas/Id"}
         base: {type: integer, minimum: 0, description: "The checkpoint that this one builds on, or 0 for a full checkpoint"}
@@ -1708,7 +1907,7 @@ components:
       required: [job, kind, operator, severity, what, why, forMillis, next]
       properties:
         job: {type: string}
-        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits]}
+        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, upgrade-rolled-back]}
         operator: {type: string, description: Empty if it concerns the whole job}
         severity: {type: string, enum: [warning, critical]}
         what: {type: string}

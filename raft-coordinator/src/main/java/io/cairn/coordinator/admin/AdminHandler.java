@@ -129,6 +129,16 @@ final class AdminHandler extends Handler.Abstract {
         AccessControl.requireSameOrigin(request);
       }
     } catch (ProblemException forbidden) {
+      if (isCommand && Routes.isInspection(segments)) {
+        // The body tells the audit log what the caller wanted to see.
+        return read(request)
+            .exceptionally(unreadable -> "")
+            .thenCompose(
+                body ->
+                    audited(
+                        call(request, segments, body, caller),
+                        CompletableFuture.failedFuture(forbidden)));
+      }
       CompletableFuture<Reply> refusal = refusal(request, forbidden);
       return isCommand ? audited(call(request, segments, "", caller), refusal) : refusal;
     }
@@ -158,13 +168,14 @@ final class AdminHandler extends Handler.Abstract {
   private CompletableFuture<Reply> audited(Call call, CompletableFuture<Reply> reply) {
     long begun = System.nanoTime();
     return reply.whenComplete(
-        (value, failure) ->
-            pages
-                .audit()
-                .answered(
-                    call,
-                    replyOf(value, failure),
-                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)));
+        (value, failure) -> {
+          long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+          if (Routes.isInspection(call.segments())) {
+            pages.audit().inspected(call, replyOf(value, failure), millis);
+          } else {
+            pages.audit().answered(call, replyOf(value, failure), millis);
+          }
+        });
   }
 
   private static CompletableFuture<String> read(Request request) {

@@ -7,7 +7,9 @@ import io.cairn.coordinator.admin.commands.Orphans;
 import io.cairn.coordinator.admin.commands.PlainSecretCheck;
 import io.cairn.coordinator.admin.commands.PlanCommands;
 import io.cairn.coordinator.admin.commands.RestoreCommands;
+import io.cairn.coordinator.admin.commands.StateCommands;
 import io.cairn.coordinator.admin.commands.StoreOpener;
+import io.cairn.coordinator.admin.commands.TapCommands;
 import io.cairn.coordinator.admin.views.EventStream;
 import io.cairn.coordinator.admin.views.JobPaces;
 import io.cairn.coordinator.admin.views.ProgressQueries;
@@ -143,14 +145,7 @@ public final class AdminServer implements AutoCloseable {
     ProgressQueries progressQueries =
         new ProgressQueries(cluster.replica(), live, toLeader, System::nanoTime);
     HealthMeters.register(observation.metrics(), progressQueries);
-    this.paces =
-        new JobPaces(
-            cluster.replica(),
-            progressQueries,
-            live.paces(),
-            toLeader,
-            new JobPaces.Leading(cluster.members(), peers),
-            System::nanoTime);
+    this.paces = paces(progressQueries, live, toLeader);
     this.self =
         new ReplicaRoute(cluster, observations(entrance, live, progressQueries), routeThreads);
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
@@ -173,7 +168,9 @@ public final class AdminServer implements AutoCloseable {
                 new PlanCommands(live.plans(), libraries, toLeader),
                 new MemberCommands(cluster, toLeader, peers, routeThreads),
                 new RestoreCommands(
-                    cluster.replica(), stores.own(), stores.others(), restoreThreads, toLeader)));
+                    cluster.replica(), stores.own(), stores.others(), restoreThreads, toLeader),
+                new StateCommands(cluster.replica(), live.keys(), toLeader, readThreads),
+                new TapCommands(cluster.replica(), live.taps(), toLeader)));
     this.server = AdminPort.server();
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());
     this.events = new EventStream(cluster.replica());
@@ -186,6 +183,12 @@ public final class AdminServer implements AutoCloseable {
             events,
             pages,
             new AccessControl(entrance.access())));
+  }
+
+  private JobPaces paces(ProgressQueries queries, LiveProgress live, LeaderRoute toLeader) {
+    JobPaces.Leading leading = new JobPaces.Leading(cluster.members(), peers);
+    return new JobPaces(
+        cluster.replica(), queries, live.paces(), toLeader, leading, System::nanoTime);
   }
 
   private AdminHandler.Pages pages(Observation observation) {

@@ -16,6 +16,9 @@ import io.cairn.coordinator.admin.commands.Orphans;
 import io.cairn.coordinator.admin.commands.PlainSecretCheck;
 import io.cairn.coordinator.admin.commands.PlanCommands;
 import io.cairn.coordinator.admin.commands.RestoreCommands;
+import io.cairn.coordinator.admin.commands.StateCommands;
+import io.cairn.coordinator.admin.commands.TapCommands;
+import io.cairn.coordinator.admin.commands.UpgradeCommands;
 import io.cairn.coordinator.admin.views.JobPaces;
 import io.cairn.coordinator.admin.views.ProgressQueries;
 import io.cairn.coordinator.admin.views.Reads;
@@ -41,8 +44,8 @@ import java.util.function.Function;
  * The routes below {@code /api/v1}, and the role that each one needs.
  *
  * <p>A viewer may read. An operator may also control jobs, and thereby run code on the agents. An
- * admin may also change the coordinators, delete files, and make the cluster read other blob
- * stores.
+ * admin may also see state and records, change the coordinators, delete files, and make the cluster
+ * read other blob stores.
  */
 final class Routes {
   /**
@@ -106,7 +109,9 @@ final class Routes {
       JobPaces paces,
       PlanCommands plans,
       MemberCommands members,
-      RestoreCommands restores) {}
+      RestoreCommands restores,
+      StateCommands state,
+      TapCommands taps) {}
 
   Routes(ReplicatedState replica, LeaderRoute leader, Subjects of) {
     this.replica = replica;
@@ -139,7 +144,13 @@ final class Routes {
     add(ADMIN, "POST members/*/remove", of.members::remove);
     add(ADMIN, "POST members/*/replace", of.members::replace);
     add(ADMIN, "POST restores", of.restores::restore);
+    add(ADMIN, "POST jobs/*/state", of.state::lookUp);
+    add(ADMIN, "POST jobs/*/taps", of.taps::open);
+    add(ADMIN, "POST jobs/*/taps/*/read", of.taps::read);
+    add(ADMIN, "POST jobs/*/taps/*/close", of.taps::close);
     command("POST jobs", given -> JobCommands.submit(given, of.secrets, of.libraries));
+    command(
+        "POST jobs/*/upgrade", given -> UpgradeCommands.upgrade(given, of.secrets, of.libraries));
     command("POST jobs/*/stop", JobCommands::stop);
     command("POST jobs/*/rescale", JobCommands::rescale);
     command("POST jobs/*/restart", JobCommands::restart);
@@ -229,6 +240,13 @@ final class Routes {
       return false;
     }
     return isUpload(segments) || near(segments).stream().anyMatch(route -> route.fits(segments));
+  }
+
+  /** Returns whether this path serves the users' data, which must stay out of the audit log. */
+  static boolean isInspection(List<String> segments) {
+    return segments.size() > 2
+        && segments.get(0).equals("jobs")
+        && (segments.get(2).equals("state") || segments.get(2).equals("taps"));
   }
 
   /** Returns whether this is the path for uploading a job's jar or a library. */

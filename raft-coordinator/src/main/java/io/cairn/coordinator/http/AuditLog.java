@@ -8,13 +8,14 @@ import io.cairn.coordinator.replication.Leadership;
 import io.cairn.process.VisibleText;
 import io.cairn.process.security.Principal;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Writes one line of JSON for each request that asks for a change. The line says who asked, when,
- * from where, and with which result. Every coordinator that handles or forwards the request writes
- * its own line. This class is thread-safe.
+ * Writes one line of JSON for each request that asks for a change or for the users' data. The line
+ * says who asked, when, from where, and with which result. Every coordinator that handles or
+ * forwards the request writes its own line. This class is thread-safe.
  */
 public final class AuditLog {
   /**
@@ -24,6 +25,20 @@ public final class AuditLog {
 
   private static final String ARGUMENTS = "arguments";
   private static final String NOT_KEPT = "…";
+
+  /** The fields that say where a user has looked. None of them holds a key or a value. */
+  private static final List<String> PLACE =
+      List.of(
+          "jobId",
+          "job",
+          "operator",
+          "instance",
+          "checkpoint",
+          "savepoint",
+          "tap",
+          "rate",
+          "forMillis",
+          "limit");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -40,6 +55,57 @@ public final class AuditLog {
   /** Records a request and its reply. */
   public void answered(Call call, Reply reply, long tookMillis) {
     JsonNode body = parse(call.body());
+    ObjectNode line = begin(call, call.path(), body, reply);
+    JsonNode answer = parse(reply.body());
+    if (reply.status() >= 400) {
+      line.put("code", answer.path("code").asText(""));
+      line.put("detail", answer.path("detail").asText(""));
+    } else {
+      line.set("answer", bounded(answer, reply.body()));
+    }
+    end(line, tookMillis, request(body, call.body()));
+  }
+
+  /**
+   * Records a request for state or records. The line says where the user has looked, but has no key
+   * and no value. It has no query and no {@code detail} either, because they may quote a key.
+   * Reading a tap gets a line only if records were delivered or the request was refused.
+   */
+  public void inspected(Call call, Reply reply, long tookMillis) {
+    JsonNode body = parse(call.body());
+    JsonNode answer = parse(reply.body());
+    ObjectNode line = begin(call, call.path().replaceFirst("(?s)\\?.*", ""), body, reply);
+    if (reply.status() >= 400) {
+      line.put("code", answer.path("code").asText(""));
+    } else if (answer.has("entries")) {
+      int records = 0;
+      for (JsonNode entry : answer.path("entries")) {
+        records += entry.has("task") ? 1 : 0;
+      }
+      if (records == 0) {
+        return;
+      }
+      line.set("answer", place(answer).put("records", records));
+    } else {
+      line.set("answer", place(answer));
+    }
+    end(line, tookMillis, place(body));
+  }
+
+  private static ObjectNode place(JsonNode json) {
+    ObjectNode place = JSON.createObjectNode();
+    for (String field : PLACE) {
+      JsonNode value = json.path(field);
+      if (value.isTextual()) {
+        place.put(field, cut(value.asText()));
+      } else if (value.isNumber()) {
+        place.set(field, value);
+      }
+    }
+    return place;
+  }
+
+  private ObjectNode begin(Call call, String path, JsonNode body, Reply reply) {
     ObjectNode line = JSON.createObjectNode();
     line.put("at", Instant.now().toString());
     line.put("node", selfId);
@@ -60,18 +126,15 @@ public final class AuditLog {
       line.put("via", call.caller().via());
     }
     line.put("method", call.method());
-    line.put("path", cut(call.path()));
-    line.put("requestId", body.path("requestId").asText(""));
+    line.put("path", cut(path));
+    line.put("requestId", cut(body.path("requestId").asText("")));
     line.put("status", reply.status());
-    JsonNode answer = parse(reply.body());
-    if (reply.status() >= 400) {
-      line.put("code", answer.path("code").asText(""));
-      line.put("detail", answer.path("detail").asText(""));
-    } else {
-      line.set("answer", bounded(answer, reply.body()));
-    }
+    return line;
+  }
+
+  private void end(ObjectNode line, long tookMillis, JsonNode request) {
     line.put("millis", tookMillis);
-    line.set("request", request(body, call.body()));
+    line.set("request", request);
     lines.accept(VisibleText.json(line.toString()));
   }
 

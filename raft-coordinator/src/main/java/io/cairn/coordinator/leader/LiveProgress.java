@@ -7,6 +7,8 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.inspection.KeyLookups;
+import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
 import java.util.Map;
@@ -86,6 +88,8 @@ public final class LiveProgress implements AgentTroubles {
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
   private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
+  private final Taps taps = new Taps(System::nanoTime, System::currentTimeMillis);
+  private final KeyLookups keys = new KeyLookups(System::nanoTime);
   private final CopyBoard copies = new CopyBoard();
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
 
@@ -112,6 +116,16 @@ public final class LiveProgress implements AgentTroubles {
   /** Returns the users' unanswered requests to describe the job that a jar defines. */
   public JobPlans plans() {
     return plans;
+  }
+
+  /** Returns the users' taps on operators. */
+  public Taps taps() {
+    return taps;
+  }
+
+  /** Returns the users' unanswered key look-ups. */
+  public KeyLookups keys() {
+    return keys;
   }
 
   /**
@@ -179,5 +193,7 @@ public final class LiveProgress implements AgentTroubles {
     links.clear();
     refusals.clear();
     tasks.clear();
+    taps.clear();
+    keys.clear();
   }
 }

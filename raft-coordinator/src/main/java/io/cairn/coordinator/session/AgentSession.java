@@ -161,7 +161,18 @@ final class AgentSession {
         heartbeat.getStuckTasks(),
         heartbeat.getDiskFull(),
         new KeptSnapshots(jobs),
-        copies(heartbeat));
+        copies(heartbeat),
+        fetched(heartbeat));
+  }
+
+  private static Map<JobId, Long> fetched(AgentHeartbeat heartbeat) {
+    Map<JobId, Long> upgrades = new HashMap<>();
+    for (io.cairn.protocol.v1.JobCopies job : heartbeat.getCopiesList()) {
+      if (job.getUpgrade() > 0) {
+        upgrades.put(new JobId(job.getJobId()), job.getUpgrade());
+      }
+    }
+    return upgrades;
   }
 
   private static Map<JobId, Map<TaskKey, TaskCopy>> copies(AgentHeartbeat heartbeat) {
@@ -191,6 +202,7 @@ final class AgentSession {
       JobViewCache cache,
       List<Member> members) {
     hear(heartbeat, progress);
+    InspectionMessages.hear(agent(), heartbeat, progress);
     Set<JobId> hosted = new HashSet<>();
     for (HostedAttempt attempt : heartbeat.getHostedList()) {
       hosted.add(new JobId(attempt.getJobId()));
@@ -204,6 +216,7 @@ final class AgentSession {
         sentMembers = members;
       }
       libraries.addTo(reply, state);
+      InspectionMessages.addTo(reply, agent(), heartbeat, progress, state);
       for (JobPlans.Question asked : progress.plans().next(agent())) {
         reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
       }

@@ -14,6 +14,7 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.http.Json;
+import io.cairn.coordinator.inspection.TapEntry;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.Standby;
 import io.cairn.protocol.FormatLevel;
@@ -181,6 +182,37 @@ class OpenApiTest {
     valid("get", "/jobs/{job}", admin.get("jobs/1"));
     valid("get", "/copies", admin.get("copies"));
     valid("get", "/agents", admin.get("agents"));
+  }
+
+  @Test
+  void answersAboutAnUpgradeAreAsDescribed() throws Exception {
+    admin.run(2);
+    admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    String version =
+        AdminFixture.submission("flights", 2).replace("submit-", "up-").replace("x.Job", "y.Job");
+    valid("post", "/jobs/{job}/upgrade", admin.post("jobs/1/upgrade", version));
+    assertTrue(admin.get("jobs/1").json().has("upgrade"));
+    valid("get", "/jobs/{job}", admin.get("jobs/1"));
+  }
+
+  @Test
+  void answersWithStateAndRecordsAreAsDescribed() throws Exception {
+    long job = admin.run(2);
+    admin.post("jobs/1/checkpoints", "{\"requestId\":\"k1\"}");
+    admin.complete(job, 1, 3);
+    try (PlayedAgent agent = new PlayedAgent(admin)) {
+      String key = "{\"operator\":\"out\",\"key\":\"k\"}";
+      valid("post", "/jobs/{job}/state", admin.post("jobs/1/state", key));
+      AdminFixture.Answer opened =
+          admin.post("jobs/1/taps", "{\"requestId\":\"t\",\"operator\":\"in\",\"limit\":5}");
+      valid("post", "/jobs/{job}/taps", opened);
+      String tap = opened.json().path("tap").asText();
+      for (TapEntry.Kind kind : TapEntry.Kind.values()) {
+        agent.sample(tap, kind, "1");
+      }
+      valid("post", "/jobs/{job}/taps/{id}/read", byPerson("jobs/1/taps/" + tap + "/read"));
+      valid("post", "/jobs/{job}/taps/{id}/close", byPerson("jobs/1/taps/" + tap + "/close"));
+    }
   }
 
   @Test
