@@ -173,12 +173,12 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public List<JobCopies> copies() {
-    return follower.report();
+    return prefetch.addTo(follower.report());
   }
 
   @Override
   public boolean hasNewCopies() {
-    return follower.hasNews();
+    return follower.hasNews() || prefetch.hasNews();
   }
 
   @Override
