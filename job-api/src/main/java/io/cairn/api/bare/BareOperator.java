@@ -1,6 +1,8 @@
 package io.cairn.api.bare;
 
 import io.cairn.api.Internal;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The code of one task of a bare operator. A bare operator is a low-level operator that exchanges
@@ -149,6 +151,14 @@ public interface BareOperator {
    */
   default BareStatus status() {
     return BareStatus.NONE;
+  }
+
+  /**
+   * Returns the outputs that can be tapped, or nothing while the operator does not know them yet.
+   * Any thread may call this method at any time, so it must not block.
+   */
+  default Optional<List<BareTap>> taps() {
+    return Optional.of(List.of());
   }
 
   /** Closes the operator. This method is called once, even if {@link #open} has failed. */

@@ -311,6 +311,7 @@ public final class Agent implements AutoCloseable {
         meters,
         new PeerGrace(),
         new UnsentLogLines(resources.own(JobLines.begin())),
+        resources.own(new KeyQuestions(store)),
         directory.work());
   }
 

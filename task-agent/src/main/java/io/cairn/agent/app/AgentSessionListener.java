@@ -5,6 +5,7 @@ import io.cairn.agent.session.SessionListener;
 import io.cairn.agent.snapshot.Follower;
 import io.cairn.agent.snapshot.SnapshotId;
 import io.cairn.agent.snapshot.SnapshotPipeline;
+import io.cairn.agent.tap.Taps;
 import io.cairn.process.ExitCode;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.logging.LogFields;
@@ -18,11 +19,15 @@ import io.cairn.protocol.v1.JobCopies;
 import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.KeptSnapshots;
+import io.cairn.protocol.v1.KeyAnswer;
+import io.cairn.protocol.v1.KeyQuestion;
 import io.cairn.protocol.v1.Library;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.protocol.v1.Refused;
+import io.cairn.protocol.v1.TapOrder;
+import io.cairn.protocol.v1.TapSamples;
 import io.cairn.protocol.v1.TaskActivity;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
@@ -67,6 +72,8 @@ final class AgentSessionListener implements SessionListener {
   private final Consumer<AgentEnd> end;
   private final ProgressToReport activity;
   private final JobQuestions questions;
+  private final Taps taps;
+  private final KeyQuestions keys;
   private final Follower follower;
   private final JarPrefetch prefetch;
 
@@ -103,6 +110,8 @@ final class AgentSessionListener implements SessionListener {
     this.end = end;
     this.activity = new ProgressToReport(System::nanoTime, jobs::activity);
     this.questions = new JobQuestions(services.jars());
+    this.taps = new Taps(jobs::tapPoints, System::nanoTime);
+    this.keys = services.keys();
     this.follower = services.follower();
     this.prefetch = new JarPrefetch(services.jars(), services.workers(), room::hasRoomForCopies);
   }
@@ -143,6 +152,8 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public void lost(long term, String coordinator, String reason) {
+    taps.endAll();
+    keys.sessionLost();
     history.session("lost", term, coordinator, reason);
     meters.connected(false);
     log.atInfo()
@@ -275,6 +286,26 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public List<PlanAnswer> answers() {
     return questions.answers();
+  }
+
+  @Override
+  public void taps(List<TapOrder> orders) {
+    taps.serve(orders);
+  }
+
+  @Override
+  public List<TapSamples> samples() {
+    return taps.samples();
+  }
+
+  @Override
+  public void keyQuestions(List<KeyQuestion> asked) {
+    asked.forEach(keys::ask);
+  }
+
+  @Override
+  public List<KeyAnswer> keyAnswers() {
+    return keys.answers();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.cairn.agent.snapshot.AttemptDirectories;
 import io.cairn.agent.snapshot.CopyId;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AligningTask;
+import io.cairn.agent.task.TapPoint;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.Deploy;
@@ -275,6 +276,12 @@ final class AttemptHost implements HostedJobs.Host {
     return running == null || state != State.RUNNING
         ? List.of()
         : running.activity().stream().map(task -> ProgressMessages.of(task, attempt())).toList();
+  }
+
+  @Override
+  public List<TapPoint<?>> tapPoints() {
+    AttemptRuntime running = runtime;
+    return running == null || state != State.RUNNING ? List.of() : running.tapPoints();
   }
 
   @Override

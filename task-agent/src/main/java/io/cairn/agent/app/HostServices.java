@@ -38,6 +38,7 @@ record HostServices(
     AgentMeters meters,
     PeerGrace grace,
     UnsentLogLines lines,
+    KeyQuestions keys,
     Path work) {
 
   String agentId() {

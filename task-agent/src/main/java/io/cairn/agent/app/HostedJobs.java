@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.JobAttempts;
+import io.cairn.agent.task.TapPoint;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.Deploy;
@@ -89,6 +90,11 @@ public final class HostedJobs {
      * once for every checkpoint that is in progress.
      */
     default List<UploadProgress> waiting() {
+      return List.of();
+    }
+
+    /** Returns the places at which the tasks' records can be tapped. */
+    default List<TapPoint<?>> tapPoints() {
       return List.of();
     }
 
@@ -226,6 +232,13 @@ public final class HostedJobs {
   /** Returns the progress of the tasks on this agent. */
   public List<TaskActivity> activity() {
     return all().flatMap(host -> host.activity().stream()).toList();
+  }
+
+  /** Returns the places at which the records of a job's tasks on this agent can be tapped. */
+  public List<TapPoint<?>> tapPoints(long jobId) {
+    return hosts.getOrDefault(jobId, Map.of()).values().stream()
+        .flatMap(host -> host.tapPoints().stream())
+        .toList();
   }
 
   /** Returns the errors of this agent's sinks that cannot write to their external systems. */

@@ -8,6 +8,7 @@ import io.cairn.agent.channel.InputChannel;
 import io.cairn.agent.channel.OutputChannel;
 import io.cairn.agent.task.AligningTask;
 import io.cairn.agent.task.AttemptSpec;
+import io.cairn.agent.task.TapPoint;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskPlace;
 import java.time.Duration;
@@ -88,6 +89,14 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
         .map(TaskIdentity::task)
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns the places at which the tasks' records can be tapped. Always call it from the same
+   * thread.
+   */
+  public List<TapPoint<?>> tapPoints() {
+    return chains.stream().flatMap(chain -> chain.tapPoints().stream()).toList();
   }
 
   /** Returns how each running task has spent its time. Any thread may call this method. */

@@ -13,6 +13,7 @@ import io.cairn.agent.task.ChainOutputs;
 import io.cairn.agent.task.ChainWatermark;
 import io.cairn.agent.task.Machine;
 import io.cairn.agent.task.SourceCode;
+import io.cairn.agent.task.TapPoint;
 import io.cairn.agent.task.TaskException;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskTimes;
@@ -57,6 +58,7 @@ final class ChainThread implements Runnable {
   /** How many records each task has emitted. The list is set before processing begins. */
   private volatile List<LongSupplier> emitting = List.of();
 
+  private volatile TapPoints tapPoints = new TapPoints();
   private volatile @Nullable SourceCode<?> source;
   private volatile @Nullable Machine stepped;
   private final ProgressTracker progress = new ProgressTracker();
@@ -96,6 +98,11 @@ final class ChainThread implements Runnable {
 
   TaskChain tasks() {
     return tasks;
+  }
+
+  /** Returns the places at which records can be tapped. There are none until the code is built. */
+  List<TapPoint<?>> tapPoints() {
+    return tapPoints.all();
   }
 
   /**
@@ -274,6 +281,7 @@ final class ChainThread implements Runnable {
       sinkCalls = Map.copyOf(factory.sinkCalls());
       counting = List.copyOf(meters);
       emitting = factory.emitting();
+      tapPoints = factory.tapPoints();
       source = factory.source();
       stepped = machine;
       machine.open();

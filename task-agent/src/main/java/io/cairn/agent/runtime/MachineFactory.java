@@ -81,6 +81,7 @@ final class MachineFactory {
   private final List<Snapshotter> snapshotters = new ArrayList<>();
   private final List<TaskMeters> meters = new ArrayList<>();
   private final List<LongSupplier> emitting = new ArrayList<>();
+  private final TapPoints tapPoints = new TapPoints();
   private final Map<Integer, RetryingSinkCalls> sinkCalls = new TreeMap<>();
 
   MachineFactory(
@@ -120,6 +121,10 @@ final class MachineFactory {
     return List.copyOf(emitting);
   }
 
+  TapPoints tapPoints() {
+    return tapPoints;
+  }
+
   /** Returns the source at the head of the chain, or null if the chain reads from channels. */
   @Nullable SourceCode<?> source() {
     return codes[0] instanceof SourceCode<?> source ? source : null;
@@ -153,6 +158,9 @@ final class MachineFactory {
       contexts.add(0, context);
       Snapshotter snapshotter = snapshotter(identity, context);
       Made made = identity.node().code().match(new FromCode(identity, context));
+      if (made.code() instanceof SinkTaskCode<?> sink) {
+        tapPoints.addSink(identity, sink, context.recordTimestamp());
+      }
       codes[i] = made.code();
       timestamps[i] = context.recordTimestamp();
       emitting.add(0, made.output()::emitted);
@@ -191,6 +199,7 @@ final class MachineFactory {
                 caller(task)::isOwn),
             new BareHost(task.task(), snapshotter(task, context), inbox, services));
     emitting.add(machine::emitted);
+    tapPoints.addBare(task, machine);
     return machine;
   }
 
@@ -346,7 +355,8 @@ final class MachineFactory {
     StepEdge.Owner owner =
         new StepEdge.Owner(
             task.task(), chain, context.recordTimestamp(), plan.recordsNeverChange());
-    return new OutputFactory(task, receivers, owner, new SideOutputs(context), caller(task));
+    return new OutputFactory(
+        task, receivers, owner, new SideOutputs(context), caller(task), tapPoints);
   }
 
   /**

@@ -36,6 +36,7 @@ final class OutputFactory {
   private final StepEdge.Owner owner;
   private final SideOutputs sides;
   private final OperatorOutput.Caller caller;
+  private final TapPoints tapPoints;
   private @Nullable TaskOutput<?> withWatermarks;
 
   /** Finds the receivers of an edge. */
@@ -52,13 +53,15 @@ final class OutputFactory {
       Receivers receivers,
       StepEdge.Owner owner,
       SideOutputs sides,
-      OperatorOutput.Caller caller) {
+      OperatorOutput.Caller caller,
+      TapPoints tapPoints) {
     this.task = task;
     this.plan = task.plan();
     this.receivers = receivers;
     this.owner = owner;
     this.sides = sides;
     this.caller = caller;
+    this.tapPoints = tapPoints;
   }
 
   /**
@@ -70,8 +73,14 @@ final class OutputFactory {
         .filter(edge -> edge.from() == task.operator() && !edge.side().isEmpty())
         .map(JobPlan.Edge::side)
         .distinct()
-        .forEach(side -> sides.add(side, output(side, null)));
-    return output("", null);
+        .forEach(side -> sides.add(side, operatorOutput(side)));
+    return operatorOutput("");
+  }
+
+  private <T> TaskOutput<T> operatorOutput(String side) {
+    TaskOutput<T> output = output(side, null);
+    tapPoints.addOutput(task, side, output, owner.timestamp());
+    return output;
   }
 
   /** Returns the output of the step that assigns a source's watermarks, if there is such a step. */

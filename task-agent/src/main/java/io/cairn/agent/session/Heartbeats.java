@@ -49,9 +49,16 @@ final class Heartbeats {
   /** Sends a heartbeat, and keeps it for {@link #repeat}. Call it on the session's thread. */
   synchronized void send(
       Consumer<AgentMessage> leader, AgentHeartbeat heartbeat, long everyMillis) {
-    // A repeated heartbeat omits the log lines and the job plans, because those must be sent only
+    // A repeated heartbeat omits log lines, samples and answers, because those must be sent only
     // once. It also omits the tasks' activity, which would be stale.
-    AgentHeartbeat again = heartbeat.toBuilder().clearLines().clearActivity().clearPlans().build();
+    AgentHeartbeat again =
+        heartbeat.toBuilder()
+            .clearLines()
+            .clearActivity()
+            .clearPlans()
+            .clearTaps()
+            .clearKeys()
+            .build();
     last = new Last(leader, again, everyMillis, Thread.currentThread());
     repeated = 0;
     send(leader, heartbeat);

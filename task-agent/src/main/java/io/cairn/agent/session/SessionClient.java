@@ -278,6 +278,8 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
       case HEARTBEAT_REPLY -> {
         members(message.getHeartbeatReply().getMembersList());
         listener.questions(message.getHeartbeatReply().getPlansList());
+        listener.taps(message.getHeartbeatReply().getTapsList());
+        listener.keyQuestions(message.getHeartbeatReply().getKeysList());
         if (message.getHeartbeatReply().hasLibraries()) {
           listener.librariesInUse(message.getHeartbeatReply().getLibraries().getLibrariesList());
         }
@@ -408,6 +410,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
             .setDiskFull(listener.diskFull())
             .addAllFailedLinks(listener.failedLinks())
             .addAllPlans(listener.answers())
+            .setInspects(true)
+            .addAllTaps(listener.samples())
+            .addAllKeys(listener.keyAnswers())
             .setLeaving(leaving != null)
             .build();
     heartbeats.send(session::send, heartbeat, everyMillis);

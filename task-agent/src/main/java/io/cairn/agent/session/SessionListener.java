@@ -10,11 +10,15 @@ import io.cairn.protocol.v1.JobCopies;
 import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.KeptSnapshots;
+import io.cairn.protocol.v1.KeyAnswer;
+import io.cairn.protocol.v1.KeyQuestion;
 import io.cairn.protocol.v1.Library;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.protocol.v1.Refused;
+import io.cairn.protocol.v1.TapOrder;
+import io.cairn.protocol.v1.TapSamples;
 import io.cairn.protocol.v1.TaskActivity;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
@@ -144,6 +148,22 @@ public interface SessionListener {
 
   /** Returns the answers to {@link #questions} that are ready. */
   default List<PlanAnswer> answers() {
+    return List.of();
+  }
+
+  /** Called with all taps that this agent is to serve, after each heartbeat. */
+  default void taps(List<TapOrder> orders) {}
+
+  /** Returns what the taps have sampled since the last call. */
+  default List<TapSamples> samples() {
+    return List.of();
+  }
+
+  /** Called when the leader asks this agent to look up keys in checkpoints. */
+  default void keyQuestions(List<KeyQuestion> questions) {}
+
+  /** Returns the answers to {@link #keyQuestions} that are ready and fit into one heartbeat. */
+  default List<KeyAnswer> keyAnswers() {
     return List.of();
   }
 

@@ -14,6 +14,7 @@ import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareOutput;
 import io.cairn.api.bare.BareStatus;
+import io.cairn.api.bare.BareTap;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.api.bare.RowStore;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -338,6 +340,11 @@ public final class BareMachine implements Machine {
     } finally {
       host.deleteScratchDirectory();
     }
+  }
+
+  /** Returns the operator's outputs that can be tapped. Any thread may call this method. */
+  public Optional<List<BareTap>> taps() {
+    return operator.taps();
   }
 
   private interface Work {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * is acknowledged only after the queued calls have succeeded, or the sink's own state holds
  * everything that is needed to repeat those calls.
  */
-public final class SinkTaskCode<T> implements RecordCode<T> {
+public final class SinkTaskCode<T> implements RecordCode<T>, TapPoint.Watched<T> {
   private final Sink<T> sink;
   private final TaskContext context;
   private final OperatorStateStore state;
@@ -43,6 +44,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
 
   private Persisting persisting = transaction -> {};
   private long committed;
+  private @Nullable Consumer<T> watcher;
 
   /**
    * Makes a prepared transaction durable in the external system. This is needed for sinks that
@@ -132,7 +134,16 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
   }
 
   @Override
+  public void watch(@Nullable Consumer<T> next) {
+    watcher = next;
+  }
+
+  @Override
   public void record(T record) throws Exception {
+    Consumer<T> watching = watcher;
+    if (watching != null) {
+      watching.accept(record);
+    }
     sink.write(record);
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * to all of its consumers. Stateless steps and operators of the same chain are called directly.
  * Other operators receive the record through channels.
  */
-public final class TaskOutput<T> extends OperatorOutput<T> {
+public final class TaskOutput<T> extends OperatorOutput<T> implements TapPoint.Watched<T> {
   private final Optional<RecordEncoder<T>> encoder;
   private final List<EdgeWriter<T>> edges;
   private final List<NeighbourEdge<T>> neighbours;
@@ -25,6 +26,10 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   private long emitted;
   private boolean ofSource;
   private @Nullable SourceTime<T> time;
+  private @Nullable Consumer<T> watcher;
+
+  /** The timestamp of the source's record that the watcher is looking at. */
+  private long watchedTimestamp = Long.MIN_VALUE;
 
   /** Creates an output without stateless steps, for tests that have only one thread. */
   public TaskOutput(
@@ -73,12 +78,29 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   }
 
   @Override
+  public void watch(@Nullable Consumer<T> next) {
+    watcher = next;
+  }
+
+  /**
+   * Returns the timestamp that a source has assigned to the record at which the watcher is looking,
+   * or {@link Long#MIN_VALUE} if there is none.
+   */
+  public long watchedTimestamp() {
+    return watchedTimestamp;
+  }
+
+  @Override
   protected void pass(T record) throws Exception {
     if (ofSource) {
       enter(record);
       return;
     }
     emitted++;
+    Consumer<T> watching = watcher;
+    if (watching != null) {
+      watching.accept(record);
+    }
     for (int i = 0; i < neighbours.size(); i++) {
       neighbours.get(i).accept(record);
     }
@@ -117,6 +139,11 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
         return;
       }
       emitted++;
+      Consumer<T> watching = watcher;
+      if (watching != null) {
+        watchedTimestamp = time == null ? Long.MIN_VALUE : timestamp;
+        watching.accept(record);
+      }
       for (int i = 0; i < neighbours.size(); i++) {
         NeighbourEdge<T> neighbour = neighbours.get(i);
         neighbour.deliver(i == 0 ? forFirstNeighbour : neighbour.copy(record));
