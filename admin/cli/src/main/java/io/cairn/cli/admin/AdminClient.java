@@ -47,7 +47,7 @@ public final class AdminClient {
   /** The time without a response after which the request is also sent to the next coordinator. */
   static final Duration STAGGER = Duration.ofMillis(500);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = ExactNumbers.mapper();
 
   private static final String PLAIN = "http://";
   private static final String SECURE = "https://";

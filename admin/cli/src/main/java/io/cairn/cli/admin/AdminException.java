@@ -57,6 +57,13 @@ public final class AdminException extends RuntimeException {
     return status == 404;
   }
 
+  /**
+   * Returns whether the coordinator does not serve the path, as one of an older release may not.
+   */
+  boolean isUnknownPath() {
+    return code.equals("no-such-path");
+  }
+
   /** Returns whether a coordinator refused the request. A retry would get the same response. */
   public boolean isRefusal() {
     return status >= 400 && status < 500;

@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 
 /** Converts a JSON tree to YAML, and keeps the order of its keys. */
-final class Yaml {
+public final class Yaml {
   private static final ObjectMapper PLAIN = new ObjectMapper();
 
   /** Matches an unpaired surrogate. JSON can represent one, but YAML cannot. */
@@ -19,7 +19,8 @@ final class Yaml {
 
   private Yaml() {}
 
-  static String of(JsonNode tree) {
+  /** Returns the tree as one YAML document. */
+  public static String of(JsonNode tree) {
     DumperOptions options = new DumperOptions();
     options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
     options.setSplitLines(false);
