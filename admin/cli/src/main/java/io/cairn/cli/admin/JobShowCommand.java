@@ -89,6 +89,7 @@ final class JobShowCommand implements Callable<Integer> {
     if (!rescale.isMissingNode()) {
       lines.add(rescale(rescale, job.has("move")));
     }
+    lines.addAll(upgrade(job.path("upgrade")));
     lines.addAll(CopyLines.of(job));
     JsonNode counts = job.path("counts");
     lines.add(
@@ -124,6 +125,25 @@ final class JobShowCommand implements Callable<Integer> {
     JobProgress.table(placement, job.path("movement"), look).forEach(lines::add);
     lines.addAll(CopyLines.table(job.path("standby"), look));
     return lines;
+  }
+
+  /**
+   * Renders the job's newest upgrade, such as {@code upgrade 2 by ada: DONE, cut at checkpoint 41}.
+   */
+  private static List<String> upgrade(JsonNode upgrade) {
+    if (upgrade.isMissingNode()) {
+      return List.of();
+    }
+    String line =
+        "upgrade "
+            + upgrade.path("id").asLong()
+            + " by "
+            + upgrade.path("who").asText()
+            + ": "
+            + upgrade.path("status").asText()
+            + (upgrade.has("cut") ? ", cut at checkpoint " + upgrade.path("cut").asLong() : "");
+    String reason = upgrade.path("reason").asText();
+    return reason.isEmpty() ? List.of(line) : List.of(line, "not upgraded: " + reason);
   }
 
   /**
