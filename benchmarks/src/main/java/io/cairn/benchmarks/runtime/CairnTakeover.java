@@ -2,6 +2,9 @@ package io.cairn.benchmarks.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.agent.GraphJson;
+import io.cairn.api.JobArguments;
+import io.cairn.api.JobDefinition;
 import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.benchmarks.takeover.LimitedFileSystem;
 import io.cairn.benchmarks.takeover.TakeoverJob;
@@ -9,8 +12,10 @@ import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.cluster.Loopback;
+import io.cairn.cli.demo.JobJar;
 import io.cairn.process.HostPort;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -156,6 +161,31 @@ final class CairnTakeover implements TakeoverCluster {
     ObjectNode body = MeasuredCluster.command();
     body.putObject("operators").put(TakeoverJob.KEYED, tasks).put(TakeoverJob.SINK, tasks);
     var unused = cluster.admin().post("jobs/" + cluster.jobId() + "/rescale", body);
+  }
+
+  /** Upgrades the job to a jar that no agent has yet, and returns a description of that. */
+  String upgrade() throws IOException, InterruptedException {
+    Path scratch = Files.createTempDirectory(run.directory(), "version");
+    Path marker = Files.createDirectory(scratch.resolve("marker"));
+    Files.writeString(marker.resolve("version"), scratch.toString());
+    List<Path> places = List.of(JobJar.of(TakeoverJob.class, scratch), marker);
+    Path jar = JobJar.pack(scratch.resolve("new.jar"), places);
+    Map<String, String> arguments = TakeoverJob.arguments(run.workload(), run.tasks(), run.sink());
+    JobDefinition job = JobDefinition.of(new TakeoverJob(), JobArguments.of(arguments));
+    ObjectNode body = MeasuredCluster.command().put("entryClass", TakeoverJob.class.getName());
+    body.set("jarSha256", cluster.admin().postFile("jars", jar).path("sha256"));
+    body.set("graph", GraphJson.of(job.plan()));
+    arguments.forEach(body.putObject("arguments")::put);
+    return "upgrade "
+        + cluster.admin().post("jobs/" + cluster.jobId() + "/upgrade", body).path("id");
+  }
+
+  /** Fails unless the last upgrade is done. A rollback restarts the tasks too. */
+  void requireUpgraded() throws IOException, InterruptedException {
+    JsonNode upgrade = job().path("upgrade");
+    if (!upgrade.path("status").asText().equals("DONE")) {
+      throw new IOException("the upgrade is not done: " + upgrade);
+    }
   }
 
   MeasuredCluster measured() {

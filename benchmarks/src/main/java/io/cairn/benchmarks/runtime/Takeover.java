@@ -109,7 +109,7 @@ final class Takeover {
       cluster.fill();
       for (Case each : cases) {
         System.err.println("takeover: " + each + ", " + size);
-        boolean moves = each == Case.DRAIN || each == Case.RESCALE;
+        boolean moves = each == Case.DRAIN || each == Case.RESCALE || each == Case.UPGRADE;
         cluster.standbys(moves ? options.moveWithStandbys : each == Case.KILL || each == Case.STOP);
         cluster.shortLease(each == Case.STOP);
         cairn(each, size, run, cluster);
@@ -136,6 +136,7 @@ final class Takeover {
       }
       case DRAIN -> drains(size, run, cluster);
       case RESCALE -> rescales(size, run, cluster);
+      case UPGRADE -> upgrades(size, run, cluster);
       case COMMIT_RATE -> commitRate(run, cluster);
       default -> throw new IllegalArgumentException(each + " does not run on this cluster");
     }
@@ -202,6 +203,21 @@ final class Takeover {
     publish(name + "Pause" + size.label, millis, ONE_SECOND, null);
     report.metric(name + "Uploaded" + size.label + "MaxMb", Collections.max(uploaded), null);
     report.detail(name + "Uploaded" + size.label + "Mb", uploaded);
+  }
+
+  /**
+   * Reports the whole gap between two commits, because an upgrade does not wait for the interval.
+   */
+  private void upgrades(Size size, TakeoverRun run, CairnTakeover cluster)
+      throws IOException, InterruptedException {
+    List<Double> millis = new ArrayList<>();
+    for (int repetition = 0; repetition < repetitions(size); repetition++) {
+      Moved moved = run.move(cluster, size.tasks, cluster::upgrade);
+      cluster.requireUpgraded();
+      millis.add(moved.pauseMillis() + TakeoverCluster.INTERVAL_MILLIS);
+    }
+    run.requireExact();
+    publish("upgradeGap" + size.label, millis, Target.atMost(2_000), Target.atMost(2_000));
   }
 
   private void commitRate(TakeoverRun run, CairnTakeover cluster)

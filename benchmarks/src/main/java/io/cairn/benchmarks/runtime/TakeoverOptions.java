@@ -17,6 +17,8 @@ final class TakeoverOptions {
     DRAIN,
     /** A rescale to one more keyed task, and back. */
     RESCALE,
+    /** An upgrade to another jar with the same graph. */
+    UPGRADE,
     /** The rate of commits at an interval of 100 ms. This case runs only without state. */
     COMMIT_RATE,
     /** What standby copies cost. This case has its own cluster and its own size. */
@@ -100,7 +102,7 @@ final class TakeoverOptions {
 
   @Option(
       names = "--move-with-standbys",
-      description = "Gives the job standby copies in the cases DRAIN and RESCALE.")
+      description = "Gives the job standby copies in DRAIN, RESCALE and UPGRADE.")
   boolean moveWithStandbys;
 
   @Option(names = "--phases", description = "Prints the events of each takeover.")
