@@ -49,7 +49,9 @@ final class Drill {
     /** An owner is paused or cut off while the short lease applies. */
     SILENCE,
     /** An owner is killed while an earlier standby still has an outdated copy. */
-    NEW_STANDBY
+    NEW_STANDBY,
+    /** See {@link UpgradeDrill}. */
+    UPGRADE
   }
 
   /** One drill. The step and the role are null unless the kind is KILL. */
@@ -109,6 +111,12 @@ final class Drill {
       }
       case STUCK_DRAIN, STUCK_RESCALE -> moveWithoutCopies();
       case SILENCE -> silence();
+      case UPGRADE -> {
+        if (world.chance(0.3)) {
+          awaitStandbys();
+        }
+        new UpgradeDrill(simulation, cluster, job().id()).run();
+      }
       case NEW_STANDBY -> replaceStandbyAndKillOwner();
     }
     cluster.copyFaults().end();

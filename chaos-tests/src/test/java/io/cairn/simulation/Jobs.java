@@ -118,7 +118,10 @@ final class Jobs {
 
   void stop(JobState job, StopMode mode) {
     if (!job.status().isEnded()) {
-      people.propose(new Event.StopJob("stop-" + mode + "-" + job.id(), job.id(), mode));
+      // A stop that was refused during an upgrade needs a new request afterwards.
+      long upgrades = job.versions().done() + job.versions().rolledBack();
+      people.propose(
+          new Event.StopJob("stop-" + mode + "-" + job.id() + "-" + upgrades, job.id(), mode));
     }
   }
 

@@ -34,6 +34,7 @@ final class Ledger {
   private final Transitions transitions;
   private final List<ClusterState> states = new ArrayList<>();
   private final Outputs outputs;
+  private final UpgradeCheck upgrades;
   private final Set<String> snapshots = new HashSet<>();
   private final Set<String> started = new HashSet<>();
   private final Cuts cuts = new Cuts();
@@ -46,6 +47,7 @@ final class Ledger {
     this.stored = new StoredFiles(files);
     this.transitions = new Transitions(world, faults, stored);
     this.outputs = new Outputs(world);
+    this.upgrades = new UpgradeCheck(world, faults, cuts, outputs);
     states.add(state);
   }
 
@@ -116,6 +118,7 @@ final class Ledger {
               .next();
       elapsed = 0;
       transitions.observe(event, current, next);
+      upgraded(event, current, next);
       finished(current, next);
       current = next;
     }
@@ -254,6 +257,19 @@ final class Ledger {
     return SavepointMoves.idsBegin(state.job(new JobId(job))).value();
   }
 
+  private void upgraded(Event event, ClusterState before, ClusterState after) {
+    for (JobState job :
+        before.jobs() == after.jobs() ? List.<JobState>of() : after.jobs().values()) {
+      if (before.job(job.id()) != job) {
+        upgrades.observe(event, before.job(job.id()), job);
+      }
+    }
+  }
+
+  UpgradeCheck upgrades() {
+    return upgrades;
+  }
+
   /** A job that has ended its input has made all of its output visible. */
   private void finished(ClusterState before, ClusterState after) {
     if (before.jobs() == after.jobs()) {
@@ -281,6 +297,7 @@ final class Ledger {
         "lane %d commits output of checkpoint %d, which is not completed",
         output.lane(),
         output.checkpoint());
+    upgrades.committed(job, output.checkpoint());
     outputs.committed(job, output);
   }
 

@@ -13,5 +13,7 @@ enum Often {
   /** Something fails just when a checkpoint goes on. */
   MOMENTS,
   /** Every run is a {@link Drill}. */
-  DRILLS
+  DRILLS,
+  /** Jobs are upgraded. Some runs are an {@link UpgradeDrill}. */
+  UPGRADES
 }

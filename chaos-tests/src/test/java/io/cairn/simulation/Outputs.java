@@ -80,17 +80,22 @@ final class Outputs {
   /** The job has ended its input there: each of its sinks has made all visible. */
   void finished(long job, int lanes, List<Position> end) {
     for (int number = 0; number < lanes; number++) {
-      int each = number;
+
       Position at = end.get(number);
       Violation.unless(
-          visible.entrySet().stream()
-              .anyMatch(entry -> isOf(entry.getKey(), job, each, lanes, at, entry.getValue())),
+          hasReached(job, number, lanes, at),
           "job %d is FINISHED at %s, and its sink %d of %d has not made all visible",
           job,
           at,
           number,
           lanes);
     }
+  }
+
+  /** Returns whether one of so many sinks has made all visible up to there. */
+  boolean hasReached(long job, int number, int lanes, Position at) {
+    return visible.entrySet().stream()
+        .anyMatch(entry -> isOf(entry.getKey(), job, number, lanes, at, entry.getValue()));
   }
 
   private static boolean isOf(

@@ -40,7 +40,9 @@ final class PolicyMoves {
       long progress =
           old.unfinished().stream().filter(c -> c.kind() != CheckpointKind.SAVEPOINT).count();
       Violation.unless(
-          Jobs.isOn(old), "a periodic checkpoint while they are %s", old.schedule().mode());
+          Jobs.isOn(old) || old.versions().starting() != null,
+          "a periodic checkpoint while they are %s",
+          old.schedule().mode());
       Violation.unless(
           progress < old.policy().concurrency(), "checkpoint %s beside %d others", id, progress);
     }

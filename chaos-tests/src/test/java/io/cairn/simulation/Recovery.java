@@ -62,6 +62,10 @@ final class Recovery {
       cluster.copyFaults().end();
       return "the parallelism that it is to have";
     }
+    if (job.versions().inProgress() != null) {
+      cluster.copyFaults().end();
+      return "the end of its upgrade";
+    }
     if (job.status() == JobStatus.RUNNING
         && ScaleMoves.isOnDraining(cluster.ledger().state(), job.attempt())) {
       cluster.copyFaults().end();

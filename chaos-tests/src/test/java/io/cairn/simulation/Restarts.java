@@ -42,6 +42,12 @@ final class Restarts {
     if (event instanceof Event.RestartJob) {
       return "restarted by a person";
     }
+    if (job.versions().of(old.attemptNumber()) != null) {
+      return "with its version";
+    }
+    if (job.versions().rolledBack() > old.versions().rolledBack()) {
+      return "with a rollback";
+    }
     for (CheckpointState open : old.unfinished()) {
       CheckpointState now = job.checkpoint(open.id());
       if (isCut(now) && !now.status().isUnfinished()) {
@@ -69,6 +75,7 @@ final class Restarts {
             || (event instanceof Event.TaskStatusUpdate said && said.phase() == TaskPhase.FAILED);
     if (!ends
         || job.policy().hasStandbys()
+        || job.versions().of(was.attempt()) != null
         || !was.status().wantsAcks()
         || !was.kind().isProgress()) {
       return;
@@ -96,7 +103,7 @@ final class Restarts {
         };
     AbortReason reason = aborted.abort();
     Violation.unless(
-        !faults.coordinatorsOnly || byPeople,
+        !faults.coordinatorsOnly || byPeople || job.versions().of(aborted.attempt()) != null,
         "checkpoint %s is aborted (%s) though only coordinators failed",
         aborted.id(),
         reason);

@@ -42,6 +42,7 @@ final class ScaleMoves {
   void observe(ClusterState before, ClusterState after, JobState old, JobState job) {
     if (old == null
         || old.savepoints() != job.savepoints()
+        || old.versions() != job.versions()
         || !old.counters().lastCheckpoint().equals(job.counters().lastCheckpoint())) {
       graphs(job);
     }
@@ -97,7 +98,9 @@ final class ScaleMoves {
     Phase to = phase(job);
     JobGraph graph = job.spec().graph();
     if (from == to) {
-      Violation.unless(graph.equals(old.spec().graph()), "%s is another graph", job.id());
+      boolean upgraded = !job.spec().jarSha256().equals(old.spec().jarSha256());
+      Violation.unless(
+          upgraded || graph.equals(old.spec().graph()), "%s is another graph", job.id());
       return;
     }
     boolean changed = !graph.equals(old.spec().graph());

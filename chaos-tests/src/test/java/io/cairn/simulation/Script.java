@@ -20,6 +20,7 @@ final class Script {
   private final Savepoints savepoints;
   private final MemberMoves members;
   private final Operations operations;
+  private final Upgrades upgrades;
   private final long faultsUntil;
   private final Often often;
   private int requests;
@@ -35,6 +36,7 @@ final class Script {
     this.members = new MemberMoves(cluster);
     this.savepoints = new Savepoints(world, people, jobs);
     this.operations = new Operations(cluster, people, jobs);
+    this.upgrades = new Upgrades(cluster, people);
   }
 
   void start() {
@@ -113,13 +115,14 @@ final class Script {
     switch (often) {
       case TRANSFERS -> askForTransfer();
       case SAVEPOINTS -> touchSavepoint();
+      case UPGRADES -> upgrades.touch(jobs.any());
       default -> {} // see moved
     }
   }
 
   /** A checkpoint goes on: faults like to come at such a moment. */
   private void moved(JobState job, CheckpointState checkpoint) {
-    double chance = often == Often.MOMENTS ? 0.3 : 0.05;
+    double chance = often == Often.MOMENTS || job.versions().inProgress() != null ? 0.3 : 0.05;
     if (world.micros() >= faultsUntil || !world.chance(chance)) {
       return;
     }

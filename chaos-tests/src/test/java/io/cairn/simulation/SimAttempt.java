@@ -173,6 +173,13 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   private void prepare() {
+    Version version = Version.of(deploy);
+    if (version == Version.FAILS_TO_OPEN) {
+      fail("the new version cannot be opened", false);
+    }
+    if (version == Version.FAILS_TO_OPEN || version == Version.HANGS_IN_OPEN) {
+      return;
+    }
     try {
       SimRestore restore = new SimRestore(this, deploy, agent.uploads(), cluster.ledger());
       for (int task = 0; task < deploy.getPlacesCount(); task++) {
@@ -216,6 +223,7 @@ final class SimAttempt implements HostedJobs.Host {
       chains.forEach(SimChain::open);
       tasks.keySet().forEach(task -> report(task, TaskPhase.TASK_PHASE_RUNNING, 0));
       chains.forEach(SimChain::run);
+
       if (view != null) {
         tell(view);
       }
@@ -362,6 +370,18 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   void snapshot(int task, long checkpoint, Position.State state) {
+    Version version = Version.of(deploy);
+    if (version == Version.FAILS_SOON && task == graph.tasks() - 1) {
+      later(world.random.nextLong(80 * World.MILLI), this::breakDown);
+    }
+    if (version.isBad() && graph.isSink(task)) {
+      if (version == Version.FAILS_AT_BARRIER) {
+        later(0, this::breakDown);
+      } else if (version == Version.DECLINES) {
+        report(task, TaskPhase.TASK_PHASE_DECLINED, checkpoint);
+      }
+      return;
+    }
     Ledger ledger = cluster.ledger();
     ledger.snapshotTaken(jobId(), attempt(), checkpoint, task);
     ledger

@@ -4,6 +4,7 @@ import io.cairn.agent.snapshot.CopyId;
 import io.cairn.agent.snapshot.Follower;
 import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.FollowedSnapshot;
+import io.cairn.protocol.v1.JobCopies;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,13 +12,19 @@ import java.util.TreeMap;
 /** The shipped {@link Follower} of one agent process, and what that process was last told. */
 final class SimFollower {
   private final World.Life life;
+  private final SimAgent agent;
   private final Follower follower;
+
+  /** For each job, the upgrade whose jars this process has fetched. */
+  private final Map<Long, Long> fetched = new TreeMap<>();
+
   private final Map<Long, Follow> told = new TreeMap<>();
 
   SimFollower(SimAgent agent) {
     World world = agent.cluster().world();
     CopyFaults faults = agent.cluster().copyFaults();
     World.Life process = agent.life();
+    this.agent = agent;
     this.life = process.child();
     // A step reads the store when it begins, and the time of its download passes afterwards.
     this.follower =
@@ -30,12 +37,39 @@ final class SimFollower {
   }
 
   void follow(Follow message) {
-    told.put(message.getJobId(), message);
+    Follow before = told.put(message.getJobId(), message);
+    if (before == null || before.getUpgrade() != message.getUpgrade()) {
+      fetch(message);
+    }
     follower.follow(message);
   }
 
-  List<io.cairn.protocol.v1.JobCopies> report() {
-    return follower.report();
+  /** Stands for the agent's prefetch of jars, which works on real files. */
+  private void fetch(Follow message) {
+    long job = message.getJobId();
+    fetched.remove(job);
+    if (message.getUpgrade() > 0) {
+      World world = agent.cluster().world();
+      world.after(
+          world.delay(World.MILLI, 300 * World.MILLI),
+          life,
+          () -> {
+            agent.cluster().ledger().upgrades().fetched(job, message.getJarSha256());
+            if (told.get(job).getUpgrade() == message.getUpgrade()) {
+              fetched.put(job, message.getUpgrade());
+            }
+          });
+    }
+  }
+
+  List<JobCopies> report() {
+    Map<Long, JobCopies.Builder> jobs = new TreeMap<>();
+    follower.report().forEach(job -> jobs.put(job.getJobId(), job.toBuilder()));
+    fetched.forEach(
+        (job, upgrade) ->
+            jobs.computeIfAbsent(job, id -> JobCopies.newBuilder().setJobId(id))
+                .setUpgrade(upgrade));
+    return jobs.values().stream().map(JobCopies.Builder::build).toList();
   }
 
   /** Returns whether the last message about the copy's job has left the copy out. */

@@ -48,12 +48,26 @@ final class SimRestore {
         return merged(task, restore);
       }
     }
+    if (deploy.getRestoreCheckpoint() > 0
+        && Version.dropped(deploy).contains(graph.operator(task))) {
+      return replacing();
+    }
     boolean dropped = deploy.getRestoreOtherJob() && graph.isCounter(task);
     Violation.unless(
         deploy.getRestoreCheckpoint() == 0 || dropped,
         "task %d is deployed without its state",
         task);
     return new Restored(Position.State.BEGIN, List.of());
+  }
+
+  /** An operator that an upgrade has added in place of a dropped one begins at the cut. */
+  private Restored replacing() {
+    Position at = Position.START;
+    for (int source = 0; source < 2; source++) {
+      Position read = ledger.cuts().at(from(), deploy.getRestoreCheckpoint(), "read", source);
+      at = read == null ? at : at.later(read);
+    }
+    return new Restored(new Position.State(at, at, false, new byte[0], new byte[0]), List.of());
   }
 
   /** The job of the cut. */
@@ -65,6 +79,10 @@ final class SimRestore {
 
   private Position.State read(SnapshotHandle handle, String operator, int instance)
       throws IOException {
+    Violation.unless(
+        !Version.dropped(deploy).contains(operator),
+        "%s is restored, though it was dropped",
+        operator);
     Position.State state = Position.State.decode(uploads.read(attempt, handle));
     ledger
         .cuts()
@@ -79,7 +97,9 @@ final class SimRestore {
     JobState job = ledger.state().job(new JobId(attempt.jobId()));
     CheckpointState cut = job.checkpoint(new CheckpointId(deploy.getRestoreCheckpoint()));
     if (cut != null
-        && (cut.kind() == CheckpointKind.RELOCATION || cut.kind() == CheckpointKind.RESCALE)) {
+        && (cut.kind() == CheckpointKind.RELOCATION
+            || cut.kind() == CheckpointKind.RESCALE
+            || cut.kind() == CheckpointKind.UPGRADE)) {
       attempt.world().count("source reads on from a " + cut.kind());
       ledger.cuts().mustBeTheEnd(attempt.jobId(), cut.attempt().value(), source, from);
     }
@@ -105,7 +125,7 @@ final class SimRestore {
 
   /** Whether all tasks go on where they were: the others count from the start. */
   private boolean isAsBefore() {
-    if (!deploy.getRestoreStore().isEmpty()) {
+    if (!deploy.getRestoreStore().isEmpty() || !Version.dropped(deploy).isEmpty()) {
       return false;
     }
     JobState job = ledger.state().job(new JobId(from()));

@@ -33,7 +33,7 @@ public final class Simulate {
     return seeds(from, count, Often.NOTHING);
   }
 
-  private static Summary seeds(long from, long count, Often often) throws InterruptedException {
+  static Summary seeds(long from, long count, Often often) throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     Map<String, Integer> counts = new TreeMap<>();
     long events = 0;
@@ -65,7 +65,7 @@ public final class Simulate {
     return describe(failed, "");
   }
 
-  private static String describe(Simulation.Result failed, String options) {
+  static String describe(Simulation.Result failed, String options) {
     return "seed "
         + failed.seed()
         + ": "
@@ -106,14 +106,15 @@ public final class Simulate {
     }
     long begin = System.nanoTime();
     boolean drills = only.equals("drills");
-    if (!only.isEmpty() && !drills) {
+    boolean upgrades = only.equals("upgrades");
+    if (!only.isEmpty() && !drills && !upgrades) {
       String failed =
           switch (only) {
             case "windows" -> windowWalks(from, seeds);
             case "joins" -> JoinWalk.firstFailure(from, seeds);
             case "bare" -> BareWalk.firstFailure(from, seeds);
             case "mirrors" -> MirrorWalk.firstFailure(from, seeds, new TreeMap<>());
-            default -> "there are only drills, mirrors, windows, joins and bare";
+            default -> "there are only drills, upgrades, mirrors, windows, joins and bare";
           };
       System.out.printf(
           "%d seeds of %s from %d: %s, %.1f s%n",
@@ -124,19 +125,30 @@ public final class Simulate {
           (System.nanoTime() - begin) / 1e9);
       System.exit(failed == null ? 0 : 1);
     }
-    Summary summary = seeds(from, seeds, drills ? Often.DRILLS : Often.NOTHING);
+    Often often = upgrades ? Often.UPGRADES : Often.NOTHING;
+    clusters(from, seeds, drills ? Often.DRILLS : often, only);
+  }
+
+  private static void clusters(long from, long seeds, Often often, String only)
+      throws InterruptedException {
+    long begin = System.nanoTime();
+    Summary summary = seeds(from, seeds, often);
     summary.counts().forEach((what, times) -> System.out.printf("%9d  %s%n", times, what));
     System.out.printf(
         "%d seeds from %d, %d events, %.1f s%n",
         summary.seeds(), from, summary.events(), (System.nanoTime() - begin) / 1e9);
     List<String> missed =
-        drills ? Reached.missedDeaths(summary.counts()) : Reached.missed(summary.counts());
+        switch (often) {
+          case DRILLS -> Reached.missedDeaths(summary.counts());
+          case UPGRADES -> UpgradeCheck.missed(summary.counts());
+          default -> Reached.missed(summary.counts());
+        };
     if (summary.failed() == null && seeds >= Reached.SEEDS && !missed.isEmpty()) {
       System.out.println("never reached: " + missed);
       System.exit(1);
     }
     if (summary.failed() != null) {
-      System.out.println(describe(summary.failed(), drills ? " --only drills" : ""));
+      System.out.println(describe(summary.failed(), only.isEmpty() ? "" : " --only " + only));
       System.exit(1);
     }
   }

@@ -32,8 +32,12 @@ public final class Simulation {
     this.seed = seed;
     this.world = new World(seed, tracing);
     boolean drill = often == Often.DRILLS || (often == Often.NOTHING && seed % Drill.EVERY == 0);
-    this.cluster = new Cluster(world, 3, drill ? Drill.plan(seed) : null);
-    this.script = new Script(cluster, drill ? 0 : FAULTS_UNTIL, often);
+    Drill.Plan plan = drill ? Drill.plan(seed) : null;
+    if (often == Often.UPGRADES && seed % UpgradeDrill.EVERY == 0) {
+      plan = new Drill.Plan(Drill.Kind.UPGRADE, null, null);
+    }
+    this.cluster = new Cluster(world, 3, plan);
+    this.script = new Script(cluster, plan == null ? FAULTS_UNTIL : 0, often);
     this.progress = new OutputProgress(cluster);
   }
 

@@ -64,6 +64,7 @@ final class Steps {
 
   /** Counts the death of a process. It must be called while the process is still alive. */
   static void dies(Cluster cluster, String process) {
+    UpgradeStep.dies(cluster, process);
     for (Part part : now(cluster)) {
       if (part.process().equals(process)) {
         cluster.world().count(death(part.step(), part.role()));

@@ -10,6 +10,7 @@ public enum Walk {
   CLUSTER_WITH_SAVEPOINTS(2_000, seed -> cluster(seed, Often.SAVEPOINTS)),
   CLUSTER_WITH_FAILURES_IN_CHECKPOINTS(2_000, seed -> cluster(seed, Often.MOMENTS)),
   DRILLS(200, seed -> cluster(seed, Often.DRILLS)),
+  UPGRADES(1_000, seed -> cluster(seed, Often.UPGRADES)),
   MIRRORS(100, seed -> MirrorWalk.firstFailure(seed, 1, new TreeMap<>())),
   WINDOWS(100, seed -> WindowWalk.firstFailure(seed, 1)),
   OUTAGES(100, seed -> OutageWalk.firstFailure(seed, 1)),

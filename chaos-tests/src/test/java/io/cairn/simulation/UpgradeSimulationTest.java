@@ -1,0 +1,143 @@
+package io.cairn.simulation;
+
+import static net.bytebuddy.matcher.ElementMatchers.any;
+import static net.bytebuddy.matcher.ElementMatchers.isDeclaredBy;
+import static net.bytebuddy.matcher.ElementMatchers.named;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.cairn.coordinator.checkpoint.state.AbortCause;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import net.bytebuddy.asm.MemberSubstitution;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Upgrades in the simulator, and bugs in the shipped classes that prove its checks of them. */
+class UpgradeSimulationTest {
+  private static final String RULES = "io.cairn.coordinator.checkpoint.rules.";
+
+  /** The methods that replace calls in the shipped classes. */
+  public static final class Wrong {
+    private Wrong() {}
+
+    /** Aborts nothing. */
+    public static ClusterState nothing(ClusterState state, JobState job, AbortCause cause) {
+      return state;
+    }
+
+    /** Finds that every sink has committed. */
+    public static String none(JobState job, Predicate<String> counts) {
+      return null;
+    }
+
+    /** Takes the new version for the old one. */
+    public static JobSpec wanted(Upgrade upgrade) {
+      return upgrade.request().spec();
+    }
+
+    /** Finds no agent to wait for. */
+    public static Set<AgentId> nobody(Object move) {
+      return Set.of();
+    }
+
+    /** Drops nothing. */
+    public static List<String> kept(UpgradeRequest request) {
+      return List.of();
+    }
+  }
+
+  @RegisterExtension final PlantedBugs planted = new PlantedBugs();
+
+  @Test
+  void theOutputIsExactForTheFirstSeeds() throws InterruptedException {
+    var unused = holding(12);
+  }
+
+  @Test
+  @Tag("simulator")
+  void theOutputIsExactWhateverDiesAtWhicheverStep() throws InterruptedException {
+    long seeds = Boolean.getBoolean("cairn.full") ? 10_000 : 400;
+    assertEquals(List.of(), UpgradeCheck.missed(holding(seeds).counts()), "never reached");
+  }
+
+  private static Simulate.Summary holding(long seeds) throws InterruptedException {
+    Simulate.Summary summary = Simulate.seeds(1, seeds, Often.UPGRADES);
+    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only upgrades"));
+    return summary;
+  }
+
+  @Test
+  @Tag("simulator")
+  void aRollbackThatLeavesACommittingCheckpoint() throws Exception {
+    mustBeFound(
+        "outlives the version that took it", RULES + "UpgradeRules", "abortCheckpoints", "nothing");
+  }
+
+  @Test
+  @Tag("simulator")
+  void aSinkThatIsRemovedBeforeItHasCommittedTheCut() throws Exception {
+    mustBeFound("has not committed the cut", RULES + "UpgradeSteps", "uncommittedSink", "none");
+  }
+
+  @Test
+  @Tag("simulator")
+  void aRollbackThatKeepsTheNewVersion() throws Exception {
+    mustBeFound("has another version", RULES + "UpgradeRules", "before", "wanted");
+  }
+
+  @Test
+  @Tag("simulator")
+  void aCutThatDoesNotWaitForTheJar() throws Exception {
+    mustBeFound(
+        "before any agent has the new jar",
+        "io.cairn.coordinator.leader.UpgradeDuties",
+        "targets",
+        "nobody");
+  }
+
+  @Test
+  @Tag("simulator")
+  void aDroppedOperatorThatIsRestored() throws Exception {
+    planted.mustBeFound(
+        Walk.UPGRADES,
+        "though it was dropped",
+        Map.of(
+            "io.cairn.coordinator.session.TaskRestores",
+            MemberSubstitution.relaxed()
+                .method(named("dropped").and(isDeclaredBy(UpgradeRequest.class)))
+                .replaceWith(wrong("kept"))
+                .on(any())));
+  }
+
+  private void mustBeFound(String check, String type, String call, String instead)
+      throws Exception {
+    planted.mustBeFound(
+        Walk.UPGRADES,
+        check,
+        Map.of(
+            type,
+            MemberSubstitution.relaxed()
+                .method(named(call))
+                .replaceWith(wrong(instead))
+                .on(any())));
+  }
+
+  private static Method wrong(String name) {
+    return Stream.of(Wrong.class.getMethods())
+        .filter(method -> method.getName().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+}
