@@ -167,6 +167,9 @@ final class EnteredTransitions {
         "CUTTING->ROLLED_BACK",
         "STARTING->DONE",
         "STARTING->ROLLED_BACK");
+    // An upgrade may end an attempt in the log entry that starts it.
+    machine("attempt", "-->FAILED");
+    machine("job", "RESTARTING->RESTARTING");
     machine("origin", "-->LEAVES_TRANSACTIONS", "-->COMMITS");
   }
 

@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -71,6 +72,18 @@ final class JobLoadersTest {
   @Test
   void aJobWithoutLibrariesGetsANewLoaderEachTime() throws Exception {
     assertFalse(isOpen(run(1, spec.toBuilder().clearLibraries().build(), entry -> {})));
+  }
+
+  @Test
+  void anotherVersionOfAJobNeverGetsTheLoaderOfTheOneBefore() throws Exception {
+    JobClassLoader first = run();
+    JobSpec next = spec.toBuilder().setJarSha256(store.jar(Map.of("own", "", "new", ""))).build();
+
+    JobClassLoader second = run(1, next, entry -> {});
+
+    assertNotNull(second.getResource("new"));
+    assertFalse(isOpen(first));
+    assertNotSame(second, run(1, next.toBuilder().putArguments("a", "1").build(), entry -> {}));
   }
 
   @Test
