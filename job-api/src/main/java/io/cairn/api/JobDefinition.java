@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * The result of running a job's definition. The runtime reads its {@link #plan}. The other
@@ -77,6 +78,14 @@ public final class JobDefinition {
    */
   public JobDefinition withCode(BiFunction<String, OperatorCode, OperatorCode> change) {
     return new JobDefinition(plan.with(node -> node.with(change.apply(node.id(), node.code()))));
+  }
+
+  /**
+   * Returns the same job with a changed plan. The new plan must have the same graph and the same
+   * record types. Tests use this method to observe serializers.
+   */
+  public JobDefinition withPlan(UnaryOperator<JobPlan> change) {
+    return new JobDefinition(change.apply(plan));
   }
 
   /**

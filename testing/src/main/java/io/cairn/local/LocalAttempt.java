@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 
 /**
  * One attempt to run a job in this process. Each restart of the job is a new attempt. An attempt
@@ -100,12 +101,22 @@ public final class LocalAttempt implements AutoCloseable {
    * @param restored the checkpoint to restore, or 0 to start from the beginning
    */
   public LocalAttempt(Run run, long attempt, long restored) throws IOException {
-    this(run, ownStart(run, attempt, restored));
+    this(run, attempt, restored, run.job().graph());
   }
 
-  private static Start ownStart(Run run, long attempt, long restored) {
+  /**
+   * Prepares an attempt whose parallelism may differ from that of the restored checkpoint.
+   *
+   * @param before the job's graph when that checkpoint was taken
+   */
+  public LocalAttempt(Run run, long attempt, long restored, GraphDescription before)
+      throws IOException {
+    this(run, ownStart(run, attempt, restored, before));
+  }
+
+  private static Start ownStart(Run run, long attempt, long restored, GraphDescription before) {
     Path saved = new LocalDirectories(run.directory(), attempt).ofCheckpoint(restored);
-    LocalSavepoint state = new LocalSavepoint(saved, run.job().graph(), restored, attempt - 1);
+    LocalSavepoint state = new LocalSavepoint(saved, before, restored, attempt - 1);
     return new Start(attempt, Optional.of(state).filter(any -> restored > 0), false, restored);
   }
 
@@ -117,8 +128,13 @@ public final class LocalAttempt implements AutoCloseable {
     directories = new LocalDirectories(run.directory(), start.attempt());
     if (start.state().isPresent()) {
       LocalSavepoint saved = start.state().get();
-      new StateRestore(saved.graph(), (task, to) -> Directories.copy(saved.snapshot(task), to))
-          .restore(graph, state, directories::state);
+      try {
+        new StateRestore(saved.graph(), (task, to) -> Directories.copy(saved.snapshot(task), to))
+            .restore(graph, state, directories::state);
+      } catch (IOException | RuntimeException e) {
+        state.close();
+        throw e;
+      }
     }
     channels =
         DataPlane.start(
@@ -178,6 +194,21 @@ public final class LocalAttempt implements AutoCloseable {
    */
   public void awaitEnd(Duration within) throws LocalJobException, InterruptedException {
     checkpoints.run(tasks, within);
+  }
+
+  /**
+   * Takes checkpoints until a condition holds or the input has ended. It then stops the sources at
+   * one more checkpoint, as a rescale does. The tasks do not learn that this checkpoint has
+   * completed.
+   *
+   * @param due is asked between two checkpoints
+   * @param within the time limit
+   * @throws LocalJobException if a task fails, or the time limit is exceeded
+   */
+  public void suspendWhen(BooleanSupplier due, Duration within)
+      throws LocalJobException, InterruptedException {
+    checkpoints.takeUntil(tasks, due, within);
+    checkpoints.completed(snapshots(BarrierKind.SUSPEND));
   }
 
   /** Stops the sources. The records that they have emitted are still processed and committed. */

@@ -79,17 +79,23 @@ final class LocalCheckpoints implements TaskListener {
 
   /** Takes checkpoints until the input has ended and all sinks have committed. */
   void run(AttemptControl tasks, Duration within) throws LocalJobException, InterruptedException {
+    takeUntil(tasks, () -> false, within);
+    long id = takeUntilWhole(tasks, BarrierKind.END_OF_INPUT);
+    complete(tasks, id);
+    awaitCommits(id);
+  }
+
+  /** Takes checkpoints until the input has ended, or {@code enough} is true between two of them. */
+  void takeUntil(AttemptControl tasks, BooleanSupplier enough, Duration within)
+      throws LocalJobException, InterruptedException {
     patienceMillis = within.toMillis();
     awaitRunning();
-    while (!awaitEndOfInput(() -> false)) {
+    while (!awaitEndOfInput(() -> false) && !enough.getAsBoolean()) {
       long id = take(tasks, BarrierKind.CONTINUE);
       if (id > 0) {
         complete(tasks, id);
       }
     }
-    long id = takeUntilWhole(tasks, BarrierKind.END_OF_INPUT);
-    complete(tasks, id);
-    awaitCommits(id);
   }
 
   void awaitRunning() throws LocalJobException, InterruptedException {
