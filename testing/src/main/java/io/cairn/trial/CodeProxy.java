@@ -18,6 +18,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A proxy between the runtime and the job's code in one task. It is used by a {@link JobTrial},
  * which tests a job under injected failures. The proxy counts the calls to the code, and lets the
- * trial kill the task at one of them. It also throttles sources and takes samples of the records.
+ * trial kill the task at one of them. It also throttles sources, and shows the calls to the {@link
+ * Probe probes} of the run.
  *
  * <p>The proxy implements the same sub-interfaces of the job API as the code does, because the
  * runtime checks for some of them with {@code instanceof}.
@@ -65,7 +67,7 @@ final class CodeProxy implements InvocationHandler {
   private final Object code;
   private final Watchers by;
   private final SourceThrottle throttle = new SourceThrottle();
-  private volatile int instance;
+  private volatile Probe.Task task;
   private volatile RecordTimestamp timestamp = new RecordTimestamp();
 
   /**
@@ -73,11 +75,13 @@ final class CodeProxy implements InvocationHandler {
    *
    * @param dropsWrites whether the records that are written to this sink are dropped
    */
-  record Watchers(String operator, KillSwitch killSwitch, Samples samples, boolean dropsWrites) {}
+  record Watchers(
+      String operator, KillSwitch killSwitch, List<Probe> probes, boolean dropsWrites) {}
 
   private CodeProxy(Object code, Watchers by) {
     this.code = code;
     this.by = by;
+    this.task = new Probe.Task(by.operator(), 0);
   }
 
   /** Returns the same code with a proxy around each instance of it. */
@@ -148,14 +152,9 @@ final class CodeProxy implements InvocationHandler {
       throws Throwable {
     String name = method.getName();
     if (arguments != null && name.equals("open")) {
-      instance =
-          (arguments[0] instanceof BareContext bare ? bare.task() : (TaskContext) arguments[0])
-              .instance();
-      if (arguments[0] instanceof KeyedContext context) {
-        timestamp = context.recordTimestamp();
-      }
+      opening(arguments);
     }
-    if (by.killSwitch().isThrottled() && name.equals("poll") && throttle.isThrottled()) {
+    if (name.equals("poll") && isPaused()) {
       LockSupport.parkNanos(SourceThrottle.PAUSE_NANOS);
       return Poll.more();
     }
@@ -163,15 +162,13 @@ final class CodeProxy implements InvocationHandler {
       return null;
     }
     if (!KILLABLE.contains(name)) {
-      return call(method, arguments);
+      return call(code, method, arguments);
     }
     if (SNAPSHOTS.contains(name)) {
       throttle.checkpointTaken();
     }
-    if (arguments != null) {
-      sample(name, arguments);
-    }
-    Kill.Call call = new Kill.Call(by.operator(), instance, name);
+    show(name, arguments);
+    Kill.Call call = new Kill.Call(by.operator(), task.instance(), name);
     long number = by.killSwitch().before(call);
     if (name.equals("poll") && arguments != null) {
       arguments[0] = new OneRecordPerPoll<>((Output<?>) arguments[0]);
@@ -182,31 +179,68 @@ final class CodeProxy implements InvocationHandler {
     if (slowed && arguments != null) {
       arguments[0] = Math.min(THROTTLED_BUDGET, (Integer) arguments[0]);
     }
-    Object result = call(method, arguments);
+    Object result = call(code, method, arguments);
     if (slowed && Boolean.TRUE.equals(result)) {
       LockSupport.parkNanos(SourceThrottle.PAUSE_NANOS);
+    }
+    if (name.equals("snapshot") && result instanceof byte[] bytes) {
+      by.probes().forEach(probe -> probe.snapshotTaken(task, bytes));
     }
     by.killSwitch().after(call, number);
     return result;
   }
 
-  /**
-   * Samples the record that a call processes, and wraps the call's output so that emitted records
-   * are sampled too.
-   */
-  private void sample(String method, Object[] arguments) {
-    int last = arguments.length - 1;
-    if (method.equals("process")) {
-      by.samples().addInput(by.operator(), arguments[last - 1], timestamp.get());
-    }
-    if (arguments[last] instanceof Output<?> out) {
-      arguments[last] = by.samples().sampling(by.operator(), out);
+  /** Notes which task runs the code, and replaces its context with one that the probes watch. */
+  private void opening(Object[] arguments) {
+    TaskContext context =
+        arguments[0] instanceof BareContext bare ? bare.task() : (TaskContext) arguments[0];
+    task = new Probe.Task(by.operator(), context.instance());
+    if (arguments[0] instanceof KeyedContext keyed) {
+      timestamp = keyed.recordTimestamp();
+      if (!by.probes().isEmpty()) {
+        arguments[0] = probed(keyed);
+      }
     }
   }
 
-  private @Nullable Object call(Method method, Object @Nullable [] arguments) throws Throwable {
+  private Object probed(KeyedContext context) {
+    return Proxy.newProxyInstance(
+        KeyedContext.class.getClassLoader(),
+        new Class<?>[] {KeyedContext.class},
+        (proxy, method, arguments) -> {
+          Object[] given = arguments == null ? new Object[0] : arguments;
+          by.probes().forEach(probe -> probe.declaring(task, context, method.getName(), given));
+          return call(context, method, given);
+        });
+  }
+
+  private boolean isPaused() {
+    return by.probes().stream().anyMatch(probe -> probe.pausesSource(task))
+        || (by.killSwitch().isThrottled() && throttle.isThrottled());
+  }
+
+  /** Shows a call to the probes, and wraps its output so that they see the emitted records too. */
+  private void show(String method, Object @Nullable [] arguments) {
+    by.probes().forEach(probe -> probe.calling(task, method));
+    if (arguments == null || by.probes().isEmpty()) {
+      return;
+    }
+    int last = arguments.length - 1;
+    if (method.equals("process")) {
+      by.probes().forEach(probe -> probe.reading(task, arguments[last - 1], timestamp.get()));
+    } else if (method.equals("onTimer")) {
+      String timer = arguments[1] instanceof String named ? named : "";
+      by.probes().forEach(probe -> probe.firing(task, timer, (Long) arguments[last - 1]));
+    }
+    if (arguments[last] instanceof Output<?> out) {
+      arguments[last] = new ProbedOutput<>(out, task, by.probes());
+    }
+  }
+
+  private static @Nullable Object call(Object target, Method method, Object @Nullable [] arguments)
+      throws Throwable {
     try {
-      return method.invoke(code, arguments);
+      return method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
       throw e.getCause() == null ? e : e.getCause();
     }

@@ -1,5 +1,7 @@
 package io.cairn.trial;
 
+import io.cairn.api.JobPlan;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,63 +11,142 @@ import java.util.Optional;
  */
 final class Diagnosis {
   private final Runs runs;
-  private final Samples samples;
-  private final Runs.Outcome baseline;
+  private final Baseline baseline;
 
-  Diagnosis(Runs runs, JobTrial.Baseline baseline) {
+  Diagnosis(Runs runs, Baseline baseline) {
     this.runs = runs;
-    this.samples = baseline.samples();
-    this.baseline = baseline.outcome();
+    this.baseline = baseline;
+  }
+
+  /** Adds the kills that cause the wrong output of a run, and the likely reason if one is found. */
+  Finding explain(Finding finding, Runs.Outcome wrong) throws Exception {
+    Runs.Outcome again = runs.plain();
+    if (baseline.wrong(again).isPresent()) {
+      return finding
+          .with("the output sometimes differs even without failures")
+          .because(reasonWithoutFailures(again));
+    }
+    return finding.with(failures(wrong)).because(reasonAfterRestart(restarted(List.of())));
+  }
+
+  /** Adds the likely reason why two runs without failures differ. */
+  Finding explain(Finding finding, ArrivalOrder.Variation variation) {
+    Optional<String> reason = reasonWithoutFailures(variation.outcome());
+    Finding varies =
+        finding.with(
+            variation
+                .late()
+                .map("no failure is needed: it is enough that '%s' starts late"::formatted)
+                .orElse("the output differs from one run to the next even without failures"));
+    return reason.isPresent()
+        ? varies.because(reason)
+        : varies.with(
+            "the job may read the clock, draw random numbers, or depend on the order in which"
+                + " the records of several inputs arrive");
   }
 
   /**
-   * Returns up to two lines of text. The first names the injected task failures that cause the
-   * wrong output. The second gives the likely reason, if one is found.
+   * Checks that the job survives restarts in the middle of its input. A mistake that this check
+   * finds has nothing to do with a rescale, although a rescale shows it too.
+   *
+   * @throws AssertionError if it does not
    */
-  String why(Runs.Outcome wrong) throws Exception {
-    boolean also = JobTrial.wrong(baseline, runs.run(List.of(), Samples.none())).isPresent();
-    String since = also ? "the output sometimes differs even without failures" : failures(wrong);
-    String reason = reason().map("%n  likely reason: %s"::formatted).orElse("");
-    return "%n  %s%s".formatted(since, reason);
-  }
-
-  /** Returns a line that explains why even runs without failures differ. */
-  String reasonOrHint() throws Exception {
-    return reason()
-        .map("%n  likely reason: %s"::formatted)
-        .orElse(
-            ("%n  the job may read the clock or draw random numbers. Otherwise the records"
-                    + " of several sources arrive in any order: compare only what does"
-                    + " not depend on that order,"
-                    + " with comparing(…)")
-                .formatted());
+  void checkRestart() throws Exception {
+    Runs.Outcome restarted = restarted(List.of());
+    Optional<String> wrong = baseline.wrong(restarted);
+    if (wrong.isPresent()) {
+      throw Finding.of("after a restart, " + wrong.get())
+          .because(reasonAfterRestart(restarted))
+          .error();
+    }
   }
 
   private String failures(Runs.Outcome wrong) throws Exception {
     for (Kill kill : wrong.killed()) {
-      if (JobTrial.wrong(baseline, runs.run(List.of(kill), Samples.none())).isPresent()) {
+      if (baseline.wrong(runs.run(List.of(kill), List.of())).isPresent()) {
         return "one failure is enough: " + kill;
       }
     }
-    return "failures: "
-        + String.join(", then ", wrong.killed().stream().map(Kill::toString).toList());
+    return wrong.killed().isEmpty()
+        ? "no fault struck in that run, so the output sometimes differs even without failures"
+        : "failures: "
+            + String.join(", then ", wrong.killed().stream().map(Kill::toString).toList());
   }
 
-  private Optional<String> reason() throws Exception {
-    Optional<String> operator =
-        new Suspects(() -> runs.definition().plan(), runs.jobClass(), samples).reason();
-    return operator.isPresent() ? operator : sinkThatShowsRecordsEarly();
+  /** Restarts the job twice from a checkpoint at which its sources stop, so nothing is replayed. */
+  private Runs.Outcome restarted(List<Probe> probes) throws Exception {
+    JobPlan plan = runs.plan();
+    List<Integer> same = plan.nodes().stream().map(JobPlan.Node::parallelism).toList();
+    // The messages of bare operators are not counted, so the middle of their input is not known.
+    return runs.inStages(
+        Collections.nCopies(plan.isBare() ? 1 : 3, same), baseline.traffic(), probes);
+  }
+
+  private Optional<String> reasonWithoutFailures(Runs.Outcome other) {
+    Optional<Integer> origin =
+        other.failed().isEmpty()
+            ? baseline.traffic().originOfDifference(other.traffic())
+            : Optional.empty();
+    return suspects()
+        .reason(origin)
+        .or(() -> new ArrivalOrder(runs, baseline).reason(other))
+        .or(
+            () ->
+                origin.map(
+                    node ->
+                        ("operator '%s' or a step before it gives different results for the same"
+                                + " input; it may read the clock or draw random numbers")
+                            .formatted(idOf(node))));
+  }
+
+  private Optional<String> reasonAfterRestart(Runs.Outcome restarted) throws Exception {
+    boolean wrong = baseline.wrong(restarted).isPresent();
+    for (SerializerProbe.Site site : baseline.roundTrips().doubts()) {
+      if (wrong && baseline.wrong(restarted(List.of(new RepairedSerializer(site)))).isEmpty()) {
+        return Optional.of(baseline.roundTrips().explain(site));
+      }
+    }
+    Optional<Integer> origin = Optional.empty();
+    if (wrong) {
+      origin =
+          restarted.failed().isEmpty()
+              ? baseline.traffic().originOfDifference(restarted.traffic())
+              : restarted.failedOperator(runs.plan());
+    }
+    Optional<String> reason = suspects().reason(origin);
+    if (reason.isEmpty()) {
+      reason = sinkThatShowsRecordsEarly();
+    }
+    Optional<String> forgetful =
+        origin.map(
+            node ->
+                ("operator '%s' gives different results after a restart; if it keeps something in"
+                        + " a field, such as a deadline or whether a timer is set, declare that as"
+                        + " state")
+                    .formatted(idOf(node)));
+    return reason
+        .or(baseline.changedRecords()::mistake)
+        .or(() -> forgetful)
+        .or(() -> new ArrivalOrder(runs, baseline).reasonByReplay());
+  }
+
+  private Suspects suspects() {
+    return new Suspects(runs::plan, runs.jobClass(), baseline.samples());
+  }
+
+  private String idOf(int node) {
+    return runs.plan().nodes().get(node).id();
   }
 
   /** Looks for a sink that makes records visible before their checkpoint has completed. */
   private Optional<String> sinkThatShowsRecordsEarly() throws Exception {
-    for (Kill.Call call : baseline.calls().keySet()) {
+    for (Kill.Call call : baseline.outcome().calls().keySet()) {
       if (call.method().equals("prepare")) {
         List<String> early = runs.withoutCheckpoint(new Kill(call, 1, false));
         if (!early.isEmpty()) {
           return Optional.of(
-              "sink '%s' shows records before their checkpoint is complete, such as '%s'"
-                  .formatted(call.operator(), early.get(0)));
+              "sink '%s' shows records before their checkpoint is complete, such as %s"
+                  .formatted(call.operator(), Difference.quote(early.get(0))));
         }
       }
     }

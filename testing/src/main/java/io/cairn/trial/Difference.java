@@ -1,10 +1,12 @@
 package io.cairn.trial;
 
+import io.cairn.process.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The difference between the expected output and the output of a run. The order of the records is
@@ -51,13 +53,15 @@ record Difference(List<String> missing, List<String> additional, long doubled) {
     return text.toString();
   }
 
+  /** Returns a value of the job as one short line in quotes, with control characters escaped. */
+  static String quote(@Nullable Object value) {
+    String text = String.valueOf(value);
+    String shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+    return "'" + VisibleText.of(shown) + "'";
+  }
+
   private static String some(List<String> records) {
-    List<String> first =
-        records.stream()
-            .limit(SHOWN)
-            .map(one -> one.length() > LONGEST ? one.substring(0, LONGEST) + "…" : one)
-            .map(one -> "'" + one + "'")
-            .toList();
+    List<String> first = records.stream().limit(SHOWN).map(Difference::quote).toList();
     return "%,d %s, %s%s"
         .formatted(
             records.size(),

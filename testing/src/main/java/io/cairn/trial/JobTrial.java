@@ -18,8 +18,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The whole job runs in the process of the test. It first runs without failures, to find the
  * expected output. It then runs ten more times while its tasks are killed at random moments and
- * restored from checkpoints. Each run writes to a directory of its own, and every run must commit
- * the same records, in any order.
+ * restored from checkpoints. In further runs the job is rescaled, and inputs that meet at an
+ * operator arrive one after the other. Each run writes to a directory of its own, and every run
+ * must commit the same records, in any order. Every serializer must give back what it was given.
  *
  * <pre>{@code
  * JobTrial.of(new WordCount()).set("input", Path.of("data/words.txt")).check();
@@ -140,83 +141,71 @@ public final class JobTrial {
    *
    * @return a summary of the runs
    * @throws AssertionError if the runs have not all committed the same output. It is also thrown if
-   *     the job has failed by itself, or has committed nothing.
+   *     the job has failed by itself, has committed nothing, or has a serializer that loses data.
    */
   public Proof check() throws Exception {
     Runs.Settings settings = new Runs.Settings(arguments, ofEachRun, committed, compared);
     try (Runs runs = new Runs(job, settings)) {
-      Baseline baseline = findBaseline(runs);
-      int failures = 0;
+      List<String> notes = new ArrayList<>();
+      Baseline baseline = findBaseline(runs, notes);
+      baseline.checkSuspicions(runs);
+      List<Integer> failures = new ArrayList<>();
       for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
-        Runs.Outcome outcome =
-            runs.run(kills(new Random(seed), baseline.outcome().calls()), Samples.none());
-        failures += outcome.killed().size();
-        Optional<String> wrong = wrong(baseline.outcome(), outcome);
-        if (wrong.isPresent()) {
-          throw new AssertionError(
-              "seed %d: %s%s"
-                  .formatted(seed, wrong.get(), new Diagnosis(runs, baseline).why(outcome)));
-        }
+        failures.add(runWithKills(runs, baseline, seed));
       }
+      RescaleCheck rescales = new RescaleCheck(runs, baseline);
+      rescales.check();
+      notes.addAll(rescales.notes());
       Proof proof =
           new Proof(
-              settings, baseline.outcome().output(), seeds, failures, runs.usesParallelismOne());
+              settings,
+              baseline.outcome().output(),
+              new Proof.Faults(failures, rescales.rescales()),
+              notes,
+              runs.usesParallelismOne(),
+              rescales::safeRescale);
       log.info("{}", proof);
+      proof.notes().forEach(note -> log.warn("{}", note));
       return proof;
     }
   }
 
-  /**
-   * The run without failures, to which the other runs are compared.
-   *
-   * @param samples the records that its operators have read and emitted
-   */
-  record Baseline(Runs.Outcome outcome, Samples samples) {}
-
-  /**
-   * Runs the job twice without failures, and demands the same output. If the output differs, this
-   * method tries again with one task for each operator.
-   */
-  private Baseline findBaseline(Runs runs) throws Exception {
-    Baseline first = once(runs);
-    if (wrong(first.outcome(), once(runs).outcome()).isEmpty()) {
-      return first;
-    }
-    log.info("two runs without failures differ; trying again with one task for each operator");
-    runs.useParallelismOne();
-    Baseline singleTasks = once(runs);
-    Optional<String> wrong = wrong(singleTasks.outcome(), once(runs).outcome());
+  /** Runs the job with the kills that a seed chooses, and returns how many of them struck. */
+  private static int runWithKills(Runs runs, Baseline baseline, long seed) throws Exception {
+    Runs.Outcome outcome = runs.run(kills(new Random(seed), baseline.outcome().calls()), List.of());
+    Optional<String> wrong =
+        outcome.failed().isEmpty()
+            ? baseline.wrong(outcome)
+            : Optional.of("the job cannot recover from a failure: " + outcome.failed());
     if (wrong.isPresent()) {
-      throw new AssertionError(
-          "%s%n  the output differs from one run to the next even without failures%s"
-              .formatted(wrong.get(), new Diagnosis(runs, singleTasks).reasonOrHint()));
+      Finding finding = Finding.of("seed %d: %s".formatted(seed, wrong.get()));
+      throw new Diagnosis(runs, baseline).explain(finding, outcome).error();
     }
-    return singleTasks;
+    return outcome.killed().size();
   }
 
-  private static Baseline once(Runs runs) throws Exception {
-    Samples samples = Samples.of(runs.definition());
-    Runs.Outcome outcome = runs.run(List.of(), samples);
-    if (!outcome.failed().isEmpty()) {
-      throw new AssertionError("the job fails even without injected faults: " + outcome.failed());
+  /**
+   * Runs the job several times without failures, and demands the same output. If the output
+   * differs, this method tries again with one task for each operator, and adds a note.
+   */
+  private static Baseline findBaseline(Runs runs, List<String> notes) throws Exception {
+    Baseline baseline = Baseline.of(runs);
+    ArrivalOrder order = new ArrivalOrder(runs, baseline);
+    Optional<ArrivalOrder.Variation> variation = order.findVariation();
+    if (variation.isPresent() && runs.plan().tasks() > runs.plan().nodes().size()) {
+      log.info("two runs without failures differ; trying again with one task for each operator");
+      notes.add(
+          "the output is the same only with one task for each operator"
+              + order.reason(variation.get().outcome()).map(": "::concat).orElse(""));
+      runs.useParallelismOne();
+      baseline = Baseline.of(runs);
+      variation = new ArrivalOrder(runs, baseline).findVariation();
     }
-    if (outcome.output().isEmpty()) {
-      throw new AssertionError(
-          "the job has committed nothing in the place that the trial reads, so the trial"
-              + " proves nothing; see outputArgument(…), outputLike(…) and committedBy(…)");
+    if (variation.isPresent()) {
+      Finding finding = Finding.of(variation.get().wrong());
+      throw new Diagnosis(runs, baseline).explain(finding, variation.get()).error();
     }
-    return new Baseline(outcome, samples);
-  }
-
-  /** Describes in a few lines what is wrong with a run, or returns nothing if it is correct. */
-  static Optional<String> wrong(Runs.Outcome baseline, Runs.Outcome outcome) {
-    if (!outcome.failed().isEmpty()) {
-      return Optional.of("the job cannot recover from a failure: " + outcome.failed());
-    }
-    Difference difference = Difference.between(baseline.output(), outcome.output());
-    return difference.isNone()
-        ? Optional.empty()
-        : Optional.of("the output is not the same" + difference.describe());
+    return baseline;
   }
 
   /**

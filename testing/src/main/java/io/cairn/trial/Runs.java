@@ -1,12 +1,15 @@
 package io.cairn.trial;
 
 import io.cairn.agent.snapshot.Directories;
+import io.cairn.api.GraphDescription;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
+import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
 import io.cairn.local.LocalAttempt;
 import io.cairn.local.LocalJobException;
+import io.cairn.storage.state.IncompatibleStateException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +25,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the job of a {@link JobTrial} any number of times. Each run writes its output to a new
@@ -35,13 +40,19 @@ final class Runs implements AutoCloseable {
   private static final Duration CHECKPOINT_EVERY = Duration.ofMillis(1);
 
   /** The time limit for one attempt. It ends the trial of a job whose input is unbounded. */
-  private static final Duration TIME_LIMIT = Duration.ofMinutes(1);
+  static final Duration TIME_LIMIT = Duration.ofMinutes(1);
+
+  /** The beginning of {@link Outcome#failed} if the state cannot be divided among other tasks. */
+  static final String REFUSED = "the rescale is refused: ";
 
   private final Job job;
   private final Settings settings;
   private final Path directory;
   private int runs;
   private boolean singleTasks;
+
+  /** The arguments with which the job is defined when it is not going to run. */
+  private @Nullable JobArguments ofNoRun;
 
   /**
    * The configuration of a trial.
@@ -81,9 +92,23 @@ final class Runs implements AutoCloseable {
    * @param killed the kills that took place, in their order
    * @param calls how often each method was called in the last attempt
    * @param failed why the job failed, or empty if it ran to its end
+   * @param traffic the records that the operators have emitted; it is empty if kills were planned
    */
   record Outcome(
-      List<String> output, List<Kill> killed, Map<Kill.Call, Long> calls, String failed) {}
+      List<String> output,
+      List<Kill> killed,
+      Map<Kill.Call, Long> calls,
+      String failed,
+      Traffic traffic) {
+
+    /** Returns the index of the operator whose task has failed, if one has. */
+    Optional<Integer> failedOperator(JobPlan plan) {
+      return IntStream.range(0, plan.nodes().size())
+          .filter(node -> failed.startsWith(plan.nodes().get(node).id() + "/"))
+          .boxed()
+          .findFirst();
+    }
+  }
 
   Runs(Job job, Settings settings) throws IOException {
     this.job = job;
@@ -101,8 +126,11 @@ final class Runs implements AutoCloseable {
   }
 
   /** Defines the job again, so that the result shares no objects with an earlier definition. */
-  JobDefinition definition() {
-    return defined(JobArguments.of(arguments(0)));
+  JobPlan plan() {
+    if (ofNoRun == null) {
+      ofNoRun = JobArguments.of(arguments(0));
+    }
+    return defined(ofNoRun).plan();
   }
 
   Class<?> jobClass() {
@@ -126,8 +154,10 @@ final class Runs implements AutoCloseable {
    * @param kills the kills to inject, one per attempt and in order; once they are used up, no more
    *     attempts are killed
    */
-  Outcome run(List<Kill> kills, Samples samples) throws Exception {
-    Started run = start(CHECKPOINT_EVERY, samples, operator -> false);
+  Outcome run(List<Kill> kills, List<Probe> probes) throws Exception {
+    Traffic traffic = new Traffic(plan());
+    Started run =
+        start(CHECKPOINT_EVERY, kills.isEmpty() ? with(probes, traffic) : probes, any -> false);
     List<Kill> killed = new ArrayList<>();
     Optional<String> end = Optional.empty();
     for (long restored = 0; end.isEmpty(); ) {
@@ -142,7 +172,87 @@ final class Runs implements AutoCloseable {
         killed.add(next.orElseThrow());
       }
     }
-    return new Outcome(output(run), killed, run.killSwitch().counted(), end.get());
+    return new Outcome(output(run), killed, run.killSwitch().counted(), end.get(), traffic);
+  }
+
+  /** Runs the job at full speed and without faults. */
+  Outcome plain(Probe... probes) throws Exception {
+    return unthrottled(CHECKPOINT_EVERY, List.of(probes));
+  }
+
+  /** Runs the job without faults, and lets some tasks begin after the others. */
+  Outcome withLateStart(Predicate<Probe.Task> late) throws Exception {
+    return unthrottled(LateStart.LONGEST.multipliedBy(2), List.of(new LateStart(late)));
+  }
+
+  private Outcome unthrottled(Duration checkpointEvery, List<Probe> probes) throws Exception {
+    Traffic traffic = new Traffic(plan());
+    Started run = start(checkpointEvery, with(probes, traffic), any -> false);
+    String failed;
+    try (LocalAttempt attempt = attempt(run, 1, 0)) {
+      failed = end(attempt, run.killSwitch()).orElseThrow();
+    }
+    return new Outcome(output(run), List.of(), Map.of(), failed, traffic);
+  }
+
+  /**
+   * Runs the job in stages, each of which reads an equal share of the input. A stage ends as a
+   * rescale does: the sources stop at a checkpoint, and the next stage continues from there.
+   *
+   * @param stages the parallelism of each operator in each stage
+   * @param earlier the traffic of an earlier run, which tells how long the input is
+   */
+  Outcome inStages(List<List<Integer>> stages, Traffic earlier, List<Probe> probes)
+      throws Exception {
+    JobPlan plan = plan();
+    Traffic traffic = new Traffic(plan);
+    SourceGate gate = new SourceGate(plan, earlier);
+    Started run = start(CHECKPOINT_EVERY, with(with(probes, gate), traffic), any -> false);
+    String failed = "";
+    try {
+      runStages(run, stages, gate);
+    } catch (LocalJobException e) {
+      failed = String.valueOf(e.getMessage());
+    } catch (IncompatibleStateException e) {
+      failed = REFUSED + e.getMessage();
+    }
+    List<String> output = List.of();
+    try {
+      output = output(run);
+    } catch (IOException | RuntimeException | AssertionError e) {
+      // The test's own reader may rely on the job's original parallelism.
+      failed = failed.isEmpty() ? "its output cannot be read: " + e : failed;
+    }
+    return new Outcome(output, List.of(), Map.of(), failed, traffic);
+  }
+
+  private void runStages(Started run, List<List<Integer>> stages, SourceGate gate)
+      throws IOException, LocalJobException, InterruptedException {
+    long restored = 0;
+    GraphDescription before = null;
+    for (int stage = 1; stage <= stages.size(); stage++) {
+      LocalAttempt.Run next =
+          run.of(defined(run.arguments()).withParallelism(stages.get(stage - 1)));
+      GraphDescription graph = next.job().graph();
+      try (LocalAttempt attempt =
+          new LocalAttempt(next, stage, restored, before == null ? graph : before)) {
+        gate.openUpTo((double) stage / stages.size());
+        attempt.start();
+        if (stage < stages.size()) {
+          attempt.suspendWhen(gate::isReached, TIME_LIMIT);
+        } else {
+          attempt.awaitEnd(TIME_LIMIT);
+        }
+        restored = attempt.newestCheckpoint();
+      }
+      before = graph;
+    }
+  }
+
+  private static List<Probe> with(List<Probe> probes, Probe another) {
+    List<Probe> all = new ArrayList<>(probes);
+    all.add(another);
+    return all;
   }
 
   /**
@@ -153,7 +263,7 @@ final class Runs implements AutoCloseable {
    */
   List<String> withoutCheckpoint(Kill kill) throws Exception {
     String sink = kill.call().operator();
-    Started run = start(TIME_LIMIT, Samples.none(), operator -> !operator.equals(sink));
+    Started run = start(TIME_LIMIT, List.of(), operator -> !operator.equals(sink));
     try (LocalAttempt attempt = attempt(run, 1, 0)) {
       run.killSwitch().begin(Optional.of(kill), false, attempt::kill);
       return end(attempt, run.killSwitch()).isEmpty() ? output(run) : List.of();
@@ -167,9 +277,22 @@ final class Runs implements AutoCloseable {
       Path directory,
       Duration checkpointEvery,
       KillSwitch killSwitch,
-      BiFunction<String, OperatorCode, OperatorCode> proxies) {}
+      List<Probe> probes,
+      BiFunction<String, OperatorCode, OperatorCode> proxies) {
 
-  private Started start(Duration checkpointEvery, Samples samples, Predicate<String> dropsWrites) {
+    /** Puts the probes and proxies into a definition of the job. */
+    LocalAttempt.Run of(JobDefinition job) {
+      JobDefinition probed = job;
+      for (Probe probe : probes) {
+        probed = probed.withPlan(probe::plan);
+      }
+      return new LocalAttempt.Run(
+          name, probed.withCode(proxies), arguments, directory, checkpointEvery);
+    }
+  }
+
+  private Started start(
+      Duration checkpointEvery, List<Probe> probes, Predicate<String> dropsWrites) {
     int run = ++runs;
     KillSwitch killSwitch = new KillSwitch();
     return new Started(
@@ -178,10 +301,11 @@ final class Runs implements AutoCloseable {
         directory.resolve("run-" + run),
         checkpointEvery,
         killSwitch,
+        probes,
         (operator, code) ->
             CodeProxy.watch(
                 code,
-                new CodeProxy.Watchers(operator, killSwitch, samples, dropsWrites.test(operator))));
+                new CodeProxy.Watchers(operator, killSwitch, probes, dropsWrites.test(operator))));
   }
 
   /**
@@ -189,12 +313,7 @@ final class Runs implements AutoCloseable {
    * job's functions have kept in their fields is lost.
    */
   private LocalAttempt attempt(Started run, long attempt, long restored) throws IOException {
-    JobDefinition definition = defined(run.arguments()).withCode(run.proxies());
-    return new LocalAttempt(
-        new LocalAttempt.Run(
-            run.name(), definition, run.arguments(), run.directory(), run.checkpointEvery()),
-        attempt,
-        restored);
+    return new LocalAttempt(run.of(defined(run.arguments())), attempt, restored);
   }
 
   private List<String> output(Started run) throws Exception {

@@ -8,9 +8,13 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,8 +83,29 @@ final class Sample {
     return Optional.empty();
   }
 
+  /** Returns how often each sample occurs. */
+  static Map<Sample, Long> counts(List<Sample> samples) {
+    return samples.stream().collect(Collectors.groupingBy(one -> one, Collectors.counting()));
+  }
+
+  /** Works like {@link #firstDifference}, but ignores the order of the lists. */
+  static Optional<String> differenceInAnyOrder(List<Sample> one, List<Sample> other) {
+    return firstDifference(without(one, other), without(other, one));
+  }
+
+  private static List<Sample> without(List<Sample> samples, List<Sample> removed) {
+    Map<Sample, Long> left = new HashMap<>(counts(removed));
+    List<Sample> rest = new ArrayList<>();
+    for (Sample sample : samples) {
+      if (left.merge(sample, -1L, Long::sum) < 0) {
+        rest.add(sample);
+      }
+    }
+    return rest;
+  }
+
   private static String quote(List<Sample> samples, int index) {
-    return index < samples.size() ? "'" + samples.get(index) + "'" : "nothing";
+    return index < samples.size() ? Difference.quote(samples.get(index)) : "nothing";
   }
 
   private Object identity() {

@@ -1,15 +1,15 @@
 package io.cairn.trial;
 
-import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
+import io.cairn.api.KeyedContext;
 import io.cairn.api.OperatorKind;
-import io.cairn.api.Output;
 import io.cairn.api.Serializer;
-import io.cairn.api.SideOutput;
+import io.cairn.api.TaskContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,27 +18,29 @@ import org.jspecify.annotations.Nullable;
  * {@code map} follow the operator, it also keeps the first records that the operator has emitted to
  * them. This class is thread-safe.
  */
-final class Samples {
+final class Samples implements Probe {
   /**
    * The maximum number of records kept for each input and output. This many records reveal most
    * mistakes, and fit into any heap.
    */
   private static final int MOST = 2_000;
 
+  private static final long UNKNOWN = Long.MIN_VALUE;
+
   private final Map<String, Buffer> inputs = new HashMap<>();
   private final Map<Port, Buffer> outputs = new HashMap<>();
 
-  /**
-   * A sampled record together with its timestamp. The timestamp is meaningful only if the operator
-   * that read the record uses timestamps.
-   */
-  record Timed(Sample sample, long timestampMillis) {}
+  /** The contexts of the tasks that have timers in event time. */
+  private final Map<Task, KeyedContext> timed = new ConcurrentHashMap<>();
 
   /**
-   * An output of an operator. {@code side} is the id of a side output, or the empty string for the
-   * main output.
+   * A sampled record together with its times.
+   *
+   * @param timestampMillis is meaningful only if the operator uses timestamps
+   * @param watermark the operator's watermark before the record; it is known only if the operator
+   *     has timers in event time
    */
-  private record Port(String operator, String side) {}
+  record Timed(Sample sample, long timestampMillis, long watermark) {}
 
   private static final class Buffer {
     private final @Nullable Serializer<?> serializer;
@@ -48,9 +50,9 @@ final class Samples {
       this.serializer = serializer;
     }
 
-    synchronized void add(Object record, long timestampMillis) {
+    synchronized void add(Object record, long timestampMillis, long watermark) {
       if (records.size() < MOST) {
-        records.add(new Timed(Sample.of(record, serializer), timestampMillis));
+        records.add(new Timed(Sample.of(record, serializer), timestampMillis, watermark));
       }
     }
 
@@ -59,17 +61,8 @@ final class Samples {
     }
   }
 
-  private Samples() {}
-
-  /** Returns an instance that keeps no records. */
-  static Samples none() {
-    return new Samples();
-  }
-
-  /** Returns an instance that keeps the records of all operators of a job. */
-  static Samples of(JobDefinition job) {
-    Samples samples = new Samples();
-    JobPlan plan = job.plan();
+  /** Prepares to keep the records of all operators of a job. */
+  Samples(JobPlan plan) {
     for (JobPlan.Edge<?> edge : plan.edges()) {
       EdgeSteps steps = EdgeSteps.of(edge);
       JobPlan.Node receiver = plan.nodes().get(edge.to());
@@ -77,67 +70,61 @@ final class Samples {
         // An operator with two inputs gets its records in a wrapper that has no serializer.
         boolean twoInputs =
             plan.edges().stream().anyMatch(any -> any.to() == edge.to() && any.entry().input() > 0);
-        samples.inputs.put(receiver.id(), new Buffer(twoInputs ? null : steps.received()));
+        inputs.put(receiver.id(), new Buffer(twoInputs ? null : steps.received()));
       }
       if (!steps.steps().isEmpty()) {
-        Port port = new Port(plan.nodes().get(edge.from()).id(), edge.side());
-        samples.outputs.put(port, new Buffer(steps.emitted()));
+        outputs.put(Port.of(plan, edge), new Buffer(steps.emitted()));
       }
     }
-    return samples;
   }
 
-  /** Keeps a record that an operator is about to process. */
-  void addInput(String operator, Object record, long timestampMillis) {
-    Buffer buffer = inputs.get(operator);
+  @Override
+  public void declaring(Task task, TaskContext context, String method, Object[] arguments) {
+    if (method.startsWith("eventTimer") && context instanceof KeyedContext keyed) {
+      timed.put(task, keyed);
+    }
+  }
+
+  @Override
+  public void reading(Task task, Object record, long timestampMillis) {
+    Buffer buffer = inputs.get(task.operator());
     if (buffer != null) {
-      buffer.add(record, timestampMillis);
+      KeyedContext context = timed.get(task);
+      long watermark = context == null ? UNKNOWN : context.eventTimers().nowMillis();
+      buffer.add(record, timestampMillis, watermark);
     }
   }
 
-  /** Returns an output that keeps what an operator emits, and passes it on to {@code out}. */
-  <R> Output<R> sampling(String operator, Output<R> out) {
-    if (outputs.isEmpty()) {
-      return out;
-    }
-    return new Output<>() {
-      @Override
-      public void emit(R record) throws Exception {
-        addOutput(new Port(operator, ""), record);
-        out.emit(record);
-      }
-
-      @Override
-      public <S> void emit(SideOutput<S> side, S record) throws Exception {
-        addOutput(new Port(operator, side.id()), record);
-        out.emit(side, record);
-      }
-
-      @Override
-      public boolean takesMore() {
-        return out.takesMore();
-      }
-    };
-  }
-
-  private void addOutput(Port port, @Nullable Object record) {
+  @Override
+  public void emitting(Task task, Port port, Object record) {
     Buffer buffer = outputs.get(port);
-    if (buffer != null && record != null) { // a null record is left for the runtime to report
-      buffer.add(record, Long.MIN_VALUE);
+    if (buffer != null) {
+      buffer.add(record, UNKNOWN, UNKNOWN);
     }
   }
 
-  /** Returns the records that an operator has read, in their order. */
+  /**
+   * Returns the records that an operator has read, in their order. The watermarks of its tasks may
+   * have differed. Each record therefore gets the lowest watermark from itself on, which makes no
+   * record late that was punctual.
+   */
   List<Timed> inputOf(String operator) {
-    return recordsIn(inputs.get(operator));
+    List<Timed> records = new ArrayList<>(recordsIn(inputs.get(operator)));
+    long lowest = Long.MAX_VALUE;
+    for (int i = records.size() - 1; i >= 0; i--) {
+      Timed record = records.get(i);
+      lowest = Math.min(lowest, record.watermark());
+      records.set(i, new Timed(record.sample(), record.timestampMillis(), lowest));
+    }
+    return records;
   }
 
   /**
    * Returns the sampled records of one output of an operator. Records are sampled only if stateless
    * steps follow that output.
    */
-  List<Sample> outputOf(String operator, String side) {
-    return recordsIn(outputs.get(new Port(operator, side))).stream().map(Timed::sample).toList();
+  List<Sample> outputOf(Port port) {
+    return recordsIn(outputs.get(port)).stream().map(Timed::sample).toList();
   }
 
   private static List<Timed> recordsIn(@Nullable Buffer buffer) {

@@ -1,12 +1,9 @@
 package io.cairn.trial;
 
 import io.cairn.api.JobPlan;
-import io.cairn.api.KeyedOperator;
-import io.cairn.api.Operator;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.Serializer;
 import io.cairn.api.Step;
-import io.cairn.testing.OperatorRun;
 import io.cairn.testing.SourceContract;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for the source, operator or stateless step (such as a {@code map}) that makes the output of
@@ -54,54 +50,74 @@ final class Suspects {
     this.samples = samples;
   }
 
-  /** Returns a sentence that names the culprit and its mistake, if one is found. */
-  Optional<String> reason() {
+  /**
+   * Returns a sentence that names the culprit and its mistake, if one is found.
+   *
+   * @param origin the operator at which the job's records are known to begin to differ. Only that
+   *     operator and the steps before it are then replayed.
+   */
+  Optional<String> reason(Optional<Integer> origin) {
+    List<Check> checks = new ArrayList<>();
     for (int node = 0; node < plan.nodes().size(); node++) {
-      Optional<String> found = plan.nodes().get(node).code().match(new OperatorCheck(node));
-      for (int edge = 0; edge < plan.edges().size() && found.isEmpty(); edge++) {
-        if (plan.edges().get(edge).from() == node) {
-          found = checkSteps(edge);
+      if (origin.isEmpty() || origin.get() == node) {
+        checks.add(checkOperator(node));
+      }
+      for (int index = 0; index < plan.edges().size(); index++) {
+        JobPlan.Edge<?> edge = plan.edges().get(index);
+        if (edge.from() == node && (origin.isEmpty() || origin.get() == edge.to())) {
+          checks.addAll(checkSteps(index));
         }
       }
-      if (found.isPresent()) {
-        return found;
-      }
     }
-    return Optional.empty();
+    LockSupport.parkNanos(CLOCK_STEP_NANOS);
+    return checks.stream().map(Suspects::finish).flatMap(Optional::stream).findFirst();
+  }
+
+  /** A candidate that has been replayed once. All candidates share the pause that follows. */
+  private interface Check {
+    /** Replays the candidate again, and says what is wrong with it. */
+    Optional<String> mistake() throws Exception;
+  }
+
+  private static Optional<String> finish(Check check) {
+    try {
+      return check.mistake();
+    } catch (Exception e) {
+      return Optional.empty();
+    }
   }
 
   private String idOf(int node) {
     return plan.nodes().get(node).id();
   }
 
-  private Optional<String> checkSteps(int index) {
+  private List<Check> checkSteps(int index) {
     JobPlan.Edge<?> edge = plan.edges().get(index);
     List<Step<?, ?>> steps = EdgeSteps.of(edge).steps();
-    List<Sample> records = samples.outputOf(idOf(edge.from()), edge.side());
+    List<Sample> records = samples.outputOf(Port.of(plan, edge));
     Supplier<EdgeSteps> newSteps = () -> EdgeSteps.of(newPlan.get().edges().get(index));
+    List<Check> checks = new ArrayList<>();
     try {
       for (int step = 0; step < steps.size() && !records.isEmpty(); step++) {
         StaticFields statics = StaticFields.of(jobClass);
         EdgeSteps used = newSteps.get();
         EdgeSteps.Results first = used.run(step, records);
-        Optional<String> mistake =
-            new StepCheck(newSteps, step, records, first.all()).mistake(used, statics);
-        if (mistake.isPresent()) {
-          boolean maps = steps.get(step).kind() == Step.Kind.TRANSFORMS;
-          return Optional.of(
-              "step %d between '%s' and '%s' (%s) %s"
-                  .formatted(
-                      step + 1,
-                      idOf(edge.from()),
-                      idOf(edge.to()),
-                      maps ? "a map or flatMap" : "a filter or validate",
-                      mistake.get()));
-        }
+        Optional<String> field = statics.changed();
+        StepCheck check = new StepCheck(newSteps, step, records, first.all());
+        boolean maps = steps.get(step).kind() == Step.Kind.TRANSFORMS;
+        String name =
+            "step %d between '%s' and '%s' (%s) "
+                .formatted(
+                    step + 1,
+                    idOf(edge.from()),
+                    idOf(edge.to()),
+                    maps ? "a map or flatMap" : "a filter or validate");
+        checks.add(() -> check.mistake(used, field).map(name::concat));
         records = first.passedOn();
       }
-      return Optional.empty();
+      return checks;
     } catch (Exception e) {
-      return Optional.empty();
+      return checks;
     }
   }
 
@@ -119,15 +135,13 @@ final class Suspects {
      * Says what is wrong with the step, if its results vary.
      *
      * @param used the step instances that ran the first replay
-     * @param statics the values that the static fields had before the first replay
+     * @param changedField the static field that the first replay has changed, if any
      */
-    Optional<String> mistake(EdgeSteps used, StaticFields statics) throws Exception {
-      LockSupport.parkNanos(CLOCK_STEP_NANOS);
+    Optional<String> mistake(EdgeSteps used, Optional<String> changedField) throws Exception {
       Optional<String> varies = Sample.firstDifference(expected, run(newSteps.get(), records));
       if (varies.isPresent()) {
         return Optional.of(
-            statics
-                .changed()
+            changedField
                 .map(field -> "keeps state in %s; %s".formatted(field, CURE))
                 .orElse(
                     ("gives different results for the same records: %s; it may read the clock, draw"
@@ -148,109 +162,72 @@ final class Suspects {
     }
   }
 
-  /** Checks the code of one operator. */
-  @SuppressWarnings("unchecked") // every definition of the job has the same code at this index
-  private final class OperatorCheck implements OperatorCode.Cases<Optional<String>> {
-    private final int node;
-
-    OperatorCheck(int node) {
-      this.node = node;
+  /**
+   * Begins to check the code of one operator. Sinks are left to {@link Diagnosis}, because only a
+   * whole run shows which records a sink makes visible. A bare operator cannot be replayed, because
+   * its messages are not sampled.
+   */
+  private Check checkOperator(int node) {
+    if (plan.nodes().get(node).code() instanceof OperatorCode.OfSource<?> source) {
+      return () -> checkSource(idOf(node), source);
     }
-
-    @Override
-    public <T> Optional<String> source(OperatorCode.OfSource<T> source) {
-      Serializer<?> results = results();
-      try {
-        SourceContract.check(source.code(), MOST_OF_A_SOURCE, record -> Sample.of(record, results));
-        return Optional.empty();
-      } catch (AssertionError e) {
-        return Optional.of(
-            "source '%s' does not resume at the position in the checkpoint: %s"
-                .formatted(idOf(node), e.getMessage()));
-      } catch (Exception e) {
-        return Optional.empty();
+    try {
+      Optional<OperatorReplay> replay = OperatorReplay.of(newPlan, node, samples);
+      if (replay.isEmpty()) {
+        return Optional::empty;
       }
+      StaticFields statics = StaticFields.of(replay.get().codeClass(), jobClass);
+      OperatorReplay.Results first = replay.get().withoutFailure();
+      Optional<String> field = statics.changed();
+      return () ->
+          mistake(replay.get(), first, field).map("operator '%s' ".formatted(idOf(node))::concat);
+    } catch (Exception e) {
+      return Optional::empty;
     }
+  }
 
-    @Override
-    public <T, R> Optional<String> operator(OperatorCode.OfOperator<T, R> operator) {
-      Supplier<Operator<Object, Object>> code =
-          () -> ((OperatorCode.OfOperator<Object, Object>) newCode()).code().get();
-      return replay(() -> OperatorRun.of(code), code);
-    }
-
-    @Override
-    public <K, T, R> Optional<String> keyed(OperatorCode.OfKeyed<K, T, R> keyed) {
-      Supplier<KeyedOperator<K, Object, Object>> code =
-          () -> ((OperatorCode.OfKeyed<K, Object, Object>) newCode()).code().get();
-      return replay(
-          () ->
-              OperatorRun.<K, Object, Object>ofKeyed(
-                  code,
-                  record -> keyed.keyBy().selector().apply((T) record),
-                  keyed.keyBy().serializer()),
-          code);
-    }
-
-    /**
-     * Sinks are checked by {@link Diagnosis}, because only a whole run shows which records a sink
-     * makes visible.
-     */
-    @Override
-    public <T> Optional<String> sink(OperatorCode.OfSink<T> sink) {
+  private <T> Optional<String> checkSource(String id, OperatorCode.OfSource<T> source)
+      throws Exception {
+    Serializer<?> results = Port.serializers(plan).get(new Port(id, ""));
+    try {
+      SourceContract.check(source.code(), MOST_OF_A_SOURCE, record -> Sample.of(record, results));
       return Optional.empty();
+    } catch (AssertionError e) {
+      return Optional.of(
+          "source '%s' does not resume at the position in the checkpoint: %s"
+              .formatted(id, e.getMessage()));
     }
+  }
 
-    /** A bare operator cannot be replayed, because its messages are not sampled. */
-    @Override
-    public Optional<String> bare(OperatorCode.OfBare bare) {
-      return Optional.empty();
+  private static Optional<String> mistake(
+      OperatorReplay replay, OperatorReplay.Results first, Optional<String> changedField)
+      throws Exception {
+    if (changedField.isPresent()) {
+      return changedField.map(
+          "keeps state in %s, which no checkpoint holds; declare it as state"::formatted);
     }
-
-    private OperatorCode newCode() {
-      return newPlan.get().nodes().get(node).code();
+    OperatorReplay.Results second = replay.withoutFailure();
+    Optional<String> varies = Sample.differenceInAnyOrder(first.emitted(), second.emitted());
+    if (varies.isPresent()) {
+      return varies.map(
+          ("gives different results for the same records: %s; it may read the clock, draw random"
+                  + " numbers, or depend on the order of a hash map")
+              ::formatted);
     }
-
-    /** Returns the serializer of the operator's main output, or null if nothing reads it. */
-    private @Nullable Serializer<?> results() {
-      for (JobPlan.Edge<?> edge : plan.edges()) {
-        if (edge.from() == node && edge.side().isEmpty()) {
-          return EdgeSteps.of(edge).emitted();
-        }
-      }
-      return null;
+    OperatorReplay.Results restarted = replay.withFailure();
+    Optional<String> differs = Sample.differenceInAnyOrder(first.emitted(), restarted.emitted());
+    Optional<String> timer = Sample.differenceInAnyOrder(first.timers(), restarted.timers());
+    // Timers that are set from the system clock differ between any two replays.
+    if (differs.isPresent() && timer.isPresent() && first.timers().equals(second.timers())) {
+      return timer.map(
+          ("loses, moves or repeats a timer after a restart: %s; if it notes in a field whether or"
+                  + " when a timer is set, ask Timer.atMillis() or keep that in keyed state")
+              ::formatted);
     }
-
-    private Optional<String> replay(OperatorReplay.Maker maker, Supplier<?> code) {
-      String operator = idOf(node);
-      OperatorReplay replay = new OperatorReplay(maker, samples.inputOf(operator), results());
-      try {
-        StaticFields statics = StaticFields.of(code.get().getClass(), jobClass);
-        List<Sample> first = replay.withoutFailure();
-        Optional<String> field = statics.changed();
-        if (field.isPresent()) {
-          return Optional.of(
-              "operator '%s' keeps state in %s, which no checkpoint holds; declare it as state"
-                  .formatted(operator, field.get()));
-        }
-        LockSupport.parkNanos(CLOCK_STEP_NANOS);
-        Optional<String> varies = Sample.firstDifference(first, replay.withoutFailure());
-        if (varies.isPresent()) {
-          return Optional.of(
-              ("operator '%s' gives different results for the same records: %s; it may"
-                      + " read the clock,"
-                      + " draw random numbers, or depend on the order of a hash map")
-                  .formatted(operator, varies.get()));
-        }
-        return Sample.firstDifference(first, replay.withFailure())
-            .map(
-                differs ->
-                    ("operator '%s' gives different results after a restart: %s; if it keeps"
-                            + " something in a field, declare that as state")
-                        .formatted(operator, differs));
-      } catch (Exception e) {
-        return Optional.empty();
-      }
-    }
+    return differs.map(
+        ("gives different results after a restart: %s; if it keeps something in a field, declare"
+                + " that as state"
+                + (first.timers().isEmpty() ? "" : ", also what its timers need"))
+            ::formatted);
   }
 }

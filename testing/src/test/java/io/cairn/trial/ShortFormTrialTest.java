@@ -23,6 +23,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -219,8 +220,7 @@ class ShortFormTrialTest {
             () -> new TransactionalFileSink<>(URI.create("file:///unused"), line -> line));
 
     OperatorCode proxied =
-        CodeProxy.watch(
-            sink, new CodeProxy.Watchers("dead", new KillSwitch(), Samples.none(), false));
+        CodeProxy.watch(sink, new CodeProxy.Watchers("dead", new KillSwitch(), List.of(), false));
 
     assertInstanceOf(
         IdempotentWriter.Provider.class, ((OperatorCode.OfSink<?>) proxied).code().get());

@@ -1,0 +1,92 @@
+package io.cairn.trial;
+
+import io.cairn.api.JobPlan;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The run without faults, to which the other runs are compared, and what the probes have seen in
+ * it.
+ */
+record Baseline(
+    Runs.Outcome outcome,
+    Samples samples,
+    RoundTrips roundTrips,
+    ChangedRecords changedRecords,
+    UnkeyedStates states) {
+
+  /**
+   * Runs the job once, with many checkpoints.
+   *
+   * @throws AssertionError if the job fails, commits nothing, or has a faulty serializer
+   */
+  static Baseline of(Runs runs) throws Exception {
+    JobPlan plan = runs.plan();
+    Samples samples = new Samples(plan);
+    RoundTrips trips = new RoundTrips(plan);
+    ChangedRecords changed = new ChangedRecords(plan);
+    UnkeyedStates states = new UnkeyedStates();
+    Runs.Outcome outcome = runs.run(List.of(), List.of(samples, trips, changed, states));
+    if (!outcome.failed().isEmpty()) {
+      throw Finding.of("the job fails even without injected faults: " + outcome.failed())
+          .because(trips.mistake())
+          .error();
+    }
+    if (trips.mistake().isPresent()) {
+      throw Finding.of("a serializer changes the job's data, even without failures")
+          .because(trips.mistake())
+          .error();
+    }
+    if (outcome.output().isEmpty()) {
+      throw new AssertionError(
+          "the job has committed nothing in the place that the trial reads, so the trial"
+              + " proves nothing; see outputArgument(…), outputLike(…) and committedBy(…)");
+    }
+    return new Baseline(outcome, samples, trips, changed, states);
+  }
+
+  /** Describes in a few lines what is wrong with a run, or returns nothing if it is correct. */
+  Optional<String> wrong(Runs.Outcome other) {
+    if (!other.failed().isEmpty()) {
+      return Optional.of("the job fails: " + other.failed());
+    }
+    Difference difference = Difference.between(outcome.output(), other.output());
+    return difference.isNone()
+        ? Optional.empty()
+        : Optional.of("the output is not the same" + difference.describe());
+  }
+
+  Traffic traffic() {
+    return outcome.traffic();
+  }
+
+  /**
+   * Looks for mistakes that are the same in every run, so that comparing runs cannot show them. For
+   * each suspicion of a probe, it runs the job with that mistake mended. The suspicion is right if
+   * the output changes.
+   *
+   * @throws AssertionError if it does
+   */
+  void checkSuspicions(Runs runs) throws Exception {
+    for (SerializerProbe.Site site : roundTrips.doubts()) {
+      check(
+          runs.plain(new RepairedSerializer(site)),
+          "the serializer loses nothing",
+          roundTrips.explain(site));
+    }
+    Optional<String> changed = changedRecords.mistake();
+    if (changed.isPresent()) {
+      check(runs.plain(new ChangedRecords.Copying()), "the records are copied", changed.get());
+    }
+  }
+
+  private void check(Runs.Outcome mended, String cure, String reason) {
+    Difference difference = Difference.between(mended.output(), outcome.output());
+    if (mended.failed().isEmpty() && !difference.isNone()) {
+      throw Finding.of("the output is wrong even without failures" + difference.describe())
+          .with("it is compared with a run in which " + cure)
+          .because(Optional.of(reason))
+          .error();
+    }
+  }
+}
