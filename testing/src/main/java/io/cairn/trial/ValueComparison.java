@@ -117,7 +117,9 @@ final class ValueComparison {
         (given instanceof List<?> || given instanceof Deque<?>) && !(copy instanceof Set<?>);
     if (ordered) {
       compareInOrder(new ArrayList<>(given), new ArrayList<>(copy), at);
-    } else if (!(given instanceof Set<?> set && set.equals(copy))) {
+    } else if (!(given instanceof Set<?> one
+        && copy instanceof Set<?> other
+        && one.equals(other))) {
       compareInAnyOrder(given, copy, at);
     }
   }
