@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -184,6 +185,29 @@ final class Marks {
     // transaction, the sink would skip a batch that was never written.
     Map<String, Object> settings = kafka.settings(Map.of());
     settings.putAll(own);
-    return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    return new InterruptibleConsumer(settings);
+  }
+
+  /**
+   * A consumer that a stopping task can close. Such a task is interrupted, and Kafka's own {@code
+   * close} then logs an error with a stack trace.
+   */
+  private static final class InterruptibleConsumer extends KafkaConsumer<byte[], byte[]> {
+    InterruptibleConsumer(Map<String, Object> settings) {
+      super(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    @Override
+    public void close() {
+      boolean interrupted = Thread.interrupted();
+      try {
+        // The consumer has nothing to commit, so it need not wait for the broker.
+        close(CloseOptions.timeout(Duration.ZERO));
+      } finally {
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
+    }
   }
 }

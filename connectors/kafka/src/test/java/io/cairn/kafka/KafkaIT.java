@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Job;
 import io.cairn.api.Serializers;
@@ -28,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -36,6 +41,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Against a real broker, by what others write and read. */
 @Tag("slow")
@@ -81,6 +87,30 @@ class KafkaIT {
         kafka.sink("sink", Messages.text()),
         number -> "row " + number,
         () -> topics.committed("sink"));
+  }
+
+  /** A task that is stopped while it reads its marks is interrupted, as in each trial. */
+  @Test
+  void anInterruptedReaderOfMarksClosesWithoutAnError() throws Exception {
+    topics.make("interrupted", 1);
+    topics.write("interrupted", numbers(1));
+    Logger kafkaLog = (Logger) LoggerFactory.getLogger("org.apache.kafka.clients.consumer");
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    kafkaLog.addAppender(logged);
+    boolean stillInterrupted;
+    try (Consumer<byte[], byte[]> reader = Marks.committedReader(kafka)) {
+      reader.assign(List.of(new TopicPartition("interrupted", 0)));
+      Faults.until("a message", () -> !reader.poll(Duration.ofMillis(100)).isEmpty());
+      Thread.currentThread().interrupt();
+    } finally {
+      stillInterrupted = Thread.interrupted();
+      kafkaLog.detachAppender(logged);
+    }
+
+    assertTrue(stillInterrupted);
+    assertEquals(
+        List.of(), logged.list.stream().filter(line -> line.getLevel() == Level.ERROR).toList());
   }
 
   /** From topic to topic, in more tasks than there are partitions, while these die. */
