@@ -51,7 +51,30 @@ class ChaosCommandIT {
     assertEquals(0, code, output::toString);
     assertTrue(output.toString().strip().endsWith("VERDICT: exact"), output::toString);
     assertTrue(output.toString().contains("run 2 on the cluster"), output::toString);
+    assertTrue(output.toString().contains("no fault struck: proves nothing"), output::toString);
     assertTrue(Files.readString(page).contains("none is missing, none is there twice"));
+  }
+
+  /** Reads slowly enough that a rescale and a fault fall into the middle of its input. */
+  public static final class Paced implements Job {
+    @Override
+    public void define(JobBuilder job, JobArguments arguments) {
+      job.keepParallelism("numbers")
+          .source("numbers", () -> new GeneratorSource<Long>(n -> n, 300, 100), Long.class)
+          .keyBy(number -> number % 7, Long.class)
+          .reduce("sums", Long::sum)
+          .sink(
+              "lines",
+              () -> new TransactionalFileSink<>(arguments.location("output"), String::valueOf));
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aJobIsRescaledInThisProcessAndOnTheCluster() throws Exception {
+    assertEquals(0, chaos(Paced.class, "--minutes=0.4"), output::toString);
+    assertTrue(output.toString().contains("after 3 rescales"), output::toString);
+    assertTrue(output.toString().contains(", rescaled: "), output::toString);
   }
 
   /** Draws a number for each record. */

@@ -9,7 +9,6 @@ import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.flink.FlinkOptions;
 import io.cairn.cli.flink.ProgramTemplate;
-import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
 import io.cairn.trial.JobTrial;
 import io.cairn.trial.Proof;
@@ -43,8 +42,9 @@ import picocli.CommandLine.Spec;
     description = {
       "Check that a job's output stays exact when processes die.",
       "",
-      "Runs the job without faults, then with task failures in this process, and then on a"
-          + " local cluster whose processes are killed and paused. The committed output of all"
+      "Runs the job without faults, then with task failures, rescales and late inputs in this"
+          + " process, and then on a local cluster whose processes are killed and paused. Each"
+          + " serializer must give back what it was given. The committed output of all"
           + " runs is compared, so the input must be bounded. The exit code is 0 only if every"
           + " run is exact. Otherwise the command says what differs, since when, and which"
           + " operator is the likely cause.",
@@ -152,10 +152,11 @@ public final class ChaosCommand implements Callable<Integer> {
     TrialPage page = new TrialPage(entryClass.isEmpty() ? words.get(0) : entryClass);
     int code = ExitCode.FAILED;
     try (TestedJob loaded = flink ? loadFlinkJob() : loadJob()) {
-      say(out, "running the job in this process, and failing its tasks at random moments");
+      say(out, "running the job in this process, with task failures at random moments");
       Proof proof = trial(loaded).check();
       page.proof(proof);
       say(out, proof.toString());
+      proof.notes().forEach(note -> say(out, "  note: " + note));
       code = minutes == 0 ? ExitCode.OK : onCluster(loaded, proof, page, out);
     } catch (JobDefinitionException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
@@ -264,20 +265,11 @@ public final class ChaosCommand implements Callable<Integer> {
       Round round = trial.next();
       page.round(round);
       faults += round.faults().size();
-      String how =
-          round.faults().isEmpty() ? "without faults" : Words.count(round.faults().size(), "fault");
       number++;
-      say(
-          out,
-          "run %d on the cluster, %s: %s, %s"
-              .formatted(
-                  number,
-                  how,
-                  Words.millis(round.millis()),
-                  round.wrong().isEmpty() ? "exact" : "not exact"));
+      say(out, "run %d on the cluster: %s".formatted(number, round.summary()));
       if (round.wrong().isPresent()) {
         round.faults().forEach(one -> say(out, "  " + TrialPage.describe(one)));
-        say(out, "  " + round.wrong().get());
+        say(out, round.wrong().get().indent(2));
         return ExitCode.FAILED;
       }
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a job repeatedly on a local cluster while killing and pausing the cluster's processes, and
- * checks the output of each run.
+ * checks the output of each run. In every second run, the job is also rescaled.
  */
 final class ClusterTrial {
   private static final JobSubmission.Policy POLICY = new JobSubmission.Policy(500, 60_000, 3, 200);
@@ -40,6 +40,7 @@ final class ClusterTrial {
   private final TestedJob tested;
   private final Proof proof;
   private final Random random;
+  private final Map<String, Integer> safeRescale;
   private int rounds;
   private long usualMillis;
 
@@ -54,6 +55,7 @@ final class ClusterTrial {
     this.tested = tested;
     this.proof = proof;
     this.random = random;
+    this.safeRescale = proof.safeRescale();
   }
 
   /** Runs the job once. The first run has no faults. */
@@ -71,6 +73,9 @@ final class ClusterTrial {
     String id = "jobs/job-" + submit(submission);
     Commits commits = new Commits(output.resolve("committed"));
     FaultInjector faults = new FaultInjector(begun, withoutFaults);
+    // The rescale comes in the first half, because a job that is ending cannot be rescaled.
+    ClusterRescale rescale =
+        new ClusterRescale(rounds % 2 == 0 ? safeRescale : Map.of(), faults.rest() / 2);
     Optional<String> failure = Optional.empty();
     boolean ended = false;
     while (!ended) {
@@ -80,6 +85,8 @@ final class ClusterTrial {
       JsonNode job = look(id);
       commits.look(millis, job.path("lastCompleted").asLong());
       String state = job.path("state").asText();
+      faults.seen(state.equals("FINISHED"));
+      rescale.step(cluster.admin(), id, job, millis);
       if (millis > usualMillis + PATIENCE_MILLIS) {
         failure = Optional.of("the job has not finished; it is " + state);
       } else if (state.equals("FAILED") || state.equals("HELD")) {
@@ -93,7 +100,7 @@ final class ClusterTrial {
     shortestMillis = Math.min(shortestMillis, millis);
     faults.end();
     Optional<String> wrong = failure.isPresent() ? failure : proof.differs(arguments);
-    return new Round(millis, commits.longestMillis(), faults.injected, wrong);
+    return new Round(millis, commits.longestMillis(), faults.struck, rescale.isDone(), wrong);
   }
 
   /**
@@ -134,7 +141,11 @@ final class ClusterTrial {
    */
   private final class FaultInjector {
     private final long begun;
-    private final List<Round.Injected> injected = new ArrayList<>();
+    private final List<Round.Injected> struck = new ArrayList<>();
+
+    /** The fault that was just injected. It has missed if the job had already finished. */
+    private Optional<Round.Injected> unconfirmed = Optional.empty();
+
     private Optional<ProcessFault> now = Optional.empty();
     private long dueMillis;
     private boolean recovered;
@@ -144,7 +155,7 @@ final class ClusterTrial {
       this.dueMillis = none ? Long.MAX_VALUE : now() + rest();
     }
 
-    private long rest() {
+    long rest() {
       return random.nextLong(Math.max(1, Math.min(LONGEST_REST_MILLIS, shortestMillis)));
     }
 
@@ -158,7 +169,7 @@ final class ClusterTrial {
         next.inject(cluster);
         now = Optional.of(next);
         recovered = false;
-        injected.add(new Round.Injected(next, now() - begun));
+        unconfirmed = Optional.of(new Round.Injected(next, now() - begun));
         dueMillis = now() + next.millis();
       } else if (now.isPresent() && !recovered && now() >= dueMillis) {
         now.get().recover(cluster);
@@ -167,6 +178,14 @@ final class ClusterTrial {
         now = Optional.empty();
         dueMillis = now() + rest();
       }
+    }
+
+    /** Takes note of the job's state after a {@link #step}. */
+    void seen(boolean finished) {
+      if (!finished) {
+        unconfirmed.ifPresent(struck::add);
+      }
+      unconfirmed = Optional.empty();
     }
 
     /** Ends the active fault, and waits until the affected process is ready again. */

@@ -1,5 +1,6 @@
 package io.cairn.cli.chaos;
 
+import io.cairn.cli.terminal.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,11 +9,27 @@ import java.util.Optional;
  *
  * @param millis the time from the submission until all output was committed
  * @param stalledMillis the longest time during which nothing was committed
- * @param faults the faults that were injected during the run
+ * @param faults the faults that struck while the job was running
+ * @param rescaled whether the job was rescaled during the run
  * @param wrong a description of how the output differs from that of a run without faults, or of why
  *     the job did not finish; empty if the output is correct
  */
-record Round(long millis, long stalledMillis, List<Injected> faults, Optional<String> wrong) {
+record Round(
+    long millis,
+    long stalledMillis,
+    List<Injected> faults,
+    boolean rescaled,
+    Optional<String> wrong) {
+
+  /** Says in one line what was done to the job, and what the run has shown. */
+  String summary() {
+    String done =
+        (faults.isEmpty() ? "no fault struck" : Words.count(faults.size(), "fault"))
+            + (rescaled ? ", rescaled" : "");
+    String result = faults.isEmpty() ? "proves nothing about faults" : "exact";
+    return "%s, %s: %s"
+        .formatted(Words.millis(millis), done, wrong.isEmpty() ? result : "not exact");
+  }
 
   /**
    * A fault that was injected.

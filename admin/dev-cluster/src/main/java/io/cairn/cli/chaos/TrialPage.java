@@ -29,6 +29,7 @@ final class TrialPage {
   private final String job;
   private final List<Round> rounds = new ArrayList<>();
   private String inProcess = "";
+  private List<String> notes = List.of();
   private String wrong = "";
 
   TrialPage(String job) {
@@ -37,6 +38,7 @@ final class TrialPage {
 
   void proof(Proof proof) {
     inProcess = proof.toString();
+    notes = proof.notes();
   }
 
   void wrong(String message) {
@@ -76,6 +78,7 @@ final class TrialPage {
     }
     if (!inProcess.isEmpty()) {
       page.append("<h2>Tasks that fail</h2><p>There were ").append(text(inProcess)).append(".</p>");
+      notes.forEach(note -> page.append("<p>Note: ").append(text(note)).append(".</p>"));
     }
     if (!rounds.isEmpty()) {
       page.append("<h2>Processes that are killed or paused</h2>");
@@ -113,7 +116,7 @@ final class TrialPage {
     return exact
         ? "In every run with faults, the job committed the same records as without faults: none is"
             + " missing, none is there twice."
-        : "With faults, the job did not commit the same output as without faults.";
+        : "The job did not pass the test.";
   }
 
   private static void row(StringBuilder page, int number, Round round) {
@@ -135,7 +138,12 @@ final class TrialPage {
                   100 - Math.min(99, 100 * one.atMillis() / all),
                   100 * one.fault().millis() / all)));
     }
-    page.append("</div>").append(round.faults().isEmpty() ? "nothing" : "");
+    page.append("</div>")
+        .append(round.rescaled() ? "the job is rescaled<br>" : "")
+        .append(
+            round.faults().isEmpty()
+                ? "no fault struck, so this run proves nothing about faults"
+                : "");
     round.faults().forEach(one -> page.append(text(describe(one))).append("<br>"));
   }
 
