@@ -111,13 +111,14 @@ public final class Proof {
 
   @Override
   public String toString() {
+    String rescales = faults.rescales() == 1 ? "1 rescale" : faults.rescales() + " rescales";
     int unstruck = Collections.frequency(faults.failures(), 0);
     return "the same %,d records in %,d runs with %,d failures%s%s%s"
         .formatted(
             output.size(),
             faults.failures().size(),
             failures(),
-            faults.rescales() == 0 ? "" : ", and after %d rescales".formatted(faults.rescales()),
+            faults.rescales() == 0 ? "" : ", and after " + rescales,
             singleTasks ? ", one task for each operator" : "",
             unstruck == 0
                 ? ""
