@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareStatus;
+import io.cairn.api.bare.BareTap;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.flink.adapter.control.ControlClient;
 import io.cairn.flink.adapter.operatorstate.SubtaskOperatorState;
@@ -84,6 +85,7 @@ final class Lifecycle implements ControlClient.Listener {
   private @Nullable SteppedStreamTask task;
   private @Nullable NetworkInputs inputs;
   private volatile Supplier<BareStatus> status = () -> BareStatus.NONE;
+  private volatile @Nullable List<BareTap> taps;
 
   /** Whether the operators of this subtask had finished before the restored checkpoint. */
   private boolean hadFinished;
@@ -124,6 +126,11 @@ final class Lifecycle implements ControlClient.Listener {
     wiring = Wiring.of(plan, vertex, context, control);
     isSource = plan.isSource(vertex);
     openPartitions = wiring.inputChannels();
+  }
+
+  /** Returns the outputs that can be tapped, once the operators are open. */
+  Optional<List<BareTap>> taps() {
+    return Optional.ofNullable(taps);
   }
 
   void offerState() throws IOException {
@@ -173,6 +180,7 @@ final class Lifecycle implements ControlClient.Listener {
           .map(Exception.class::cast)
           .orElse(e);
     }
+    taps = OutputTap.of(settings.task(), wiring.writers(), loader);
     inputs = task.input() instanceof NetworkInputs network ? network : null;
     status = inputs != null ? inputs::status : environment.metricExport()::statusOfSource;
   }

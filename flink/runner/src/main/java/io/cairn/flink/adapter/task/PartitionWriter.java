@@ -4,6 +4,7 @@ import io.cairn.api.bare.BareOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.flink.api.common.typeutils.base.VoidSerializer;
 import org.apache.flink.core.memory.DataOutputSerializer;
 import org.apache.flink.metrics.Counter;
@@ -40,6 +41,7 @@ final class PartitionWriter implements ResultPartitionWriter {
   private final int receiverKeyGroups;
   private Counter bytesOut = new SimpleCounter();
   private boolean ended;
+  private @Nullable Consumer<ByteBuffer> watcher;
 
   PartitionWriter(BareOutput output, Peers receivers, int receiverKeyGroups) {
     this.output = output;
@@ -48,9 +50,30 @@ final class PartitionWriter implements ResultPartitionWriter {
     this.receiverKeyGroups = receiverKeyGroups;
   }
 
+  /**
+   * Sets the watcher of the elements, or removes it. Any thread may call this method. The field is
+   * plain, so that it costs nothing to read; the task's thread soon notices a change.
+   */
+  void watch(@Nullable Consumer<ByteBuffer> next) {
+    watcher = next;
+  }
+
+  private void show(ByteBuffer record) {
+    Consumer<ByteBuffer> watching = watcher;
+    if (watching != null && !ended) {
+      watching.accept(
+          record.slice(record.position() + LENGTH_BYTES, record.remaining() - LENGTH_BYTES));
+    }
+  }
+
   @Override
-  @SuppressWarnings("ByteBufferBackingArray") // the record writer wraps an array
   public void emitRecord(ByteBuffer record, int subpartition) {
+    show(record);
+    send(record, subpartition);
+  }
+
+  @SuppressWarnings("ByteBufferBackingArray") // the record writer wraps an array
+  private void send(ByteBuffer record, int subpartition) {
     if (ended) {
       return;
     }
@@ -62,8 +85,9 @@ final class PartitionWriter implements ResultPartitionWriter {
 
   @Override
   public void broadcastRecord(ByteBuffer record) {
+    show(record);
     for (int subpartition = 0; subpartition < receivers; subpartition++) {
-      emitRecord(record, subpartition);
+      send(record, subpartition);
     }
   }
 

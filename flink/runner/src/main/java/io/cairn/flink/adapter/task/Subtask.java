@@ -3,11 +3,14 @@ package io.cairn.flink.adapter.task;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareStatus;
+import io.cairn.api.bare.BareTap;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.Vertex;
 import io.cairn.flink.adapter.secret.Secrets;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.flink.util.function.RunnableWithException;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +81,11 @@ public final class Subtask implements BareOperator {
   @Override
   public void open(BareContext context) throws Exception {
     guarded(() -> lifecycle = new Lifecycle(plan, vertex, context, secrets, loader));
+  }
+
+  @Override
+  public Optional<List<BareTap>> taps() {
+    return Optional.ofNullable(lifecycle).flatMap(Lifecycle::taps);
   }
 
   @Override
