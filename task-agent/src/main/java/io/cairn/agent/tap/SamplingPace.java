@@ -14,6 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SamplingPace {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** The multiplier of Fibonacci hashing, which scatters numbers that are evenly spaced. */
+  private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
+
   /** When the bucket will be full again. */
   private final AtomicLong fullAtNanos;
 
@@ -38,8 +41,13 @@ final class SamplingPace {
   boolean admits(long nowNanos, long quietNanos) {
     long gap = gapNanos;
     long half = (SECOND_NANOS - gap) / 2;
-    long tolerance = quietNanos > gap * points ? half + Math.max(half, gap) : half;
     long fullAt = fullAtNanos.get();
+    // Samples at even intervals would keep hitting the same place in a repeating input.
+    long jitter = Math.floorMod((fullAt * GOLDEN_RATIO) >>> Integer.SIZE, gap);
+    long tolerance =
+        quietNanos > gap * points + jitter
+            ? half + Math.max(half, gap)
+            : Math.max(0, half - jitter);
     long owed = Math.max(0, fullAt - nowNanos);
     return owed <= tolerance && fullAtNanos.compareAndSet(fullAt, nowNanos + owed + gap);
   }

@@ -3,12 +3,31 @@ package io.cairn.agent.tap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SamplingPaceTest {
   private static final int SECONDS = 60;
+
+  @Test
+  void aRepeatingInputIsSampledAtAllOfItsPlaces() {
+    SamplingPace pace = new SamplingPace(0);
+    pace.set(10, 1);
+    Set<Long> places = new HashSet<>();
+    long sampledAt = 0;
+    for (long record = 0; record < SECONDS * 200; record++) {
+      long now = TimeUnit.MILLISECONDS.toNanos(5 * record);
+      if (pace.admits(now, now - sampledAt)) {
+        sampledAt = now;
+        places.add(record < 1_000 ? 0 : record % 10); // The first burst does not count.
+      }
+    }
+    assertEquals(10, places.size());
+  }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 10, 100})
