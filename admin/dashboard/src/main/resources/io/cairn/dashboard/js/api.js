@@ -42,7 +42,14 @@ const PLAIN = /^[\x20-\x5b\x5d-\x7e]*\n?$/;
  */
 const parse = (text) => (PLAIN.test(text) ? JSON.parse(text) : JSON.parse(text, (key, value) => (typeof value === 'string' ? visible(value) : value)));
 
-const send = async (method, path, body, given = [], millis = REQUEST_MILLIS) => {
+/**
+ * Parses the users' data. Its strings stay as they are, so the page must pass them through `visible`. A number that JavaScript
+ * would round keeps its digits for JSON.stringify, if the browser can do that.
+ */
+const parseExactly = (text) => JSON.parse(text, (key, value, { source } = {}) => (
+  typeof value === 'number' && source !== undefined && source !== String(value) ? JSON.rawJSON(source) : value));
+
+const send = async (method, path, body, given = [], millis = REQUEST_MILLIS, parser = parse) => {
   let response;
   try {
     response = await fetch(`/api/v1/${path}`, {
@@ -59,7 +66,7 @@ const send = async (method, path, body, given = [], millis = REQUEST_MILLIS) => 
   if (last?.text === text) return last.answer;
   let answer = {};
   try {
-    answer = text === '' ? {} : parse(text);
+    answer = text === '' ? {} : (response.ok ? parser : parse)(text);
   } catch (failure) {
     throw new ApiError(response.status, 'not-json', `an answer that is not JSON (status ${response.status})`);
   }
@@ -103,9 +110,15 @@ export const readIfServed = async (path) => {
   }
 };
 
+const requestId = () => (crypto.randomUUID ? crypto.randomUUID() : `${Date.now()}-${Math.random()}`);
+
+/** Asks for state or records of the job with this id. `millis` is the timeout. */
+export const inspect = (jobId, path, body = {}, millis = REQUEST_MILLIS) =>
+  send('POST', `jobs/id:${jobId}/${path}`, { requestId: requestId(), ...body }, [], millis, parseExactly);
+
 /** Sends a command with a new request id, which makes it safe to repeat. `millis` is the timeout. */
 export const command = async (method, path, body = {}, millis = REQUEST_MILLIS) => {
-  const whole = { requestId: crypto.randomUUID ? crypto.randomUUID() : `${Date.now()}-${Math.random()}`, ...body };
+  const whole = { requestId: requestId(), ...body };
   try {
     return await send(method, path, whole, [], millis);
   } catch (failure) {

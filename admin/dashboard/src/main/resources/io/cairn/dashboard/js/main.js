@@ -11,6 +11,7 @@ import * as job from './pages/job.js';
 import * as checkpoint from './pages/checkpoint.js';
 import * as settings from './pages/settings.js';
 import * as savepoints from './pages/savepoints.js';
+import * as inspect from './pages/inspect.js';
 import * as members from './pages/members.js';
 import * as gc from './pages/gc.js';
 import * as submit from './pages/submit.js';
@@ -24,6 +25,7 @@ const ROUTES = [
   [/^#\/jobs\/(\d+)\/operators\/([a-z0-9_-]+)$/, job, (found) => ({ job: found[1], operator: found[2] })],
   [/^#\/jobs\/(\d+)\/settings$/, settings, (found) => ({ job: found[1] })],
   [/^#\/jobs\/(\d+)\/savepoints$/, savepoints, (found) => ({ job: found[1] })],
+  [/^#\/jobs\/(\d+)\/inspect(?:\/([a-z0-9_-]+))?$/, inspect, (found) => ({ job: found[1], operator: found[2] ?? '' })],
   [/^#\/jobs\/(\d+)\/checkpoints\/(\d+)$/, checkpoint, (found) => ({ job: found[1], checkpoint: found[2] })],
 ];
 const NAV = [['#/', 'Jobs', overview], ['#/members', 'Members', members], ['#/storage', 'Storage', gc]];
@@ -38,6 +40,7 @@ let login = null;
 let waits = '';
 
 const logOut = () => {
+  shown.page.leave?.();
   forget();
   askForToken('');
 };
@@ -129,6 +132,7 @@ const route = () => {
   if (login) return;
   const found = ROUTES.map(([pattern, page, params]) => [location.hash.match(pattern), page, params]).find(([match]) => match);
   const [match, page, params] = found ?? [[], overview, () => ({})];
+  shown.page.leave?.();
   shown = { page, params: params(match), missing: found ? '' : `There is no page ${location.hash}` };
   live.show({ cluster: CLUSTER, ...page.queries(shown.params) });
   draw();

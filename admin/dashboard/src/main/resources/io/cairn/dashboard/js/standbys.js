@@ -32,10 +32,10 @@ export const standbys = ({ standby, state: jobState }) => {
   </section>`;
 };
 
-/** Draws the progress of a drain or a rescale that is copying state, or waiting for slots. */
+/** Draws the progress of a drain, a rescale or an upgrade that is copying state, or waiting for slots. */
 export const moving = ({ move }) => {
   if (!move) return '';
-  const name = html`<strong>${move.kind === 'RESCALE' ? 'Rescale' : 'Drain'}:</strong>`;
+  const name = html`<strong>${{ RESCALE: 'Rescale', UPGRADE: 'New version' }[move.kind] ?? 'Drain'}:</strong>`;
   if (!move.fits) return html`<p class="trouble">${name} waits for free slots.</p>`;
   if (move.totalBytes === 0) return html`<p>${name} has no state to copy.</p>`;
   const copied = move.totalBytes - move.missingBytes;

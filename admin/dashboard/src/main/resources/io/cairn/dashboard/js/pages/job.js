@@ -21,6 +21,8 @@ const BUSY_MILLIS = 1000;
 const IDLE_MILLIS = 5000;
 const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
 
+const isUpgrading = (job) => Boolean(job?.upgrade) && !['DONE', 'ROLLED_BACK'].includes(job.upgrade.status);
+
 export const title = (data) => data?.job?.name ?? 'Job';
 
 /** Returns whether the new address only selects another operator of this job. The keyboard focus then stays where it is. */
@@ -31,7 +33,7 @@ export const queries = ({ job, operator }) => {
   const tasks = `operator=${operator || '-'}`;
   return {
     // The event stream does not report the progress of copies.
-    job: { path: `jobs/${job}?${tasks}`, every: (one) => (one?.standby || one?.move || one?.rescale ? PACE_MILLIS : IDLE_MILLIS), when: mine },
+    job: { path: `jobs/${job}?${tasks}`, every: (one) => (one?.standby || one?.move || one?.rescale || isUpgrading(one) ? PACE_MILLIS : IDLE_MILLIS), when: mine },
     list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
     progress: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
   };
@@ -41,6 +43,7 @@ const actions = (job) => {
   const off = ENDED.includes(job.state);
   const again = job.state === 'FAILED' || job.state === 'CANCELLED';
   return offered('operator', html`<div class="actions">
+    ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect">Inspect</a>`)}
     <button ?disabled=${off} @click=${() => commands.checkpoint(job)}>Take a checkpoint</button>
     <button ?disabled=${off} @click=${() => commands.pause(job)}>${job.checkpointing === 'PAUSED' ? 'Resume' : 'Pause'} checkpoints</button>
     <button ?disabled=${off} @click=${() => commands.rescale(job)}>Rescale</button>
@@ -74,6 +77,7 @@ const tasksView = (job, progress, operator) => {
   return html`<section class="card chosen">
     <div class="heading"><h2>${operator.id} <span class="quiet">${operator.kind.toLowerCase()}, ×${operator.parallelism}</span></h2><span class="spacer"></span>
       ${offered('operator', html`<button ?disabled=${ENDED.includes(job.state) || operator.fixed} @click=${() => commands.rescale(job, operator)}>Rescale ${operator.id}</button>`)}
+      ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect/${operator.id}">Inspect ${operator.id}</a>`)}
       <a class="button" href="#/jobs/${job.id}">Close</a></div>
     ${table('', [
       ['task', (t) => `${t.operator}/${t.instance}`],
@@ -102,9 +106,22 @@ const metrics = (job, progress, list) => html`<dl class="figures">
   ${metric('restarts', job.restarts)}
 </dl>`;
 
+const UPGRADE_STEPS = {
+  PREPARING: 'is being prepared while the old version runs',
+  CUTTING: 'takes the checkpoint at which the old version stops',
+  STARTING: 'has started the new version, and waits for its first checkpoint',
+  ROLLED_BACK: 'was rolled back to the old version',
+};
+
+/** Draws the newest upgrade, unless it has succeeded. */
+const upgrade = ({ upgrade: one }) => (UPGRADE_STEPS[one?.status]
+  ? html`<p role="status" class=${one.status === 'ROLLED_BACK' ? 'trouble' : ''}><strong>Upgrade ${one.id}</strong>${one.who ? ` by ${one.who}` : ''} ${UPGRADE_STEPS[one.status]}${one.reason ? `: ${one.reason}` : '.'}</p>`
+  : '');
+
 const story = (job, progress) => html`
   ${progress?.told ? html`<p class="lead">${progress.told}</p>` : ''}
   ${troubles(progress)}
+  ${upgrade(job)}
   ${moving(job)}
   ${progress?.time ? html`<p><strong>Watermark:</strong> ${progress.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
