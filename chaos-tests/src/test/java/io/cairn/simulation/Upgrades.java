@@ -33,7 +33,10 @@ final class Upgrades {
   /** Somebody upgrades the job. The HTTP API holds the command back below its format level. */
   void touch(@Nullable JobState job) {
     if (job != null && cluster.ledger().state().members().format() >= FormatLevel.UPGRADES) {
-      people.propose(request(job, world.chance(0.5) ? Version.GOOD : any(world)));
+      Version version = world.chance(0.5) ? Version.GOOD : any(world);
+      // Where only coordinators fail, no task may fail after its upgrade is done.
+      boolean late = version == Version.FAILS_SOON && cluster.faults().coordinatorsOnly;
+      people.propose(request(job, late ? Version.GOOD : version));
     }
   }
 
