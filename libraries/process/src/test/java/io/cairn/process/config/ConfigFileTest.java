@@ -220,11 +220,15 @@ final class ConfigFileTest {
     assertEquals(missing + ": the configuration file does not exist", e.getMessage());
     e = assertThrows(ConfigException.class, () -> ConfigFile.read(dir));
     assertEquals(dir + ": is a directory; name the configuration file", e.getMessage());
-    Path binary = Files.write(dir.resolve("b"), new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
+    Path binary = Files.write(dir.resolve("b"), new byte[] {(byte) 0xff, (byte) 0xd8, 0, 1});
     e = assertThrows(ConfigException.class, () -> ConfigFile.read(binary));
     assertEquals(binary + ": the configuration file is not UTF-8 text", e.getMessage());
     Path good = Files.writeString(dir.resolve("g.yaml"), GOOD);
     assertEquals("c1", ConfigFile.read(good).text("id"));
+    for (String encoding : new String[] {"UTF-8", "UTF-16LE", "UTF-16BE"}) {
+      Files.write(good, ("\ufeff" + GOOD.replace("\n", "\r\n")).getBytes(encoding));
+      assertEquals("c1", ConfigFile.read(good).text("id"), encoding);
+    }
   }
 
   private static void assertFault(String message, String yaml, Consumer<ConfigSection> read) {
