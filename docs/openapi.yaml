@@ -249,6 +249,37 @@ paths:
                   entryClasses: {type: array, items: {type: string}}
                   graph: {$ref: "#/components/schemas/Graph"}
         default: {$ref: "#/components/responses/Problem"}
+  /checks:
+    post:
+      operationId: checkJob
+      x-role: operator
+      tags: [jobs]
+      summary: Check a submission, or an upgrade if a job of that name runs, without changing anything
+      description: >-
+        The request is refused as the submission or the upgrade would be. Otherwise an agent tries each operator on the
+        state that it would start from, and lets sources and sinks check their servers. This may take a minute.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/Submission"}}}
+      responses:
+        "200":
+          description: The result for each operator, in the order of the graph
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [operators]
+                properties:
+                  operators:
+                    type: array
+                    items:
+                      type: object
+                      required: [operator, result, detail]
+                      properties:
+                        operator: {type: string}
+                        result: {type: string, enum: [PASSED, SKIPPED, FAILED], description: "SKIPPED if the operator's code offers no check"}
+                        detail: {type: string}
+        default: {$ref: "#/components/responses/Problem"}
   /jobs:
     get:
       operationId: jobs
@@ -618,6 +649,29 @@ paths:
       requestBody: {$ref: "#/components/requestBodies/ByPerson"}
       responses:
         "200": {$ref: "#/components/responses/ChangeId"}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/definition:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    get:
+      operationId: jobDefinition
+      x-role: operator
+      tags: [jobs]
+      summary: Get the jar, the class, the libraries and the arguments of a job
+      parameters: [{$ref: "#/components/parameters/consistency"}]
+      responses:
+        "200":
+          description: The job's present version, with the field names of a submission
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [jarSha256, entryClass, arguments, libraries, inputEnded]
+                properties:
+                  jarSha256: {type: string, pattern: "^[0-9a-f]{64}$"}
+                  entryClass: {type: string}
+                  arguments: {type: object, additionalProperties: {type: string}}
+                  libraries: {$ref: "#/components/schemas/Libraries"}
+                  inputEnded: {type: boolean, description: "The job has read all its input, so no job can continue from it"}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/logs:
     parameters: [{$ref: "#/components/parameters/job"}]

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.coordinator.admin.commands.CheckCommands;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.LibraryCommands;
 import io.cairn.coordinator.admin.commands.MemberCommands;
@@ -166,6 +167,7 @@ public final class AdminServer implements AutoCloseable {
                 progressQueries,
                 paces,
                 new PlanCommands(live.plans(), libraries, toLeader),
+                new CheckCommands(cluster.replica(), live.plans(), libraries, toLeader),
                 new MemberCommands(cluster, toLeader, peers, routeThreads),
                 new RestoreCommands(
                     cluster.replica(), stores.own(), stores.others(), restoreThreads, toLeader),

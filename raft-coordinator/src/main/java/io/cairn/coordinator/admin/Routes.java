@@ -6,6 +6,7 @@ import static io.cairn.process.security.Role.VIEWER;
 
 import io.cairn.coordinator.admin.commands.AgentCommands;
 import io.cairn.coordinator.admin.commands.BadRecordCommands;
+import io.cairn.coordinator.admin.commands.CheckCommands;
 import io.cairn.coordinator.admin.commands.CheckpointingCommands;
 import io.cairn.coordinator.admin.commands.Command;
 import io.cairn.coordinator.admin.commands.JarReceiver;
@@ -108,6 +109,7 @@ final class Routes {
       ProgressQueries progressQueries,
       JobPaces paces,
       PlanCommands plans,
+      CheckCommands checks,
       MemberCommands members,
       RestoreCommands restores,
       StateCommands state,
@@ -137,7 +139,9 @@ final class Routes {
     add(VIEWER, "GET members", of.health::members);
     add(VIEWER, "GET gc/plan", of.orphans::plan);
     add(OPERATOR, "POST libraries/missing", of.libraries::missing);
+    add(OPERATOR, "GET jobs/*/definition", of.reads::definition);
     add(OPERATOR, "POST plans", of.plans::plan);
+    add(OPERATOR, "POST checks", of.checks::check);
     add(OPERATOR, "POST leader/transfer", of.members::transfer);
     add(ADMIN, "POST gc/run", of.orphans::run);
     add(ADMIN, "POST members", of.members::add);

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Field;
@@ -11,7 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,18 +37,23 @@ public final class JobPlans {
    */
   static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(6);
 
+  /** How long one agent has to check a job. It gives the job's code 35 seconds. */
+  static final long CHECK_TURN_NANOS = TimeUnit.SECONDS.toNanos(45);
+
   /**
    * A question for an agent.
    *
    * @param entryClass the class that defines the job; if it is empty, the agent lists the jar's
    *     entry classes
+   * @param check what the job is to be checked against, or null if only its graph is wanted
    */
   public record Question(
       @Field(1) long number,
       @Field(2) String jarSha256,
       @Field(3) String entryClass,
       @Field(4) SortedMap<String, String> arguments,
-      @Field(5) List<Library> libraries) {}
+      @Field(5) List<Library> libraries,
+      @Field(6) @Nullable JobCheck check) {}
 
   /**
    * An agent's answer.
@@ -54,18 +62,26 @@ public final class JobPlans {
    * @param graph the job's graph as JSON, not yet validated; empty if the question named no class
    *     or was refused
    * @param refusal why the job cannot be defined; empty if it can
+   * @param checks the results of a check; an agent of an older release gives none
+   * @param unreadableState why the snapshots of a check cannot be read; empty if they can
    */
   public record Answer(
-      @Field(2) List<String> entryClasses, @Field(6) String graph, @Field(4) String refusal) {}
+      @Field(2) List<String> entryClasses,
+      @Field(6) String graph,
+      @Field(4) String refusal,
+      @Field(7) List<JobCheck.Finding> checks,
+      @Field(8) String unreadableState) {}
 
   private static final class Open {
-    private final Question question;
+    private final Supplier<Question> question;
+    private final long turnNanos;
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();
     private @Nullable AgentId with;
     private long sinceNanos;
 
-    private Open(Question question) {
+    private Open(Supplier<Question> question, long turnNanos) {
       this.question = question;
+      this.turnNanos = turnNanos;
     }
   }
 
@@ -82,16 +98,41 @@ public final class JobPlans {
    * Adds a question and returns the future of its answer. The result is empty if too many questions
    * are open. A caller that stops waiting must cancel the future.
    */
-  public synchronized Optional<CompletableFuture<Answer>> ask(
+  public Optional<CompletableFuture<Answer>> ask(
       String jarSha256, List<Library> libraries, String entryClass, Map<String, String> arguments) {
+    SortedMap<String, String> sorted = new TreeMap<>(arguments);
+    return add(
+        number -> new Question(number, jarSha256, entryClass, sorted, libraries, null), TURN_NANOS);
+  }
+
+  /**
+   * Asks for the check of a job, as {@link #ask} does for its graph.
+   *
+   * @param check is called when an agent is asked, so that it can name a checkpoint that is still
+   *     retained then. It must be quick, and must not throw.
+   */
+  public Optional<CompletableFuture<Answer>> check(JobSpec spec, Supplier<JobCheck> check) {
+    return add(
+        number ->
+            new Question(
+                number,
+                spec.jarSha256(),
+                spec.entryClass(),
+                spec.arguments(),
+                spec.libraries(),
+                check.get()),
+        CHECK_TURN_NANOS);
+  }
+
+  private synchronized Optional<CompletableFuture<Answer>> add(
+      LongFunction<Question> question, long turnNanos) {
     open.values().removeIf(each -> each.answer.isDone());
     if (open.size() >= MOST) {
       return Optional.empty();
     }
-    last++;
-    Open asked =
-        new Open(new Question(last, jarSha256, entryClass, new TreeMap<>(arguments), libraries));
-    open.put(last, asked);
+    long number = ++last;
+    Open asked = new Open(() -> question.apply(number), turnNanos);
+    open.put(number, asked);
     return Optional.of(asked.answer);
   }
 
@@ -103,11 +144,11 @@ public final class JobPlans {
     long now = nanoClock.getAsLong();
     List<Question> questions = new ArrayList<>();
     for (Open each : open.values()) {
-      boolean free = each.with == null || now - each.sinceNanos > TURN_NANOS;
+      boolean free = each.with == null || now - each.sinceNanos > each.turnNanos;
       if (free && !each.answer.isDone() && !agent.equals(each.with)) {
         each.with = agent;
         each.sinceNanos = now;
-        questions.add(each.question);
+        questions.add(each.question.get());
       }
     }
     return questions;

@@ -190,7 +190,10 @@ class LibrariesTest {
     Await.until(
         "an agent is asked", () -> asked.addAll(admin.progress.plans().next(new AgentId("a1"))));
     assertEquals(List.of(library("a", 0)), asked.get(0).libraries());
-    admin.progress.plans().answered(asked.get(0).number(), new JobPlans.Answer(List.of(), "", ""));
+    admin
+        .progress
+        .plans()
+        .answered(asked.get(0).number(), new JobPlans.Answer(List.of(), "", "", List.of(), ""));
     assertEquals(200, asking.get(30, TimeUnit.SECONDS).status());
   }
 

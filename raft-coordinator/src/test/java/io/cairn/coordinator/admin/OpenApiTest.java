@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.inspection.TapEntry;
+import io.cairn.coordinator.leader.JobCheck;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.Standby;
 import io.cairn.protocol.FormatLevel;
@@ -190,6 +191,8 @@ class OpenApiTest {
     admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
     String version =
         AdminFixture.submission("flights", 2).replace("submit-", "up-").replace("x.Job", "y.Job");
+    valid("post", "/checks", answeredByAnAgent("checks", version));
+    valid("get", "/jobs/{job}/definition", admin.get("jobs/1/definition"));
     valid("post", "/jobs/{job}/upgrade", admin.post("jobs/1/upgrade", version));
     assertTrue(admin.get("jobs/1").json().has("upgrade"));
     valid("get", "/jobs/{job}", admin.get("jobs/1"));
@@ -238,8 +241,15 @@ class OpenApiTest {
     }
   }
 
-  /** An agent answers as soon as it is asked. */
   private AdminFixture.Answer plan() throws Exception {
+    return answeredByAnAgent(
+        "plans",
+        "{\"requestId\":\"p\",\"jarSha256\":\"%s\",\"entryClass\":\"x.Job\"}"
+            .formatted(AdminFixture.SHA));
+  }
+
+  /** An agent answers as soon as it is asked. */
+  private AdminFixture.Answer answeredByAnAgent(String path, String body) throws Exception {
     JobPlans plans = admin.progress.plans();
     JobGraph graph = admin.replica.state().jobs().values().iterator().next().spec().graph();
     Thread agent =
@@ -254,14 +264,16 @@ class OpenApiTest {
                   each ->
                       plans.answered(
                           each.number(),
-                          new JobPlans.Answer(List.of(), Json.of(graph).toString(), "")));
+                          new JobPlans.Answer(
+                              List.of(),
+                              Json.of(graph).toString(),
+                              "",
+                              List.of(new JobCheck.Finding("source", 1, "can read")),
+                              "")));
             });
     agent.start();
     try {
-      return admin.post(
-          "plans",
-          "{\"requestId\":\"p\",\"jarSha256\":\"%s\",\"entryClass\":\"x.Job\"}"
-              .formatted(AdminFixture.SHA));
+      return admin.post(path, body);
     } finally {
       agent.interrupt();
       agent.join();

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class JobPlansTest {
   private static final AgentId ONE = new AgentId("a1");
   private static final AgentId OTHER = new AgentId("a2");
-  private static final JobPlans.Answer ANSWER = new JobPlans.Answer(List.of("x.Job"), "", "");
+  private static final JobPlans.Answer ANSWER =
+      new JobPlans.Answer(List.of("x.Job"), "", "", List.of(), "");
 
   private final AtomicLong nanos = new AtomicLong();
   private final JobPlans plans = new JobPlans(nanos::get);

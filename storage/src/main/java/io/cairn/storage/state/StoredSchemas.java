@@ -229,6 +229,20 @@ final class StoredSchemas {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
+  /** Returns the metadata rows that record these schemas of the keys and of the states. */
+  static List<SmallRows.Row> rowsOf(@Nullable String key, Map<String, String> states) {
+    List<SmallRows.Row> rows = new ArrayList<>();
+    if (key != null) {
+      rows.add(new SmallRows.Row(Bytes.copyOf(KEY_ROW), Bytes.copyOf(utf8(key))));
+    }
+    states.forEach(
+        (name, schema) ->
+            rows.add(
+                new SmallRows.Row(
+                    Bytes.copyOf(utf8(STATE_PREFIX + name)), Bytes.copyOf(utf8(schema)))));
+    return rows;
+  }
+
   /** Returns the metadata row that records the given number of key groups. */
   static SmallRows.Row keyGroupsRow(int keyGroups) {
     return new SmallRows.Row(

@@ -109,9 +109,9 @@ final class AgentSessionListener implements SessionListener {
     this.lines = services.lines();
     this.end = end;
     this.activity = new ProgressToReport(System::nanoTime, jobs::activity);
-    this.questions = new JobQuestions(services.jars());
     this.taps = new Taps(jobs::tapPoints, System::nanoTime);
     this.keys = services.keys();
+    this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
     this.follower = services.follower();
     this.prefetch = new JarPrefetch(services.jars(), services.workers(), room::hasRoomForCopies);
   }

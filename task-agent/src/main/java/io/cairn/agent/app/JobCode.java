@@ -57,6 +57,32 @@ record JobCode(JobClassLoader loader, JobDefinition definition, JobArguments arg
     }
   }
 
+  /** Work on a job's definition, while the job's code is loaded. */
+  interface Use<T> {
+    T of(JobDefinition definition) throws InterruptedException;
+  }
+
+  /**
+   * Loads the code, runs work on the job that it defines, and unloads the code again. The work runs
+   * with the code's loader as the context class loader.
+   *
+   * @throws DeploymentException if the code cannot be loaded or fails to define the job
+   */
+  static <T> T using(JobClassPath jars, String entryClass, JobArguments arguments, Use<T> work)
+      throws IOException, DeploymentException, InterruptedException {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    try (JobClassLoader loader = jars.open(0)) {
+      JobDefinition definition = define(loader, entryClass, arguments);
+      thread.setContextClassLoader(loader);
+      try {
+        return work.of(definition);
+      } finally {
+        thread.setContextClassLoader(before);
+      }
+    }
+  }
+
   private static JobDefinition define(
       JobClassLoader loader, String entryClass, JobArguments arguments) throws DeploymentException {
     Thread thread = Thread.currentThread();

@@ -25,12 +25,19 @@ final class JobJars {
    */
   private static final JarCache.Policy LIBRARIES = new JarCache.Policy(1_024, 2L << 30, true);
 
+  private final BlobStore store;
   private final JarCache jars;
   private final JarCache libraries;
 
   JobJars(BlobStore store, Path directory) {
+    this.store = store;
     this.jars = new JarCache(store, directory, JARS);
     this.libraries = new JarCache(store, directory.resolve("libraries"), LIBRARIES);
+  }
+
+  /** Returns the cluster's blob store, from which the jars come. */
+  BlobStore store() {
+    return store;
   }
 
   /** The local files of a job. They are not deleted until this object is closed. */

@@ -32,7 +32,7 @@ public record TaskFailure(
    * Returns the failure's reason. The content of a bad record is left out, because every user who
    * may view the job can see the reason.
    */
-  private static String reasonOf(Throwable thrown) {
+  public static String reasonOf(Throwable thrown) {
     if (thrown instanceof BrokenLineException broken) {
       return "BrokenLineException: " + OneLine.of(broken.withoutValues());
     }

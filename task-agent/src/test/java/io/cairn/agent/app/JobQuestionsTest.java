@@ -11,8 +11,10 @@ import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
+import io.cairn.storage.state.StateResources;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,7 @@ class JobQuestionsTest {
   private static final long BOUND_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   @TempDir private Path directory;
+  private final StateResources resources = new StateResources(8 << 20, 8 << 20);
   private BlobStore blobs;
   private JobQuestions questions;
   private String jar;
@@ -37,12 +40,17 @@ class JobQuestionsTest {
     Path store = Files.createDirectory(directory.resolve("store"));
     jar = JobJarFixture.publish(TallyJob.class, store);
     blobs = BlobStores.open(store.toUri(), Map.of());
-    questions = new JobQuestions(new JobJars(blobs, Files.createDirectory(directory.resolve("j"))));
+    var host = new VersionCheck.Surroundings(blobs, resources, Map.of(), directory);
+    questions =
+        new JobQuestions(
+            new JobJars(blobs, Files.createDirectory(directory.resolve("j"))),
+            new VersionCheck(host, Duration.ofSeconds(30)));
   }
 
   @AfterEach
   void close() throws Exception {
     blobs.close();
+    resources.close();
   }
 
   private PlanAnswer ask(String jarSha256, String entryClass, Map<String, String> arguments) {

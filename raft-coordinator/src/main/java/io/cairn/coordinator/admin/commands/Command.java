@@ -42,7 +42,8 @@ public record Command(Call call, Body body, Term term, ReplicatedState replica) 
         .thenApply(outcomes -> reply(outcomes.get(0), idField));
   }
 
-  private static Reply reply(Outcome outcome, String idField) {
+  /** Translates the outcome of an event into a reply. */
+  static Reply reply(Outcome outcome, String idField) {
     if (outcome instanceof Outcome.Accepted accepted) {
       return Reply.ok(idField.isEmpty() ? Map.of() : Map.of(idField, accepted.id()));
     }

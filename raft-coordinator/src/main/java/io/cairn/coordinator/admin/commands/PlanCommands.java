@@ -12,6 +12,7 @@ import io.cairn.process.security.Principal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -50,26 +51,27 @@ public final class PlanCommands {
   }
 
   private CompletableFuture<Reply> ask(Question asked, List<Library> stored) {
-    CompletableFuture<JobPlans.Answer> answer =
-        plans
-            .ask(asked.jarSha256(), stored, asked.entryClass(), asked.arguments())
-            .orElseThrow(
-                () ->
-                    ProblemException.of(
-                        429, "overloaded", "too many plan requests are waiting; try again soon"));
-    return answer
-        .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-        .handle(
-            (found, failure) -> {
-              if (found == null) {
-                throw failure instanceof TimeoutException
-                    ? ProblemException.of(
-                        503,
-                        "timeout",
-                        "no agent has answered; is an agent of this release registered?")
-                    : new IllegalStateException("asking an agent for the plan failed", failure);
-              }
-              return reply(found);
+    var answer = plans.ask(asked.jarSha256(), stored, asked.entryClass(), asked.arguments());
+    return await(answer, PATIENCE).thenApply(PlanCommands::reply);
+  }
+
+  /** Waits a limited time for an agent's answer. The question is absent if too many are open. */
+  static CompletableFuture<JobPlans.Answer> await(
+      Optional<CompletableFuture<JobPlans.Answer>> question, Duration patience) {
+    return question
+        .orElseThrow(
+            () ->
+                ProblemException.of(
+                    429, "overloaded", "too many plan requests are waiting; try again soon"))
+        .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(
+            failure -> {
+              throw failure instanceof TimeoutException
+                  ? ProblemException.of(
+                      503,
+                      "timeout",
+                      "no agent has answered; is an agent of this release registered?")
+                  : new IllegalStateException("asking an agent for the plan failed", failure);
             });
   }
 

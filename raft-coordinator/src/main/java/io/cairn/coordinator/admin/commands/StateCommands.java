@@ -162,7 +162,7 @@ public final class StateCommands {
       // A completed checkpoint has the ack of every task.
       SnapshotHandle handle =
           Objects.requireNonNull(Objects.requireNonNull(cut.tasks().get(task)).handle());
-      handles.add(withIndexOnly(handle));
+      handles.add(handle.withIndexOnly());
       bytes += HANDLE_BYTES + handle.inline().size();
       bytes += handle.segment().map(path -> 2 * path.value().length()).orElse(0);
     }
@@ -175,18 +175,6 @@ public final class StateCommands {
     String root =
         cut.savepoint() == null ? StorePaths.job(job.id()) : StorePaths.checkpoint(job.id(), cut);
     return new KeyLookups.Question(root, handles, graph.keyGroups(), operator.id(), asked.key());
-  }
-
-  /** Leaves out the segments that the agent finds in the snapshot's index. */
-  private static SnapshotHandle withIndexOnly(SnapshotHandle handle) {
-    return new SnapshotHandle(
-        handle.segment(),
-        handle.indexOffset(),
-        handle.indexLength(),
-        handle.indexCrc32c(),
-        handle.segment().stream().toList(),
-        handle.stateBytes(),
-        handle.inline());
   }
 
   private static Reply reply(JobState job, CheckpointState cut, KeyLookups.Answer answer) {

@@ -33,11 +33,6 @@ public final class UpgradeCommands {
       @OptionalField @Nullable Long timeoutMillis) {
 
     UpgradeRequest request(JobSpec old, String who) {
-      if (restore != null && (restore.fresh() || !restore.savepoint().isEmpty())) {
-        throw Body.wrong(
-            "restore",
-            "may only have dropState, because an upgrade continues from the job's state");
-      }
       JobSpec spec =
           new JobSpec(
               name.isEmpty() ? old.name() : name,
@@ -49,11 +44,20 @@ public final class UpgradeCommands {
               LibraryCommands.Named.checked(libraries));
       return new UpgradeRequest(
           spec,
-          restore == null ? List.of() : restore.dropState(),
+          dropped(restore),
           new TreeMap<>(CheckpointingCommands.settings("policy", policy)),
           timeoutMillis == null ? UpgradeRequest.DEFAULT_TIMEOUT_MILLIS : timeoutMillis,
           who);
     }
+  }
+
+  /** Returns the state that an upgrade drops, and refuses all other wishes about the state. */
+  static List<String> dropped(@Nullable RestoreRequest restore) {
+    if (restore != null && (restore.fresh() || !restore.savepoint().isEmpty())) {
+      throw Body.wrong(
+          "restore", "may only have dropState, because an upgrade continues from the job's state");
+    }
+    return restore == null ? List.of() : restore.dropState();
   }
 
   /** Begins the upgrade. The reply has its id, and the job's JSON shows how it goes on. */

@@ -152,6 +152,10 @@ public final class Reads {
         call, state -> Reply.ok(SettingsJson.of(state, JobLookup.asked(state, call), limit)));
   }
 
+  public CompletableFuture<Reply> definition(Call call) {
+    return read(call, state -> Reply.ok(DefinitionJson.of(JobLookup.asked(state, call))));
+  }
+
   public CompletableFuture<Reply> badRecords(Call call) {
     return read(
         call, state -> Reply.ok(Map.of("overrides", JobLookup.asked(state, call).badRecords())));

@@ -80,4 +80,16 @@ public record SnapshotHandle(
     }
     inline.addTo(hash.add(segments.size()));
   }
+
+  /** Returns a short copy for a reader, which finds the other segments in the snapshot's index. */
+  public SnapshotHandle withIndexOnly() {
+    return new SnapshotHandle(
+        segment,
+        indexOffset,
+        indexLength,
+        indexCrc32c,
+        segment.stream().toList(),
+        stateBytes,
+        inline);
+  }
 }

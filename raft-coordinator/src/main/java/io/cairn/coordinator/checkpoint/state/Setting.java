@@ -95,6 +95,16 @@ public enum Setting implements Coded {
     return usual;
   }
 
+  /** Returns the lowest value that is allowed. */
+  public long least() {
+    return least;
+  }
+
+  /** Returns the highest value that is allowed. */
+  public long most() {
+    return most;
+  }
+
   /**
    * Returns the setting's field number in the protobuf message that stores a policy, or 0 if it has
    * none. The numbering skips PAUSED.

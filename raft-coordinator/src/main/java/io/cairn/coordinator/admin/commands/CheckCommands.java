@@ -1,0 +1,149 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.Step;
+import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.cluster.LeaderRoute;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.JobCheck;
+import io.cairn.coordinator.leader.JobPlans;
+import io.cairn.coordinator.replication.ReplicatedState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The HTTP route that checks whether a job could be submitted, or upgraded if a job of its name is
+ * running. It changes nothing. The leader first applies the event to a copy of its state, and then
+ * lets an agent try the job's code.
+ */
+public final class CheckCommands {
+  /** The longest wait for an answer. It leaves time to ask two agents in turn. */
+  private static final Duration PATIENCE = Duration.ofSeconds(95);
+
+  /** How often an agent is asked. A running job may delete the checkpoint while it is read. */
+  private static final int TRIES = 3;
+
+  /** The names of the results, at the index of their number in check.proto. */
+  private static final List<String> RESULTS = List.of("FAILED", "PASSED", "FAILED", "SKIPPED");
+
+  private final ReplicatedState replica;
+  private final JobPlans plans;
+  private final LibraryCommands libraries;
+  private final LeaderRoute route;
+
+  private record OperatorJson(String operator, String result, String detail) {}
+
+  public CheckCommands(
+      ReplicatedState replica, JobPlans plans, LibraryCommands libraries, LeaderRoute route) {
+    this.replica = replica;
+    this.plans = plans;
+    this.libraries = libraries;
+    this.route = route;
+  }
+
+  /** Answers with the refusal that the real request would get, or with each operator's result. */
+  public CompletableFuture<Reply> check(Call call) {
+    Submission wanted = JobCommands.checked(() -> Body.of(call).as(Submission.class));
+    JobSpec spec = JobCommands.checked(wanted::spec);
+    return route.workOnLeader(
+        call,
+        term ->
+            libraries
+                .resolve(spec.libraries())
+                .thenCompose(found -> rehearse(wanted, spec.withLibraries(found))));
+  }
+
+  private CompletableFuture<Reply> rehearse(Submission wanted, JobSpec spec) {
+    ClusterState state = replica.state();
+    JobState running = state.jobNamed(spec.name());
+    RestoreRequest restore = wanted.restore();
+    String requestId = UUID.randomUUID().toString();
+    if (running == null || running.status().isEnded()) {
+      RestoreWish wish = restore == null ? RestoreWish.continuing(List.of()) : restore.find(state);
+      Step step = apply(state, new Event.SubmitJob(requestId, spec, wish));
+      JobId id = new JobId(step.next().lastJob());
+      return ask(step, spec, () -> JobCheck.of(step.next(), id, spec.graph(), List.of()));
+    }
+    UpgradeRequest request =
+        JobCommands.checked(
+            () ->
+                new UpgradeRequest(
+                    spec,
+                    UpgradeCommands.dropped(restore),
+                    new TreeMap<>(CheckpointingCommands.settings("policy", wanted.policy())),
+                    UpgradeRequest.DEFAULT_TIMEOUT_MILLIS,
+                    "check"));
+    Event upgrade = new Event.UpgradeJob(requestId, running.id(), request);
+    return FormatGate.open(replica, upgrade)
+        .thenCompose(
+            level ->
+                ask(
+                    apply(replica.state(), upgrade),
+                    spec,
+                    () ->
+                        JobCheck.of(
+                            replica.state(), running.id(), spec.graph(), request.dropped())));
+  }
+
+  private static Step apply(ClusterState state, Event event) {
+    return StateMachine.apply(state, new Batch(0, state.wallMillis(), List.of(event)));
+  }
+
+  private CompletableFuture<Reply> ask(Step rehearsal, JobSpec spec, Supplier<JobCheck> check) {
+    Outcome outcome = rehearsal.outcomes().get(0);
+    return outcome instanceof Outcome.Accepted
+        ? askAgent(spec, check, TRIES).thenApply(CheckCommands::reply)
+        : CompletableFuture.completedFuture(Command.reply(outcome, ""));
+  }
+
+  private CompletableFuture<JobPlans.Answer> askAgent(
+      JobSpec spec, Supplier<JobCheck> check, int tries) {
+    return PlanCommands.await(plans.check(spec, check), PATIENCE)
+        .thenCompose(
+            answer ->
+                answer.unreadableState().isEmpty() || tries == 1
+                    ? CompletableFuture.completedFuture(answer)
+                    : askAgent(spec, check, tries - 1));
+  }
+
+  private static Reply reply(JobPlans.Answer answer) {
+    if (!answer.refusal().isEmpty()) {
+      throw ProblemException.of(400, "invalid-job", answer.refusal());
+    }
+    if (!answer.unreadableState().isEmpty()) {
+      throw ProblemException.of(
+          409,
+          "conflict",
+          "the job's state cannot be read for a check: " + answer.unreadableState());
+    }
+    if (answer.checks().isEmpty()) {
+      throw ProblemException.of(
+          409,
+          "format-level",
+          "an agent of an older release cannot check jobs; upgrade all agents");
+    }
+    return Reply.ok(
+        Map.of("operators", answer.checks().stream().map(CheckCommands::json).toList()));
+  }
+
+  private static OperatorJson json(JobCheck.Finding finding) {
+    int result = finding.result() > 0 && finding.result() < RESULTS.size() ? finding.result() : 0;
+    return new OperatorJson(finding.operator(), RESULTS.get(result), finding.detail());
+  }
+}

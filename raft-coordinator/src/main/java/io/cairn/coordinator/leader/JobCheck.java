@@ -1,0 +1,84 @@
+package io.cairn.coordinator.leader;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
+import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
+import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an agent needs to check a new version of a job against the state that it would start from.
+ * The components are those of the message of the same name in check.proto.
+ */
+public record JobCheck(
+    @Field(1) String clusterId,
+    @Field(2) int formatLevel,
+    @Field(3) List<Integer> parallelism,
+    @Field(4) String root,
+    @Field(5) List<Snapshot> snapshots,
+    @Field(6) List<String> droppedStates) {
+
+  /** The snapshot of an operator's first task. */
+  public record Snapshot(@Field(1) String operator, @Field(2) SnapshotHandle handle) {}
+
+  /**
+   * What the agent has found about one operator.
+   *
+   * @param result the number of the constant of {@code OperatorCheck.Result}
+   */
+  public record Finding(@Field(1) String operator, @Field(2) int result, @Field(3) String detail) {}
+
+  /**
+   * Returns the check against the newest checkpoint of a job. If the job has completed none, the
+   * check is against the checkpoint that the job starts from.
+   *
+   * @param graph the graph of the new version
+   * @param dropped the operators and states that the new version does not get
+   */
+  public static JobCheck of(ClusterState state, JobId id, JobGraph graph, List<String> dropped) {
+    JobState job = state.job(id);
+    Set<String> without = new TreeSet<>(dropped);
+    CheckpointState cut = job == null ? null : job.checkpoint(job.newestCompleted());
+    RestoreOrigin origin = job == null || cut != null ? null : job.savepoints().origin();
+    if (origin != null) {
+      job = state.job(origin.job());
+      cut = job == null ? null : job.checkpoint(origin.savepoint());
+      without.addAll(origin.dropped());
+    }
+    List<Snapshot> snapshots = new ArrayList<>();
+    String root = "";
+    if (job != null && cut != null) {
+      root =
+          cut.savepoint() == null ? StorePaths.job(job.id()) : StorePaths.checkpoint(job.id(), cut);
+      for (OperatorNode operator : graph.operators()) {
+        SnapshotHandle handle = firstHandle(job.graphOf(cut), cut, operator.id());
+        if (handle != null && !without.contains(operator.id())) {
+          snapshots.add(new Snapshot(operator.id(), handle.withIndexOnly()));
+        }
+      }
+    }
+    return new JobCheck(
+        state.clusterId(),
+        state.members().format(),
+        graph.operators().stream().map(OperatorNode::parallelism).toList(),
+        root,
+        snapshots,
+        without.stream().filter(name -> name.contains("/")).toList());
+  }
+
+  private static @Nullable SnapshotHandle firstHandle(
+      JobGraph then, CheckpointState cut, String id) {
+    TaskProgress row = then.operator(id) == null ? null : cut.tasks().get(then.firstTask(id));
+    return row == null ? null : row.handle();
+  }
+}

@@ -1,0 +1,227 @@
+package io.cairn.agent.app;
+
+import io.cairn.agent.channel.DataAddress;
+import io.cairn.agent.inspect.OperatorReader;
+import io.cairn.agent.inspect.StoredOperator;
+import io.cairn.agent.runtime.RuntimeServices;
+import io.cairn.agent.runtime.TaskFailure;
+import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.snapshot.SnapshotHandles;
+import io.cairn.agent.task.AttemptSpec;
+import io.cairn.agent.task.InheritedStates;
+import io.cairn.agent.task.OperatorPreflight;
+import io.cairn.agent.task.StoreContext;
+import io.cairn.agent.task.TaskIdentity;
+import io.cairn.agent.task.TaskPlace;
+import io.cairn.api.JobArguments;
+import io.cairn.api.JobDefinition;
+import io.cairn.api.OperatorKind;
+import io.cairn.api.TaskMetrics;
+import io.cairn.process.Daemons;
+import io.cairn.process.ShortLine;
+import io.cairn.protocol.v1.JobCheck;
+import io.cairn.protocol.v1.OperatorCheck;
+import io.cairn.protocol.v1.OperatorSnapshot;
+import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.snapshot.BlockCopies;
+import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.KeyedStateStore;
+import io.cairn.storage.state.StateOutline;
+import io.cairn.storage.state.StateResources;
+import io.cairn.storage.state.StateSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a new version of a job, while the old one may be running. Each operator is tried on the
+ * outline of its first task's state, so the check downloads no keyed state. This class is
+ * thread-safe.
+ */
+final class VersionCheck {
+  /** This is longer than the connectors wait for a server, so that they can say what is wrong. */
+  private static final Duration PATIENCE = Duration.ofSeconds(35);
+
+  /** The most operators that are checked at once. It also limits the threads that may hang. */
+  private static final int THREADS = 8;
+
+  /** With 256 operators, all findings together still fit into a heartbeat. */
+  private static final int MAX_DETAIL_CHARS = 2_000;
+
+  /** No job has this id, so what the code derives from it cannot collide with a running job. */
+  private static final long JOB_ID = Long.MAX_VALUE;
+
+  private static final StateOutline EMPTY =
+      new StateOutline(null, new TreeMap<>(), new TreeMap<>());
+
+  private final Surroundings host;
+  private final Duration patience;
+  private final ThreadPoolExecutor threads =
+      new ThreadPoolExecutor(
+          THREADS,
+          THREADS,
+          5,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Daemons.named("job-check"));
+
+  /**
+   * What a check needs of the agent.
+   *
+   * @param work a directory for files that are useless after the process has ended
+   */
+  record Surroundings(
+      BlobStore store, StateResources resources, Map<String, String> hadoopSettings, Path work) {}
+
+  VersionCheck(Surroundings host, Duration patience) {
+    this.host = host;
+    this.patience = patience;
+    threads.allowCoreThreadTimeOut(true);
+  }
+
+  /** Returns the checker of an agent. */
+  static VersionCheck on(HostServices services) {
+    RuntimeServices runtime = services.runtime();
+    return new VersionCheck(
+        new Surroundings(
+            services.jars().store(),
+            runtime.stateResources(),
+            runtime.hadoopSettings(),
+            services.work()),
+        PATIENCE);
+  }
+
+  /**
+   * Reads the outlines of the operators' states. Call this first, because a running job soon
+   * deletes the checkpoint.
+   */
+  Map<String, StateOutline> outlines(JobCheck check) throws IOException {
+    Map<String, StateOutline> outlines = new HashMap<>();
+    for (OperatorSnapshot snapshot : check.getSnapshotsList()) {
+      var handles = List.of(SnapshotHandles.fromWire(snapshot.getHandle()));
+      var operator = new StoredOperator(snapshot.getOperator(), 1, check.getRoot(), handles);
+      try (var reader = new OperatorReader(host.store(), operator, BlockCopies.none(), Map.of())) {
+        OperatorReader.Task task = reader.task(0);
+        outlines.put(
+            operator.id(),
+            new StateOutline(task.keySchema(), task.schemas(), task.rows().operatorState()));
+      }
+    }
+    return outlines;
+  }
+
+  /** Checks all operators, and returns their results in the order of the job's graph. */
+  List<OperatorCheck> run(
+      JobCheck check,
+      JobDefinition definition,
+      JobArguments arguments,
+      Map<String, StateOutline> outlines)
+      throws InterruptedException {
+    AttemptSpec spec =
+        spec(check, definition.withParallelism(check.getParallelismList()), arguments);
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    List<Callable<OperatorCheck>> work = new ArrayList<>();
+    for (int index = 0; index < definition.plan().nodes().size(); index++) {
+      TaskIdentity task = TaskIdentity.of(spec, spec.definition().plan().firstTask(index));
+      work.add(() -> check(task, outlines.get(task.node().id()), loader));
+    }
+    List<OperatorCheck> results = new ArrayList<>();
+    for (Future<OperatorCheck> one :
+        threads.invokeAll(work, patience.toMillis(), TimeUnit.MILLISECONDS)) {
+      String id = definition.plan().nodes().get(results.size()).id();
+      try {
+        results.add(one.get());
+      } catch (CancellationException e) {
+        results.add(failed(id, "its check has not ended within " + patience.toSeconds() + " s"));
+      } catch (ExecutionException e) {
+        results.add(failed(id, describe(e.getCause() == null ? e : e.getCause())));
+      }
+    }
+    threads.purge();
+    return results;
+  }
+
+  private static AttemptSpec spec(
+      JobCheck check, JobDefinition definition, JobArguments arguments) {
+    TaskPlace nowhere = new TaskPlace("", new DataAddress("localhost", 1), 0);
+    return new AttemptSpec(
+        check.getClusterId(),
+        JOB_ID,
+        1,
+        definition,
+        arguments,
+        0,
+        true,
+        Collections.nCopies(definition.plan().tasks(), nowhere),
+        0,
+        new InheritedStates(true, Set.copyOf(check.getDroppedStatesList())),
+        check.getFormatLevel(),
+        Map.of());
+  }
+
+  private OperatorCheck check(TaskIdentity task, @Nullable StateOutline outline, ClassLoader loader)
+      throws Exception {
+    Path directory = host.work().resolve("check-" + UUID.randomUUID());
+    var settings = new StateSettings(host.resources(), task.plan().keyGroups(), task.keyGroups());
+    Thread.currentThread().setContextClassLoader(loader);
+    try (KeyedStateStore store = (outline == null ? EMPTY : outline).open(directory, settings)) {
+      var context = new StoreContext(task, store, host.hadoopSettings(), TaskMetrics.unseen());
+      return passed(task, outline != null, OperatorPreflight.run(task, context));
+    } finally {
+      Thread.currentThread().setContextClassLoader(VersionCheck.class.getClassLoader());
+      Directories.delete(directory);
+    }
+  }
+
+  private static OperatorCheck passed(
+      TaskIdentity task, boolean hasState, OperatorPreflight.Passed found) {
+    String id = task.node().id();
+    if (!found.checked()) {
+      return result(
+          id, OperatorCheck.Result.RESULT_SKIPPED, "its code does not implement Preflight");
+    }
+    List<String> parts = new ArrayList<>();
+    if (task.node().kind() == OperatorKind.TRANSFORM) {
+      parts.add(hasState ? "opens with the job's state" : "opens, and starts without state");
+    } else {
+      parts.add(task.node().kind() == OperatorKind.SOURCE ? "can read" : "can write");
+    }
+    parts.addAll(found.warnings());
+    return result(id, OperatorCheck.Result.RESULT_PASSED, String.join("; ", parts));
+  }
+
+  /** A refusal of state is shown without its class name, because it is a message of Cairn. */
+  private static String describe(Throwable thrown) {
+    return thrown instanceof IncompatibleStateException refusal
+        ? String.valueOf(refusal.getMessage())
+        : TaskFailure.reasonOf(thrown);
+  }
+
+  private static OperatorCheck failed(String operator, String detail) {
+    return result(operator, OperatorCheck.Result.RESULT_FAILED, detail);
+  }
+
+  private static OperatorCheck result(String operator, OperatorCheck.Result result, String detail) {
+    return OperatorCheck.newBuilder()
+        .setOperator(operator)
+        .setResult(result)
+        .setDetail(ShortLine.cut(detail, MAX_DETAIL_CHARS))
+        .build();
+  }
+}
