@@ -23,15 +23,18 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "job",
-    description = "Create, list, submit, rescale and stop jobs.",
+    description = "Create, list, submit, upgrade, rescale and stop jobs.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       JobNewCommand.class,
       JobSubmitCommand.class,
+      JobApplyCommand.class,
+      JobUpgradeCommand.class,
       JobRestoreCommand.class,
       JobShowCommand.class,
       JobLogsCommand.class,
+      JobTapCommand.class,
       JobRescaleCommand.class,
       JobSetCommand.class,
       JobBadRecordsCommand.class,

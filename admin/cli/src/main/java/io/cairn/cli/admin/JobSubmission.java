@@ -171,7 +171,7 @@ public record JobSubmission(
     request.put("entryClass", entryClass);
     arguments.forEach(request.putObject("arguments")::put);
     request.set("graph", GraphJson.of(definition().plan()));
-    requireReferences();
+    requireReferences(jar, arguments);
     ObjectNode limits = request.putObject("policy");
     limits.put("intervalMillis", policy.intervalMillis());
     limits.put("timeoutMillis", policy.timeoutMillis());
@@ -224,7 +224,7 @@ public record JobSubmission(
    * an argument must be a reference that says where the secret is kept. The check runs before
    * anything is sent, because the cluster stores all arguments in its Raft log.
    */
-  private void requireReferences() throws IOException {
+  static void requireReferences(Path jar, Map<String, String> arguments) throws IOException {
     if (arguments.values().stream().allMatch(SecretArguments::isReference)) {
       return;
     }

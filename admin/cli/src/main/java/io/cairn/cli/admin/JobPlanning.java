@@ -1,0 +1,127 @@
+package io.cairn.cli.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.cli.CliException;
+import io.cairn.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out what must change so that the cluster runs a wanted job. It uploads new jars, and lets
+ * an agent run the code that defines the job's graph. It changes no job.
+ */
+final class JobPlanning {
+  /**
+   * The package of the class that runs Flink jobs. Their graph is made where they are submitted.
+   */
+  private static final String FLINK = "io.cairn.flink.";
+
+  private final PatientClient client;
+  private final WantedJob wanted;
+  private final @Nullable DeployedJob old;
+  private final Map<JobVersion, JsonNode> graphs = new HashMap<>();
+
+  /** Plans against {@code old}, which is null if the cluster has no job of the wanted name. */
+  JobPlanning(PatientClient client, WantedJob wanted, @Nullable DeployedJob old) {
+    this.client = client;
+    this.wanted = wanted;
+    this.old = old;
+  }
+
+  /**
+   * Returns the change.
+   *
+   * @throws IOException if a jar cannot be read
+   * @throws AdminException if the code does not define a job
+   */
+  JobChange change(boolean dropsState) throws IOException, InterruptedException {
+    JobVersion version = upload();
+    Map<String, Integer> rescaled = wanted.namesParallelism() ? new HashMap<>() : rescaled();
+    rescaled.keySet().removeAll(wanted.operators().keySet());
+    ObjectNode graph =
+        new WantedParallelism(wanted.operators(), unreadParallelism(version), rescaled)
+            .applyTo(graphOf(version));
+    return old == null
+        ? JobChange.first(version, graph, wanted.settings())
+        : JobChange.from(old, version, graph, wanted.settings(), rescaled, dropsState);
+  }
+
+  private JobVersion upload() throws IOException, InterruptedException {
+    if (old != null && old.version().entryClass().startsWith(FLINK)) {
+      throw new CliException(
+          ExitCode.USAGE,
+          wanted.name()
+              + " is a Flink job; stop it with a savepoint, and start its new version with"
+              + " 'cairn flink'");
+    }
+    if (!Files.isRegularFile(wanted.jar())) {
+      throw new NoSuchFileException(wanted.jar() + ": there is no such jar");
+    }
+    JobSubmission.requireReferences(wanted.jar(), wanted.arguments());
+    LibraryJars libraries = LibraryJars.read(wanted.libraries().orElse(List.of()));
+    JobVersion version =
+        new JobVersion(
+            LibraryJars.sha256(wanted.jar()),
+            wanted.entryClass(),
+            old != null && wanted.libraries().isEmpty()
+                ? old.version().libraries()
+                : libraries.json(),
+            wanted.argumentsAfter(old == null ? Map.of() : old.version().arguments()));
+    // The files of a job that has ended may have been deleted.
+    if (old == null || old.hasEnded() || !version.since(old.version()).isEmpty()) {
+      client.upload(wanted.jar(), version.jarSha256(), libraries);
+    }
+    return version;
+  }
+
+  /** Returns the operators that run with another parallelism than the old version defines. */
+  private Map<String, Integer> rescaled() throws InterruptedException {
+    if (old == null) {
+      return new HashMap<>();
+    }
+    try {
+      return WantedParallelism.rescaled(old.job(), graphOf(old.version()));
+    } catch (AdminException e) {
+      if (!e.isRefusal()) {
+        throw e;
+      }
+      // The old code is gone or no longer loads, which must not prevent its replacement.
+      return WantedParallelism.of(old.job());
+    }
+  }
+
+  /** Returns the parallelism that the user has named, if the job's code does not read it. */
+  private OptionalInt unreadParallelism(JobVersion version) throws InterruptedException {
+    String named = version.arguments().getOrDefault(WantedJob.PARALLELISM, "");
+    if (!wanted.namesParallelism() || !named.matches("[1-9][0-9]{0,4}")) {
+      return OptionalInt.empty();
+    }
+    int value = Integer.parseInt(named);
+    JsonNode graph = graphOf(version);
+    try {
+      JsonNode other = graphOf(version.with(WantedJob.PARALLELISM, Integer.toString(value + 1)));
+      return other.equals(graph) ? OptionalInt.of(value) : OptionalInt.empty();
+    } catch (AdminException e) {
+      if (!e.isRefusal()) {
+        throw e;
+      }
+      return OptionalInt.empty(); // Code that refuses the other value has read it.
+    }
+  }
+
+  private JsonNode graphOf(JobVersion version) throws InterruptedException {
+    JsonNode graph = graphs.get(version);
+    if (graph == null) {
+      graph = client.post("plans", version.into(RequestBodies.plain())).path("graph");
+      graphs.put(version, graph);
+    }
+    return graph;
+  }
+}

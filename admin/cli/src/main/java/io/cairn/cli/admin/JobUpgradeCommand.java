@@ -1,0 +1,101 @@
+package io.cairn.cli.admin;
+
+import io.cairn.cli.CliException;
+import io.cairn.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Implements {@code cairn job upgrade}, which applies a job with another jar. */
+@Command(
+    name = "upgrade",
+    description = {
+      "Replace the code of a job, and keep its state.",
+      "",
+      "This is 'job apply' without a file: the class, the libraries, the arguments, the"
+          + " parallelism and the settings stay as they are, unless an option names others. The new"
+          + " version is checked first. If it fails before its first checkpoint, the old version"
+          + " goes on, and the exit code is 1."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  cairn job upgrade word-count target/word-count-2.jar --dry-run",
+      "  cairn job upgrade word-count target/word-count-2.jar --set minimum=3"
+    },
+    mixinStandardHelpOptions = true)
+final class JobUpgradeCommand implements Callable<Integer> {
+  @Mixin private AdminOptions admin = new AdminOptions();
+  @Mixin private ApplyOptions options = new ApplyOptions();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+  private String job = "";
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "JAR",
+      arity = "1..*",
+      hideParamSyntax = true,
+      description =
+          "The jar of the new version. If several jars are given, those with sources, Javadoc or"
+              + " tests are ignored.")
+  private List<Path> jars = new ArrayList<>();
+
+  @Option(names = "--class", paramLabel = "CLASS", description = "The job's new class.")
+  private @Nullable String entryClass;
+
+  @Option(
+      names = "--library",
+      paramLabel = "FILE_OR_DIRECTORY",
+      description =
+          "A library, or a directory of them. These replace all old ones. May be repeated.")
+  private List<Path> libraries = new ArrayList<>();
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "An argument to add or to change; may be repeated.")
+  private Map<String, String> arguments = new LinkedHashMap<>();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return new JobApplication(admin, spec, options).run(AdminOptions.ofJob(job, ""), this::wanted);
+  }
+
+  private WantedJob wanted(@Nullable DeployedJob old) {
+    if (old == null) {
+      throw new CliException(
+          ExitCode.FAILED, "there is no job " + job + "; 'cairn job list' shows the jobs");
+    }
+    SortedMap<String, String> all = new TreeMap<>(old.version().arguments());
+    all.putAll(arguments);
+    try {
+      return new WantedJob(
+          old.job().path("name").asText(),
+          TypedJars.chosen(jars),
+          entryClass == null ? old.version().entryClass() : entryClass,
+          libraries.isEmpty() ? Optional.empty() : Optional.of(LibraryJars.expand(libraries)),
+          all,
+          arguments.containsKey(WantedJob.PARALLELISM),
+          new TreeMap<>(),
+          new TreeMap<>());
+    } catch (IOException e) {
+      throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+    }
+  }
+}

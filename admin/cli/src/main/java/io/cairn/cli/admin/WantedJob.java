@@ -1,0 +1,124 @@
+package io.cairn.cli.admin;
+
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.process.config.ConfigFile;
+import io.cairn.process.config.ConfigSection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a user wants the cluster to run under one name. It comes from a job file, or from the
+ * arguments of {@code cairn job upgrade}.
+ *
+ * @param libraries the jars beside the job's own; absent if those of the running job stay
+ * @param arguments the job's arguments, among them {@code parallelism} if the user has named one
+ * @param namesParallelism whether the user has named the parallelism of the whole job
+ * @param operators the parallelism of the operators for which the user has named one
+ * @param settings the settings that the user has named
+ */
+record WantedJob(
+    String name,
+    Path jar,
+    String entryClass,
+    Optional<List<Path>> libraries,
+    SortedMap<String, String> arguments,
+    boolean namesParallelism,
+    SortedMap<String, Integer> operators,
+    SortedMap<String, Long> settings) {
+
+  /** The argument through which a job learns the parallelism that a user has named. */
+  static final String PARALLELISM = "parallelism";
+
+  /** The limit of tasks in a job. */
+  private static final int MAX_PARALLELISM = 10_000;
+
+  /**
+   * Reads a job file. Paths in it are relative to the file's directory.
+   *
+   * @throws io.cairn.process.config.ConfigException with the line of the first mistake
+   */
+  static WantedJob read(Path file) {
+    ConfigSection top = ConfigFile.read(file);
+    String entryClass = top.text("class");
+    String name = top.text("name", JobSubmission.nameOf(entryClass));
+    if (!OperatorNode.SYNTAX.matcher(name).matches()) {
+      throw top.invalid(
+          top.has("name") ? "name" : "class", "a job's name must match " + OperatorNode.SYNTAX);
+    }
+    Path jar = file.toAbsolutePath().resolveSibling(top.path("jar")).normalize();
+    SortedMap<String, String> arguments = new TreeMap<>(top.textMap("arguments"));
+    if (top.has(PARALLELISM)) {
+      if (arguments.containsKey(PARALLELISM)) {
+        throw top.invalid(PARALLELISM, "is among the arguments too; name it only once");
+      }
+      arguments.put(PARALLELISM, Integer.toString(top.integer(PARALLELISM, 1, MAX_PARALLELISM)));
+    }
+    WantedJob wanted =
+        new WantedJob(
+            name,
+            jar,
+            entryClass,
+            Optional.of(libraries(top, file)),
+            arguments,
+            arguments.containsKey(PARALLELISM),
+            operators(top),
+            top.sectionIfPresent("settings").map(WantedJob::settings).orElseGet(TreeMap::new));
+    top.rejectUnknownKeys();
+    if (!Files.isRegularFile(jar)) {
+      throw top.invalid("jar", "there is no file " + jar + "; build the jar, or correct its path");
+    }
+    return wanted;
+  }
+
+  private static List<Path> libraries(ConfigSection top, Path file) {
+    List<Path> named = new ArrayList<>();
+    try {
+      for (String path : top.has("libraries") ? top.texts("libraries") : List.<String>of()) {
+        named.add(file.toAbsolutePath().resolveSibling(path).normalize());
+      }
+      return LibraryJars.expand(named);
+    } catch (IOException | IllegalArgumentException e) {
+      throw top.invalid("libraries", String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static SortedMap<String, Integer> operators(ConfigSection top) {
+    SortedMap<String, Integer> operators = new TreeMap<>();
+    Optional<ConfigSection> section = top.sectionIfPresent("operators");
+    for (String id : top.textMap("operators").keySet()) {
+      operators.put(id, section.orElseThrow().integer(id, 1, MAX_PARALLELISM));
+    }
+    return operators;
+  }
+
+  private static SortedMap<String, Long> settings(ConfigSection section) {
+    SortedMap<String, Long> settings = new TreeMap<>();
+    for (Setting setting : Setting.values()) {
+      String key = setting.shown();
+      if (setting != Setting.PAUSED && section.has(key)) {
+        settings.put(key, section.number(key, setting.least(), setting.most()));
+      }
+    }
+    return settings;
+  }
+
+  /**
+   * Returns the arguments for a job that has run with the given ones. If the user has named no
+   * parallelism, the job keeps the one among its old arguments.
+   */
+  SortedMap<String, String> argumentsAfter(Map<String, String> old) {
+    SortedMap<String, String> all = new TreeMap<>(arguments);
+    if (old.containsKey(PARALLELISM)) {
+      all.putIfAbsent(PARALLELISM, old.get(PARALLELISM));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,88 @@
+package io.cairn.cli.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.cairn.process.config.ConfigException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How a job file is read. */
+class WantedJobTest {
+  private static final String LEAST = "jar: target/shop.jar\nclass: acme.ShopRevenue\n";
+
+  @TempDir private Path directory;
+  private Path jar;
+
+  @BeforeEach
+  void build() throws IOException {
+    jar = Files.createFile(Files.createDirectory(directory.resolve("target")).resolve("shop.jar"));
+  }
+
+  private WantedJob read(String text) throws IOException {
+    return WantedJob.read(Files.writeString(directory.resolve("job.yaml"), text));
+  }
+
+  @Test
+  void aJarAndAClassSuffice() throws IOException {
+    WantedJob wanted = read(LEAST);
+    assertEquals("shop-revenue", wanted.name());
+    assertEquals(jar, wanted.jar());
+    assertFalse(wanted.namesParallelism());
+    assertEquals(
+        Map.of("parallelism", "3"), wanted.argumentsAfter(Map.of("parallelism", "3", "a", "b")));
+  }
+
+  @Test
+  void argumentsStayAsTheyAreWritten() throws IOException {
+    WantedJob wanted =
+        read(
+            LEAST
+                + """
+                name: shop
+                parallelism: 2
+                arguments: {zip: 01234, country: no, rate: 1.50, text: "${HOME}"}
+                operators: {daily: 4}
+                settings: {intervalMillis: 1_000, tolerableFailures: -1}
+                """);
+    assertEquals(
+        Map.of(
+            "zip", "01234", "country", "no", "rate", "1.50", "text", "${HOME}", "parallelism", "2"),
+        wanted.argumentsAfter(Map.of("parallelism", "3")));
+    assertEquals(Map.of("daily", 4), wanted.operators());
+    assertEquals(Map.of("intervalMillis", 1_000L, "tolerableFailures", -1L), wanted.settings());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "paralelism: 2 | did you mean",
+        "parallelism: 0 | 1..10000",
+        "settings: {intervalMilis: 5} | intervalMillis",
+        "settings: {retained: 101} | 1..100",
+        "operators: {daily: many} | operators.daily",
+        "name: Shop Revenue | must match",
+        "libraries: [nowhere] | no such library"
+      })
+  void aMistakeIsNamedWithItsLine(String line, String hint) {
+    String message = assertThrows(ConfigException.class, () -> read(LEAST + line)).getMessage();
+    assertTrue(message.contains("job.yaml:3") && message.contains(hint), message);
+  }
+
+  @Test
+  void aMissingJarIsNamed() throws IOException {
+    Files.delete(jar);
+    String message = assertThrows(ConfigException.class, () -> read(LEAST)).getMessage();
+    assertTrue(message.contains("job.yaml:1") && message.contains("build the jar"), message);
+  }
+}
