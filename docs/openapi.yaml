@@ -1768,6 +1768,7 @@ components:
         agent: {type: string, description: "Empty: the placement of an older attempt is not kept"}
         phase: {type: string, enum: [PENDING, STARTED, LOCAL, ACKED]}
         since: {type: [integer, "null"], description: "The task's current phase, or null if it is ACKED"}
+        barrierDelayMillis: {type: integer, minimum: 0, description: "How long the task itself delayed the barrier, after all its inputs had sent it. It is 0 until they have all acknowledged"}
         alignMillis: {$ref: "#/components/schemas/Millis"}
         localMillis: {$ref: "#/components/schemas/Millis"}
         uploadMillis: {$ref: "#/components/schemas/Millis"}

@@ -322,7 +322,7 @@ class UpgradeTest {
 
   private static Scenario withInFlightRecords() {
     SnapshotHandle handle = SnapshotHandle.inline(new byte[] {1}, 1);
-    SnapshotStats stats = new SnapshotStats(0, 0, 0, 0, 9, 0);
+    SnapshotStats stats = SnapshotStats.of(0, 0, 0, 0, 9, 0);
     return Scenario.running(OLD)
         .then(Samples.request(1, CheckpointKind.PERIODIC, ""))
         .then(

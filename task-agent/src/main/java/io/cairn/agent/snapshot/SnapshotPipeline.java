@@ -15,7 +15,6 @@ import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.snapshot.StoredSnapshot;
-import io.cairn.storage.snapshot.UploadListener;
 import io.cairn.storage.snapshot.UploadRequest;
 import io.cairn.storage.state.PendingSnapshot;
 import java.io.IOException;
@@ -67,6 +66,7 @@ public final class SnapshotPipeline {
   private final Executor workers;
 
   private final KnownBases bases = new KnownBases();
+  private final Announcements announcements = new Announcements();
   private final InheritedSnapshots inherited;
   private final Map<Long, JobView> views = new HashMap<>();
 
@@ -77,41 +77,6 @@ public final class SnapshotPipeline {
 
   /** The number of snapshots that are being journalled and are not yet in {@link #uploads}. */
   private final AtomicInteger beingTaken = new AtomicInteger();
-
-  /** A snapshot that is being uploaded, or waits for its upload. */
-  private static final class Upload implements UploadListener {
-    final TaskSnapshot snapshot;
-    final String taskName;
-    boolean begun;
-
-    /** Whether the tasks restart from this snapshot, which discards their running compactions. */
-    boolean endsAttempt;
-
-    String root = "";
-    volatile long uploadedBytes;
-    volatile long totalBytes;
-    volatile String trouble = "";
-
-    Upload(TaskSnapshot snapshot, String taskName) {
-      this.snapshot = snapshot;
-      this.taskName = taskName;
-    }
-
-    @Override
-    public void uploaded(long done, long total) {
-      boolean half = 2 * done >= total && 2 * uploadedBytes < total;
-      uploadedBytes = done;
-      totalBytes = total;
-      if (half) {
-        Failpoint.DURING_UPLOAD.reached();
-      }
-    }
-
-    @Override
-    public void failed(IOException why) {
-      trouble = OneLine.of(why);
-    }
-  }
 
   /**
    * Creates an idle pipeline.
@@ -142,6 +107,7 @@ public final class SnapshotPipeline {
    * @throws IOException if the journal cannot be written; the snapshot then does not count
    */
   public void taken(SnapshotId id, String taskName, TaskSnapshot snapshot) throws IOException {
+    Upload upload = new Upload(snapshot, taskName);
     beingTaken.incrementAndGet();
     try {
       local.record(id, snapshot.local());
@@ -153,7 +119,7 @@ public final class SnapshotPipeline {
     }
     agentThread.execute(
         () -> {
-          uploads.put(id, new Upload(snapshot, taskName));
+          uploads.put(id, upload);
           beingTaken.decrementAndGet();
           beginUpload(id);
         });
@@ -223,6 +189,7 @@ public final class SnapshotPipeline {
       return;
     }
     views.put(jobId, view);
+    announcements.view(view, System.nanoTime());
     long highest = view.getSettledCheckpoint();
     for (RunningCheckpoint running : view.getRunningList()) {
       highest = Math.max(highest, running.getCheckpointId());
@@ -313,6 +280,7 @@ public final class SnapshotPipeline {
   private void dropJob(long jobId) {
     views.remove(jobId);
     highestAnnounced.remove(jobId);
+    announcements.forget(jobId);
     bases.forgetJob(jobId);
     inherited.forgetJob(jobId);
     uploads.keySet().stream().filter(id -> id.jobId() == jobId).toList().forEach(this::drop);
@@ -460,6 +428,7 @@ public final class SnapshotPipeline {
     SnapshotStats stats =
         SnapshotStats.newBuilder()
             .setAlignMillis(upload.snapshot.alignMillis())
+            .setBarrierMillis(announcements.millisUntil(id, upload.begunNanos))
             .setOvertakenBytes(upload.snapshot.inFlightBytes())
             .setLocalMillis(upload.snapshot.localMillis())
             .setUploadMillis(took.toMillis())

@@ -6,6 +6,7 @@ import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,22 +155,46 @@ final class CheckpointLines {
     return text + (who.isEmpty() ? "" : "; by " + who);
   }
 
+  /** Returns the time that a task itself has cost, without the time that it waited for others. */
+  private static long ownMillis(JsonNode row) {
+    return row.path("barrierDelayMillis").asLong()
+        + row.path("localMillis").asLong()
+        + row.path("uploadMillis").asLong();
+  }
+
   private static List<String> tasks(JsonNode checkpoint, int limit, Look look) {
     Map<Integer, JsonNode> rows = new HashMap<>();
     checkpoint.path("tasks").forEach(row -> rows.put(row.path("task").asInt(), row));
     if (rows.isEmpty()) {
       return List.of("the details of its tasks are no longer kept");
     }
-    List<WatchedTask> slowest = WatchedCheckpoint.none(0).next(checkpoint, 0).tasks();
+    List<WatchedTask> slowest =
+        new ArrayList<>(WatchedCheckpoint.none(0).next(checkpoint, 0).tasks());
+    if (rows.values().stream().anyMatch(row -> row.path("barrierDelayMillis").asLong() > 0)) {
+      slowest.sort(
+          Comparator.comparingInt(WatchedTask::step)
+              .thenComparingLong(
+                  task -> -ownMillis(Objects.requireNonNull(rows.get(task.task())))));
+    }
     int shown = Math.min(look.wide() ? slowest.size() : limit, slowest.size());
     Table table =
-        new Table("TASK", "AGENT", "PHASE", "ALIGN", "LOCAL", "UPLOAD", "UPLOADED", "STATE SIZE");
+        new Table(
+            "TASK",
+            "AGENT",
+            "PHASE",
+            "DELAY",
+            "ALIGN",
+            "LOCAL",
+            "UPLOAD",
+            "UPLOADED",
+            "STATE SIZE");
     for (WatchedTask task : slowest.subList(0, shown)) {
       JsonNode row = Objects.requireNonNull(rows.get(task.task()));
       table.row(
           task.name(),
           task.agent(),
           task.shownPhase(),
+          Words.millis(row.path("barrierDelayMillis").asLong()),
           Words.millis(row.path("alignMillis").asLong()),
           Words.millis(row.path("localMillis").asLong()),
           Words.millis(row.path("uploadMillis").asLong()),

@@ -14,13 +14,15 @@ import java.util.Set;
  * Finds the task or operator whose late barrier delays a checkpoint. A task whose barrier alignment
  * takes long is not the cause of the delay. It is only waiting for a barrier from upstream.
  *
- * <p>While a task is aligning, the leader reports which upstream task it waits for. Once the
- * alignment is over, only its duration is known. This class then infers the late operator from the
- * job's graph. It has no side effects.
+ * <p>While a task is aligning, the leader reports which upstream task it waits for. Afterwards it
+ * reports how long each task delayed the barrier. Releases before 0.4.0 report only the duration of
+ * the alignment, from which this class infers the late operator. It has no side effects.
  */
 final class LateBarrier {
   /** Alignments that take at least this long are explained to the user. Shorter ones are normal. */
   private static final long NOTABLE_MILLIS = 100;
+
+  private static final String DELAY = "barrierDelayMillis";
 
   private LateBarrier() {}
 
@@ -36,6 +38,7 @@ final class LateBarrier {
    */
   static Optional<String> describe(JsonNode checkpoint, JsonNode edges) {
     return awaitedNow(checkpoint)
+        .or(() -> longest(checkpoint, DELAY).map(task -> measured(task, checkpoint)))
         .or(() -> longestAlignment(checkpoint).map(task -> inferred(task, checkpoint, edges)));
   }
 
@@ -59,12 +62,28 @@ final class LateBarrier {
     return Optional.empty();
   }
 
+  private static String measured(JsonNode late, JsonNode checkpoint) {
+    String waited =
+        longestAlignment(checkpoint)
+            .filter(task -> !name(task).equals(name(late)))
+            .map(task -> "; " + name(task) + " waited for it")
+            .orElse("");
+    return name(late)
+        + " delayed the barrier by "
+        + Words.millis(late.path(DELAY).asLong())
+        + waited;
+  }
+
   private static Optional<JsonNode> longestAlignment(JsonNode checkpoint) {
+    return longest(checkpoint, "alignMillis");
+  }
+
+  private static Optional<JsonNode> longest(JsonNode checkpoint, String field) {
     Optional<JsonNode> longest = Optional.empty();
     long longestMillis = NOTABLE_MILLIS - 1;
     for (JsonNode task : checkpoint.path("tasks")) {
-      if (task.path("alignMillis").asLong() > longestMillis) {
-        longestMillis = task.path("alignMillis").asLong();
+      if (task.path(field).asLong() > longestMillis) {
+        longestMillis = task.path(field).asLong();
         longest = Optional.of(task);
       }
     }

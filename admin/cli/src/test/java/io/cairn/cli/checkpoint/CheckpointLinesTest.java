@@ -69,6 +69,19 @@ final class CheckpointLinesTest {
   }
 
   @Test
+  void theTaskThatDelayedTheBarrierIsNamedAndListedBeforeTheOneThatWaited() {
+    task("dead-letters", 3_913);
+    task("daily", 3).put("barrierDelayMillis", 3_900);
+
+    List<String> lines = CheckpointLines.detail("shop", checkpoint, EDGES, 1, PIPE);
+
+    assertEquals(
+        "late       daily/0 delayed the barrier by 3900 ms; dead-letters/0 waited for it",
+        lines.get(1));
+    assertEquals("daily/0", lines.get(lines.size() - 2).split(" ", -1)[0]);
+  }
+
+  @Test
   void anInputThatWaitedItselfIsNotBlamed() {
     task("priced", 3_000);
     task("dead-letters", 3_100);

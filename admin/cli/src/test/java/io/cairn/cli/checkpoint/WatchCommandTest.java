@@ -149,8 +149,8 @@ final class WatchCommandTest {
         size       4.0 KiB, uploaded 1.5 KiB
         aborted    DECLINED: disk full
 
-        TASK     AGENT  PHASE  ALIGN  LOCAL  UPLOAD  UPLOADED  STATE SIZE
-        count/0  a1     ACKED  1 ms   2 ms   3 ms    1.5 KiB   4.0 KiB
+        TASK     AGENT  PHASE  DELAY  ALIGN  LOCAL  UPLOAD  UPLOADED  STATE SIZE
+        count/0  a1     ACKED  0 ms   1 ms   2 ms   3 ms    1.5 KiB   4.0 KiB
         """,
         out.toString().replaceAll("[0-9]+ d [0-9]+ h ago", "LONG ago"));
   }

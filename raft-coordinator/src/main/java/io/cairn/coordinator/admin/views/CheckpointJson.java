@@ -108,6 +108,8 @@ public record CheckpointJson(
    *
    * @param since when the task entered its current phase, in milliseconds since 1970 by the
    *     leader's clock; null once the task has acknowledged
+   * @param barrierDelayMillis how long the task itself delayed the barrier; see {@link
+   *     BarrierDelays}
    * @param aligning which barriers the task is still waiting for. Only the leader knows this
    */
   public record TaskJson(
@@ -117,6 +119,7 @@ public record CheckpointJson(
       String agent,
       String phase,
       @Nullable Long since,
+      long barrierDelayMillis,
       long alignMillis,
       long localMillis,
       long uploadMillis,
@@ -272,11 +275,12 @@ public record CheckpointJson(
   private static List<TaskJson> rows(Inputs inputs, LiveProgress live) {
     JobGraph graph = inputs.graph();
     CheckpointState checkpoint = inputs.checkpoint();
+    BarrierDelays delays = new BarrierDelays(graph, checkpoint);
     List<TaskJson> rows = new ArrayList<>();
     for (int task = 0; task < checkpoint.taskCount(); task++) {
       TaskProgress progress = checkpoint.tasks().get(task);
       if (progress != null || checkpoint.status().isUnfinished()) {
-        rows.add(row(inputs, graph, task, progress, live));
+        rows.add(row(inputs, graph, task, progress, live, delays));
         // Otherwise the task never reported, or its details have been dropped from the checkpoint
         // history.
       }
@@ -285,7 +289,12 @@ public record CheckpointJson(
   }
 
   private static TaskJson row(
-      Inputs inputs, JobGraph graph, int task, @Nullable TaskProgress progress, LiveProgress live) {
+      Inputs inputs,
+      JobGraph graph,
+      int task,
+      @Nullable TaskProgress progress,
+      LiveProgress live,
+      BarrierDelays delays) {
     JobId job = inputs.job();
     CheckpointState checkpoint = inputs.checkpoint();
     boolean acked = progress != null && progress.isAcked();
@@ -297,6 +306,7 @@ public record CheckpointJson(
         inputs.agentOf(task),
         progress == null ? "PENDING" : progress.phase().name(),
         since(checkpoint, progress),
+        delays.millis(task),
         stats.alignMillis(),
         stats.localMillis(),
         stats.uploadMillis(),

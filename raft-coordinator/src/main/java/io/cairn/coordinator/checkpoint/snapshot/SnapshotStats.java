@@ -18,6 +18,8 @@ import java.util.Arrays;
  *     the replicated state's hash
  * @param costMicros the estimated processing time that the job lost to the snapshot; not part of
  *     that hash either
+ * @param barrierMillis the time from when the agent heard of the checkpoint until the task began
+ *     its snapshot. It is not part of that hash, and its sum has no meaning.
  */
 public record SnapshotStats(
     @Field(1) long alignMillis,
@@ -25,7 +27,8 @@ public record SnapshotStats(
     @Field(3) long uploadMillis,
     @Field(4) long uploadedBytes,
     @Field(value = 5, level = 4) long overtakenBytes,
-    @Field(value = 6, level = 5, ignorable = true) long costMicros) {
+    @Field(value = 6, level = 5, ignorable = true) long costMicros,
+    @Field(value = 7, level = 11, ignorable = true) long barrierMillis) {
   /** The number of metrics. */
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 
@@ -46,6 +49,7 @@ public record SnapshotStats(
     uploadedBytes = Math.max(0, uploadedBytes);
     overtakenBytes = Math.max(0, overtakenBytes);
     costMicros = Math.max(0, costMicros);
+    barrierMillis = Math.max(0, barrierMillis);
   }
 
   /** Creates an instance from values in the order of the components. Missing values are 0. */

@@ -32,9 +32,13 @@ const soFar = (checkpoint) => (row) =>
 
 const total = (row) => row.alignMillis + row.localMillis + row.uploadMillis;
 
+/** The time that a task itself has cost, without the time that it waited for others. */
+const own = (row) => row.barrierDelayMillis + row.localMillis + row.uploadMillis;
+
 const slowestFirst = (checkpoint) => {
+  const cost = checkpoint.tasks.some((row) => row.barrierDelayMillis > 0) ? own : total;
   const waiting = waitingFor(checkpoint);
-  const done = checkpoint.tasks.filter((row) => row.phase === 'ACKED').sort((a, b) => total(b) - total(a));
+  const done = checkpoint.tasks.filter((row) => row.phase === 'ACKED').sort((a, b) => cost(b) - cost(a));
   return [...waiting, ...done].map(soFar(checkpoint));
 };
 
@@ -82,6 +86,7 @@ export const view = ({ job, checkpoint }) => {
         ['agent', (t) => t.agent],
         ['phase', (t) => html`${badge(phase(t))}${t.aligning ? html` <span class="quiet">${t.aligning.blockedChannels}/${t.aligning.inputChannels} channels blocked, awaits ${t.aligning.awaited}</span>` : ''}${t.trouble ? html` <span class="quiet">${t.trouble}</span>` : ''}`],
         ['since', (t) => (t.soFar === undefined ? '' : duration(t.soFar)), 'number'],
+        ['barrier delay', (t) => duration(t.barrierDelayMillis ?? 0), 'number'],
         ['alignment', (t) => duration(t.alignMillis), 'number'],
         ['local', (t) => duration(t.localMillis), 'number'],
         ['upload', (t) => duration(t.uploadMillis), 'number'],

@@ -1,0 +1,48 @@
+package io.cairn.agent.snapshot;
+
+import io.cairn.agent.OneLine;
+import io.cairn.agent.runtime.TaskSnapshot;
+import io.cairn.process.failpoint.Failpoint;
+import io.cairn.storage.snapshot.UploadListener;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
+/** A snapshot that is being uploaded, or waits for its upload. */
+final class Upload implements UploadListener {
+  final TaskSnapshot snapshot;
+  final String taskName;
+
+  /** The {@link System#nanoTime} at which the task began the snapshot. */
+  final long begunNanos;
+
+  boolean begun;
+
+  /** Whether the tasks restart from this snapshot, which discards their running compactions. */
+  boolean endsAttempt;
+
+  String root = "";
+  volatile long uploadedBytes;
+  volatile long totalBytes;
+  volatile String trouble = "";
+
+  Upload(TaskSnapshot snapshot, String taskName) {
+    this.snapshot = snapshot;
+    this.taskName = taskName;
+    this.begunNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(snapshot.localMillis());
+  }
+
+  @Override
+  public void uploaded(long done, long total) {
+    boolean half = 2 * done >= total && 2 * uploadedBytes < total;
+    uploadedBytes = done;
+    totalBytes = total;
+    if (half) {
+      Failpoint.DURING_UPLOAD.reached();
+    }
+  }
+
+  @Override
+  public void failed(IOException why) {
+    trouble = OneLine.of(why);
+  }
+}
