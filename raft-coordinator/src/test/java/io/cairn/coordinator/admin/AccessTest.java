@@ -138,7 +138,8 @@ class AccessTest {
         continue; // it does not end; see the test of streams
       }
       AdminFixture.Answer answer = access.as(Role.VIEWER, method, route.getValue(), PAUSE);
-      if (method.equals("GET")) {
+      // A job's definition holds its arguments, which may be secrets.
+      if (method.equals("GET") && !route.getKey().equals("GET /jobs/*/definition")) {
         assertTrue(answer.status() == 200 || answer.status() == 404, route + ": " + answer.text());
       } else {
         assertForbidden(Role.VIEWER, route.getKey(), answer);
