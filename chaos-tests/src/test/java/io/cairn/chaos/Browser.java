@@ -82,12 +82,16 @@ final class Browser implements AutoCloseable {
   /** Ends the test as skipped where there is no Chromium. */
   static void assumeInstalled() {
     assumeTrue(
-        Files.isExecutable(DRIVER) && Files.isExecutable(CHROMIUM),
+        isInstalled(),
         "the dashboard is not tested: "
             + CHROMIUM
             + " or "
             + DRIVER
             + " is missing; install chromium and chromium-driver");
+  }
+
+  static boolean isInstalled() {
+    return Files.isExecutable(DRIVER) && Files.isExecutable(CHROMIUM);
   }
 
   static Browser start() throws IOException {

@@ -13,6 +13,7 @@ import io.cairn.api.Internal;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.bare.BarrierKind;
+import io.cairn.local.StateRestore;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.StateResources;
 import java.io.IOException;
@@ -77,11 +78,16 @@ public final class SteppedJob implements AutoCloseable {
   }
 
   private SteppedAttempt start(JobDefinition next, InheritedStates inherited) throws Exception {
+    if (complete.isPresent()) {
+      complete.get().restore(next, resources, directory.resolve(Long.toString(attempts + 1)));
+    }
+    return startRestored(next, inherited);
+  }
+
+  private SteppedAttempt startRestored(JobDefinition next, InheritedStates inherited)
+      throws Exception {
     attempts++;
     Path own = directory.resolve(Long.toString(attempts));
-    if (complete.isPresent()) {
-      complete.get().restore(next, resources, own);
-    }
     running = new TakenSnapshots(own, next);
     AttemptSpec spec =
         new AttemptSpec(
@@ -311,6 +317,20 @@ public final class SteppedJob implements AutoCloseable {
     tasks.stop();
     tasks = start(next, new InheritedStates(true, Set.of()));
     job = next;
+  }
+
+  /** Copies a task's snapshot in the last checkpoint to a directory that does not exist yet. */
+  public void copySnapshot(int task, Path target) throws IOException {
+    complete.orElseThrow().place(task, target);
+  }
+
+  /** Works like {@link #fail}, but restores these snapshots in place of the last checkpoint's. */
+  public void restore(StateRestore.Snapshots snapshots) throws Exception {
+    tasks.stop();
+    Path next = directory.resolve(Long.toString(attempts + 1));
+    new StateRestore(job.graph(), snapshots)
+        .restore(job.graph(), resources, new TakenSnapshots(next, job)::state);
+    tasks = startRestored(job, InheritedStates.KEPT);
   }
 
   /** Takes the final checkpoint, so that operators see the end of the input and sinks commit. */

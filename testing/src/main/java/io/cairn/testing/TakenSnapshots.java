@@ -92,7 +92,7 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
         .restore(next.graph(), resources, new TakenSnapshots(target, next)::state);
   }
 
-  private void place(int task, Path target) throws IOException {
+  void place(int task, Path target) throws IOException {
     LocalSnapshot snapshot = Objects.requireNonNull(taken.get(task));
     if (snapshot.isInMemory()) {
       Files.createDirectories(target);

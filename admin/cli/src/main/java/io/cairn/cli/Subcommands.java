@@ -12,11 +12,14 @@ import io.cairn.cli.completion.CompletionCommand;
 import io.cairn.cli.file.FileCommand;
 import io.cairn.cli.flink.FlinkCommand;
 import io.cairn.cli.operations.ClusterCommand;
+import io.cairn.cli.state.KeyOption;
+import io.cairn.cli.state.StateCommand;
 import io.cairn.cli.status.StatusCommand;
 import io.cairn.cli.tls.TlsCommand;
 import io.cairn.cli.token.TokenCommand;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,6 +52,7 @@ final class Subcommands {
           "flink",
           "checkpoint",
           "savepoint",
+          "state",
           "gc",
           "cluster",
           "file",
@@ -72,7 +76,14 @@ final class Subcommands {
 
   /** Registers all subcommands. */
   static void addAll(CommandLine line) {
-    NAMES.forEach(name -> of(name).ifPresent(type -> line.addSubcommand(name, type)));
+    NAMES.forEach(name -> of(name).ifPresent(type -> add(line, name, type)));
+  }
+
+  private static void add(CommandLine line, String name, Class<?> type) {
+    line.addSubcommand(name, type);
+    if (name.equals("state")) {
+      KeyOption.rename(Objects.requireNonNull(line.getSubcommands().get(name)));
+    }
   }
 
   /**
@@ -94,7 +105,7 @@ final class Subcommands {
    */
   static void addFor(String typed, CommandLine line) {
     if (NAMES.contains(typed) && !typed.equals(COMPLETION)) {
-      of(typed).ifPresentOrElse(type -> line.addSubcommand(typed, type), () -> addAll(line));
+      of(typed).ifPresentOrElse(type -> add(line, typed, type), () -> addAll(line));
     } else if (!VERSION.contains(typed)) {
       addAll(line);
     }
@@ -128,6 +139,7 @@ final class Subcommands {
       case "flink" -> FlinkCommand.class;
       case "checkpoint" -> CheckpointCommand.class;
       case "savepoint" -> SavepointCommand.class;
+      case "state" -> StateCommand.class;
       case "gc" -> GcCommand.class;
       case "cluster" -> ClusterCommand.class;
       case "file" -> FileCommand.class;

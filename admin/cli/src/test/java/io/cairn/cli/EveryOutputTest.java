@@ -50,6 +50,9 @@ final class EveryOutputTest {
       Map.ofEntries(
           Map.entry("JOB", "words"),
           Map.entry("ID", "13"),
+          Map.entry("OPERATOR", "count"),
+          Map.entry("BEFORE", "words/12"),
+          Map.entry("AFTER", "words/13"),
           Map.entry("NAME", "a"),
           Map.entry("OLD", "c1"),
           Map.entry("NEW", "c4"),

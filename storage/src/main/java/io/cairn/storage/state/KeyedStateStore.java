@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -210,9 +211,14 @@ public final class KeyedStateStore implements AutoCloseable {
 
   /** Returns the names of all stored keyed states, whether or not they are open. */
   public Set<String> storedStates() {
+    return schemas().keySet();
+  }
+
+  /** Returns the recorded schemas of all stored keyed states, by name. */
+  public SortedMap<String, String> schemas() {
     checkOpen();
     try {
-      return database == null ? Set.of() : database.schemas().states().keySet();
+      return new TreeMap<>(database == null ? Map.of() : database.schemas().states());
     } catch (RocksDBException e) {
       throw new StateAccessException("cannot read the names of the states", e);
     }
@@ -226,6 +232,11 @@ public final class KeyedStateStore implements AutoCloseable {
   public boolean drop(String name) {
     checkOpen();
     return database != null && database.drop(name);
+  }
+
+  /** Opens a column family without recording or checking a schema. */
+  StateFamily uncheckedFamily(String name) {
+    return openDatabase().uncheckedFamily(name);
   }
 
   /** Returns the task's operator state. */

@@ -237,6 +237,15 @@ final class StateDatabase implements AutoCloseable {
     pressure.awaitCut();
     try {
       schemas.state(name, schema);
+    } catch (RocksDBException e) {
+      throw new StateAccessException("cannot open state " + name, e);
+    }
+    return uncheckedFamily(name);
+  }
+
+  /** Opens a column family, and creates it if necessary. Its schema is the caller's concern. */
+  StateFamily uncheckedFamily(String name) {
+    try {
       StateFamily family = families.get(name);
       if (family == null) {
         family = new StateFamily(db, handle(name), writeOptions, pressure, rowCacheBudget);

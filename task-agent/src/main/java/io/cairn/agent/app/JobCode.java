@@ -83,8 +83,8 @@ record JobCode(JobClassLoader loader, JobDefinition definition, JobArguments arg
     }
   }
 
-  private static JobDefinition define(
-      JobClassLoader loader, String entryClass, JobArguments arguments) throws DeploymentException {
+  static JobDefinition define(JobClassLoader loader, String entryClass, JobArguments arguments)
+      throws DeploymentException {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(loader);

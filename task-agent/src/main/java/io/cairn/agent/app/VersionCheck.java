@@ -157,8 +157,7 @@ final class VersionCheck {
     return results;
   }
 
-  private static AttemptSpec spec(
-      JobCheck check, JobDefinition definition, JobArguments arguments) {
+  static AttemptSpec spec(JobCheck check, JobDefinition definition, JobArguments arguments) {
     TaskPlace nowhere = new TaskPlace("", new DataAddress("localhost", 1), 0);
     return new AttemptSpec(
         check.getClusterId(),

@@ -124,7 +124,7 @@ public final class OperatorReader implements Closeable {
    */
   public byte[] parseKey(String typed) throws IOException {
     Optional<String> schema = keySchema();
-    if (schema.isEmpty()) {
+    if (!hasReadableKeys()) {
       boolean tables = states().stream().anyMatch(one -> one.kind() == StateLayout.Kind.TABLE);
       throw new InspectException(
           tables
@@ -142,8 +142,19 @@ public final class OperatorReader implements Closeable {
                   e.path().isEmpty() ? "" : " field " + e.path(),
                   e.getMessage(),
                   operator.id(),
-                  schema.get()));
+                  schema.orElse("bytes")));
     }
+  }
+
+  /** Returns whether the operator has keyed state whose keys a person can type. */
+  public boolean hasReadableKeys() throws IOException {
+    return keySchema().isPresent()
+        || keyedStates().stream().anyMatch(state -> state.kind() != StateLayout.Kind.TABLE);
+  }
+
+  /** Returns the states whose rows belong to keys, sorted by name. Outboxes are not among them. */
+  public List<StateLayout> keyedStates() throws IOException {
+    return states().stream().filter(state -> state.kind() != StateLayout.Kind.BLOCKS).toList();
   }
 
   /** Returns the keyed states of all tasks, sorted by name. */
@@ -176,6 +187,10 @@ public final class OperatorReader implements Closeable {
 
   /** Returns the rows of one task in a state, without those that a rescale has left behind. */
   public RowCursor rows(String state, int instance) throws IOException {
+    return rows(state, instance, MAX_ROW_BYTES);
+  }
+
+  private RowCursor rows(String state, int instance, int maxRowBytes) throws IOException {
     KeyGroupRange range =
         KeyGroups.rangeOf(instance, operator.keyGroups(), operator.tasks().size());
     return task(instance)
@@ -184,14 +199,23 @@ public final class OperatorReader implements Closeable {
             state,
             StateLayout.groupStart(range.first()),
             StateLayout.groupStart(range.last() + 1),
-            MAX_ROW_BYTES);
+            maxRowBytes);
   }
 
   /** Returns the rows of all tasks in a state. Their order does not depend on the parallelism. */
   public RowCursor rows(String state) throws IOException {
+    return allRows(state, MAX_ROW_BYTES);
+  }
+
+  /** Works like {@link #rows(String)}, but may omit the values, and so accepts any size. */
+  public RowCursor sizes(String state) throws IOException {
+    return allRows(state, StoredRows.SIZES_ONLY);
+  }
+
+  private RowCursor allRows(String state, int maxRowBytes) throws IOException {
     return new RowCursor() {
       private int instance;
-      private RowCursor current = rows(state, 0);
+      private RowCursor current = rows(state, 0, maxRowBytes);
 
       @Override
       public boolean next() throws IOException {
@@ -199,7 +223,7 @@ public final class OperatorReader implements Closeable {
           if (instance + 1 == operator.tasks().size()) {
             return false;
           }
-          current = rows(state, ++instance);
+          current = rows(state, ++instance, maxRowBytes);
         }
         return true;
       }
@@ -212,6 +236,11 @@ public final class OperatorReader implements Closeable {
       @Override
       public byte[] value() {
         return current.value();
+      }
+
+      @Override
+      public long valueBytes() {
+        return current.valueBytes();
       }
     };
   }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -185,6 +186,23 @@ public final class StateLayout {
     return Arrays.copyOfRange(row, lengthAt() + Integer.BYTES, keyEnd(row));
   }
 
+  /**
+   * Returns the key group, the key's length and the key of a row. These bytes are the same in all
+   * states, and their order is that of {@link #compareKeys}.
+   */
+  public byte[] owner(byte[] row) {
+    int length = keyEnd(row) - lengthAt();
+    return ByteBuffer.allocate(GROUP_BYTES + length)
+        .put(row, 0, GROUP_BYTES)
+        .put(row, lengthAt(), length)
+        .array();
+  }
+
+  /** Returns the serialized key within a result of {@link #owner}. */
+  public static byte[] keyOf(byte[] owner) {
+    return Arrays.copyOfRange(owner, GROUP_BYTES + Integer.BYTES, owner.length);
+  }
+
   /** Compares the keys to which two rows belong, by key group, length and bytes. */
   public int compareKeys(byte[] one, byte[] other) {
     int order = Integer.compare(keyGroup(one), keyGroup(other));
@@ -206,6 +224,15 @@ public final class StateLayout {
       row.putLong(time ^ Long.MIN_VALUE);
     }
     return row.putInt(key.length).put(key).array();
+  }
+
+  /** Returns the entry whose {@link #parts} have these bytes. */
+  public Entry entryOf(List<byte[]> bytes) {
+    Iterator<byte[]> next = bytes.iterator();
+    return new Entry(
+        kind.number.isEmpty() ? NOTHING : next.next(),
+        kind.subKey.isEmpty() ? NOTHING : next.next(),
+        kind.value.isEmpty() ? NOTHING : next.next());
   }
 
   /** Returns the key of the row that holds an entry. */

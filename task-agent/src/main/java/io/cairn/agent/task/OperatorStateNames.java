@@ -40,10 +40,10 @@ public final class OperatorStateNames {
   /**
    * The list in which a keyed task stores the watermark of each key group. See {@link GroupTimes}.
    */
-  static final String TIME = OperatorStateStore.RUNTIME_PREFIX + "time";
+  public static final String TIME = OperatorStateStore.RUNTIME_PREFIX + "time";
 
   /** The list of the watermarks of a source's splits. See {@link SplitWatermarks}. */
-  static final String SPLIT_WATERMARKS = OperatorStateStore.RUNTIME_PREFIX + "parts";
+  public static final String SPLIT_WATERMARKS = OperatorStateStore.RUNTIME_PREFIX + "parts";
 
   private OperatorStateNames() {}
 }

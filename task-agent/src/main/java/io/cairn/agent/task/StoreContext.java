@@ -28,6 +28,7 @@ import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,7 @@ public final class StoreContext implements KeyedContext {
   private final TaskMetrics metrics;
   private final Set<String> declared = new HashSet<>();
   private final Map<String, HeldList<?>> lists = new TreeMap<>();
+  private final Map<String, List<Serializer<?>>> serializers = new TreeMap<>();
   private final RecordTimestamp recordTimestamp = new RecordTimestamp();
   private @Nullable KeyTimers timers;
   private @Nullable KeyTimers eventTimers;
@@ -99,6 +101,13 @@ public final class StoreContext implements KeyedContext {
                     node.id(), ((OperatorCode.OfSink<DeadLetter>) node.code()).code()));
   }
 
+  /**
+   * Returns the serializers of each state that was declared, by the name under which it is kept.
+   */
+  public Map<String, List<Serializer<?>>> serializers() {
+    return Collections.unmodifiableMap(serializers);
+  }
+
   /** Returns the store that holds the task's state. */
   public KeyedStateStore store() {
     return store;
@@ -120,27 +129,27 @@ public final class StoreContext implements KeyedContext {
 
   @Override
   public <V> ValueState<V> value(String name, Serializer<V> serializer) {
-    declare(name);
+    declare(name, serializer);
     return opened(name, () -> store.value(name, serializer));
   }
 
   @Override
   public <V> ListState<V> list(String name, Serializer<V> serializer) {
-    declare(name);
+    declare(name, serializer);
     return opened(name, () -> store.list(name, serializer));
   }
 
   @Override
   public <M, V> MapState<M, V> map(
       String name, Serializer<M> keySerializer, Serializer<V> serializer) {
-    declare(name);
+    declare(name, keySerializer, serializer);
     return opened(name, () -> store.map(name, keySerializer, serializer));
   }
 
   @Override
   public <M, V> SpanState<M, V> spans(
       String name, Serializer<M> keySerializer, Serializer<V> serializer) {
-    declare(name);
+    declare(name, keySerializer, serializer);
     return opened(name, () -> store.spans(name, keySerializer, serializer));
   }
 
@@ -248,6 +257,7 @@ public final class StoreContext implements KeyedContext {
     HeldList<V> list =
         opened(name, () -> HeldList.open(stored, serializer, sharing, store.operatorState()));
     lists.put(name, list);
+    serializers.put(stored, List.of(serializer));
     return list;
   }
 
@@ -443,7 +453,7 @@ public final class StoreContext implements KeyedContext {
     }
   }
 
-  private void declare(String name) {
+  private void declare(String name, Serializer<?>... used) {
     if (sealed) {
       throw new IllegalStateException("state '" + name + "' is declared after open()");
     }
@@ -451,6 +461,7 @@ public final class StoreContext implements KeyedContext {
     if (!declared.add(name)) {
       throw new IllegalArgumentException("state '" + name + "' is declared twice");
     }
+    serializers.put(name, List.of(used));
   }
 
   @Override

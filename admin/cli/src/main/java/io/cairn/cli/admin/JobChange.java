@@ -83,7 +83,9 @@ record JobChange(
       return new JobChange(action, version, graph, new TreeMap<>(), List.of(), kept);
     }
     if (action == Action.SUBMIT) {
-      old.numericSettings().forEach(settings::putIfAbsent);
+      for (Map.Entry<String, Long> setting : old.numericSettings().entrySet()) {
+        settings.putIfAbsent(setting.getKey(), setting.getValue());
+      }
     }
     return new JobChange(action, version, graph, settings, differences, kept);
   }

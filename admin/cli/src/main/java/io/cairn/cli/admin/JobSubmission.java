@@ -257,7 +257,7 @@ public record JobSubmission(
         : new JobClassPath(jar, libraries).open();
   }
 
-  private JobDefinition definition() throws IOException {
+  JobDefinition definition() throws IOException {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     try (URLClassLoader loader = openLoader()) {

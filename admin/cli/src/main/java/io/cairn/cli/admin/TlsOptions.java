@@ -26,7 +26,7 @@ final class TlsOptions {
       names = "--certificate",
       paramLabel = "FILE",
       defaultValue = "${env:CAIRN_CERTIFICATE}",
-      description = "The client certificate (PEM); needs --key.")
+      description = "The client certificate (PEM); needs its key.")
   private @Nullable Path certificate;
 
   @Option(

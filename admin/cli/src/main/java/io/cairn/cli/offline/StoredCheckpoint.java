@@ -1,7 +1,9 @@
 package io.cairn.cli.offline;
 
+import io.cairn.agent.inspect.StoredOperator;
 import io.cairn.agent.runtime.OfflineJob;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.codec.MetadataCodec;
@@ -32,6 +34,9 @@ import java.util.Objects;
  * @param directory the checkpoint's directory
  */
 public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata metadata) {
+  /** The file that marks the directory of a savepoint that {@code cairn state import} has made. */
+  public static final String IMPORT_MARKER = "_imported";
+
   private static final long MAX_METADATA_BYTES = 256L << 20;
 
   /** A task's name, such as {@code count/3}, and the location of its snapshot. */
@@ -85,6 +90,20 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
       }
     }
     return tasks;
+  }
+
+  /** Returns the snapshots of each operator, in the order of the job's graph. */
+  public List<StoredOperator> operators() throws CorruptSnapshotException {
+    JobGraph graph = metadata.spec().graph();
+    List<StoredSnapshot> snapshots = tasks().stream().map(Task::snapshot).toList();
+    List<StoredOperator> operators = new ArrayList<>();
+    int first = 0;
+    for (OperatorNode node : graph.operators()) {
+      List<StoredSnapshot> own = snapshots.subList(first, first + node.parallelism());
+      operators.add(new StoredOperator(node.id(), graph.keyGroups(), jobRoot, own));
+      first += node.parallelism();
+    }
+    return operators;
   }
 
   /** Gives access to the state of a job of bare operators. The caller closes the result. */

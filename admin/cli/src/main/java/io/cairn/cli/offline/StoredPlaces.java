@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 /**
  * Looks in a blob store for the checkpoint that the user named, and explains what happened if the
  * checkpoint is not there. A missing checkpoint usually does not indicate damage, because a cluster
- * deletes the checkpoints that it no longer retains. This class looks only at the names of
- * directories.
+ * deletes the checkpoints that it no longer retains. This class looks only at the names of files
+ * and directories.
  */
 final class StoredPlaces {
   private static final Pattern IN_JOB =
@@ -53,7 +53,8 @@ final class StoredPlaces {
     }
     String wanted = typed.group("name");
     List<BlobInfo> savepoints = store.list(typed.group("job") + "/savepoints");
-    return savepoints.stream()
+    List<BlobInfo> candidates = wanted.matches("[0-9]+") ? taken(store, savepoints) : savepoints;
+    return candidates.stream()
         .filter(savepoint -> isMeant(savepoint, wanted))
         .max(Comparator.comparingLong(savepoint -> idOf(savepoint.name())))
         .map(found -> new CheckpointPlace(place.root(), found.path(), found.path()))
@@ -67,7 +68,7 @@ final class StoredPlaces {
       places.put(
           idOf("-" + found.name()), new CheckpointPlace(job.root(), job.jobRoot(), found.path()));
     }
-    for (BlobInfo found : store.list(job.jobRoot() + "/savepoints")) {
+    for (BlobInfo found : taken(store, store.list(job.jobRoot() + "/savepoints"))) {
       places.put(idOf(found.name()), new CheckpointPlace(job.root(), found.path(), found.path()));
     }
     for (CheckpointPlace place : places.values()) {
@@ -78,6 +79,18 @@ final class StoredPlaces {
     throw failed(
         "%s in %s has no completed checkpoint; 'cairn checkpoint trigger JOB --wait' takes one"
             .formatted(job.jobRoot(), job.root()));
+  }
+
+  /** Returns the savepoints that the job has taken. An imported one has its original's id. */
+  private static List<BlobInfo> taken(BlobStore store, List<BlobInfo> savepoints)
+      throws IOException {
+    List<BlobInfo> taken = new ArrayList<>();
+    for (BlobInfo savepoint : savepoints) {
+      if (!store.exists(savepoint.path() + "/" + StoredCheckpoint.IMPORT_MARKER)) {
+        taken.add(savepoint);
+      }
+    }
+    return taken;
   }
 
   private static boolean isMeant(BlobInfo savepoint, String wanted) {

@@ -79,7 +79,8 @@ public record ParquetFile<T extends Record>(
     }
   }
 
-  private static ParquetFileReader reader(BlobInput bytes) throws IOException {
+  /** Opens the library's reader, with the codecs of this package. */
+  public static ParquetFileReader reader(BlobInput bytes) throws IOException {
     ParquetReadOptions options =
         ParquetReadOptions.builder(new PlainParquetConfiguration())
             .withCodecFactory(new ParquetCodecs())

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * when the job's Java record is built, where the error can name the affected component. This class
  * is immutable.
  */
-record ParquetScalars(LongFunction<Object> number, Function<Binary, Object> bytes) {
+public record ParquetScalars(LongFunction<Object> number, Function<Binary, Object> bytes) {
   private static final long JULIAN_DAY_OF_1970 = 2_440_588;
   private static final long DAY_MICROS = 86_400_000_000L;
   private static final long HIGHEST_BIT = Long.MIN_VALUE;
@@ -36,7 +36,7 @@ record ParquetScalars(LongFunction<Object> number, Function<Binary, Object> byte
    * @param legacy the name of the column's Java class if the file was written by Cairn 0.2.0 and
    *     lists that class, and otherwise null
    */
-  static ParquetScalars of(PrimitiveType type, @Nullable String legacy) {
+  public static ParquetScalars of(PrimitiveType type, @Nullable String legacy) {
     LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
     if (type.getPrimitiveTypeName() == PrimitiveType.PrimitiveTypeName.INT96) {
       return new ParquetScalars(number -> number, ParquetScalars::impalaTime);

@@ -12,6 +12,7 @@ import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.process.security.Principal;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,6 +40,15 @@ public final class JobCommands {
                 .thenApply(found -> new Event.SubmitJob(requestId, spec.withLibraries(found), wish))
                 .thenCompose(event -> FormatGate.fitted(command.replica(), event))
                 .thenCompose(event -> command.propose(event, "jobId")));
+  }
+
+  /**
+   * Returns the job that the body of a submission describes, for tools that work without a cluster.
+   *
+   * @throws ProblemException if a coordinator would refuse the body
+   */
+  public static JobSpec specOf(String submission) {
+    return checked(() -> new Body(submission, Principal.ANYBODY).as(Submission.class).spec());
   }
 
   /**

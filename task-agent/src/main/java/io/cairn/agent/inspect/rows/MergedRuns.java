@@ -28,6 +28,7 @@ final class MergedRuns implements RowCursor.Seekable {
 
   private byte[] key = {};
   private byte[] value = {};
+  private long valueBytes;
 
   MergedRuns(
       List<Manifest.LiveFile> files, SortedRun.Opener opener, byte[] until, int maxValueBytes) {
@@ -72,6 +73,7 @@ final class MergedRuns implements RowCursor.Seekable {
     long deletedBelow = tombstones.deletedBelow(rowKey);
     List<byte[]> newestFirst = new ArrayList<>(1);
     long bytes = 0;
+    boolean found = false;
     boolean complete = false;
     while (first != null && Arrays.equals(first.key(), rowKey)) {
       if (first.isWaiting()) {
@@ -86,20 +88,25 @@ final class MergedRuns implements RowCursor.Seekable {
         }
         byte[] piece = first.value();
         bytes += piece.length;
-        if (bytes > maxValueBytes) {
-          throw new RowTooLargeException(maxValueBytes);
+        found = true;
+        if (maxValueBytes != StoredRows.SIZES_ONLY) {
+          if (bytes > maxValueBytes) {
+            throw new RowTooLargeException(maxValueBytes);
+          }
+          newestFirst.add(piece);
         }
-        newestFirst.add(piece);
         complete = type == VALUE;
       }
       moved(first, first.next());
     }
     key = rowKey;
-    value = newestFirst.size() == 1 ? newestFirst.get(0) : joined(newestFirst, (int) bytes);
-    return !newestFirst.isEmpty();
+    value = newestFirst.size() == 1 ? newestFirst.get(0) : joined(newestFirst);
+    valueBytes = bytes;
+    return found;
   }
 
-  private static byte[] joined(List<byte[]> newestFirst, int bytes) {
+  private static byte[] joined(List<byte[]> newestFirst) {
+    int bytes = newestFirst.stream().mapToInt(piece -> piece.length).sum();
     ByteBuffer all = ByteBuffer.allocate(bytes);
     for (int i = newestFirst.size() - 1; i >= 0; i--) {
       all.put(newestFirst.get(i));
@@ -127,5 +134,10 @@ final class MergedRuns implements RowCursor.Seekable {
   @Override
   public byte[] value() {
     return value;
+  }
+
+  @Override
+  public long valueBytes() {
+    return valueBytes;
   }
 }

@@ -13,6 +13,11 @@ public interface RowCursor {
   /** Returns the value of the current row. The caller may keep the array, but not change it. */
   byte[] value();
 
+  /** Returns the length of the current row's value, even if the cursor reads only sizes. */
+  default long valueBytes() {
+    return value().length;
+  }
+
   /** A cursor that can skip rows without reading them. */
   interface Seekable extends RowCursor {
     /**

@@ -45,7 +45,8 @@ public final class RowSorter implements Closeable {
     this(directory, RUN_BYTES);
   }
 
-  RowSorter(Path directory, long runBytes) {
+  /** Creates a sorter that keeps at most about {@code runBytes} of rows in memory. */
+  public RowSorter(Path directory, long runBytes) {
     this.file = new ScratchFile(directory);
     this.runBytes = runBytes;
   }

@@ -8,12 +8,14 @@ import io.cairn.storage.snapshot.StoredSnapshot;
 import io.cairn.storage.state.TaskStateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The rows and the operator state in the snapshot of one task. Opening it reads only the list of
@@ -22,6 +24,9 @@ import java.util.SortedMap;
 public final class StoredRows {
   /** The column family with the schemas and other metadata. */
   public static final String METADATA = Manifest.DEFAULT_FAMILY;
+
+  /** As a limit for values, this asks for a cursor that knows their sizes and may omit them. */
+  public static final int SIZES_ONLY = 0;
 
   private static final String DATABASE = "db/";
 
@@ -57,6 +62,18 @@ public final class StoredRows {
       bytes += sst(one).length();
     }
     return bytes;
+  }
+
+  /** Returns the files that hold rows, by their level. Compactions replace low levels soonest. */
+  public SortedMap<Integer, List<SnapshotReader.StoredFile>> filesByLevel() throws IOException {
+    SortedMap<Integer, List<SnapshotReader.StoredFile>> levels = new TreeMap<>();
+    levels.put(-1, List.of(file(LocalSnapshot.TASK_STATE_FILE)));
+    for (List<Manifest.LiveFile> family : live.values()) {
+      for (Manifest.LiveFile one : family) {
+        levels.computeIfAbsent(one.level(), level -> new ArrayList<>()).add(sst(one));
+      }
+    }
+    return levels;
   }
 
   /**

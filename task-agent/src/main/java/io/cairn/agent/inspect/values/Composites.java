@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** The forms of values that consist of other values. */
 final class Composites {
@@ -50,7 +51,8 @@ final class Composites {
   }
 
   /** Returns the form of a Java record. Components that an older version lacked are null. */
-  static Form record(List<String> names, List<Form> forms, BitSet optional) {
+  static Form record(
+      List<String> names, List<Form> forms, BitSet optional, BooleanSupplier allowsNull) {
     return new Form(
         struct(names, forms),
         in -> readRecord(names, forms, in),
@@ -64,6 +66,11 @@ final class Composites {
               throw new BadValueException("it is missing").within(names.get(i));
             }
             nulls.set(i, object.get(names.get(i)).isNull());
+            if (nulls.get(i) && !allowsNull.getAsBoolean()) {
+              throw new BadValueException(
+                      "it is empty; if the job's record may hold null there, add --allow-null")
+                  .within(names.get(i));
+            }
           }
           if (!nulls.isEmpty()) {
             out.writeByte(WITH_NULLS);

@@ -27,6 +27,7 @@ final class Forms {
   private final Map<String, Serializer<?>> custom;
   private boolean reversible = true;
   private boolean opaque;
+  private boolean allowsNull = true;
 
   /** Where in a value a part is. */
   private enum Place {
@@ -53,6 +54,11 @@ final class Forms {
       opaque = true;
       return OPAQUE;
     }
+  }
+
+  /** Says whether the forms accept null for a component that is not an {@code Optional}. */
+  void allowNull(boolean allowed) {
+    allowsNull = allowed;
   }
 
   /** Returns whether encoding a decoded value always gives an equal value again. */
@@ -84,7 +90,7 @@ final class Forms {
               names.add(component.name());
               forms.add(of(component.type(), Place.RECORD));
             }
-            return Composites.record(names, forms, optional);
+            return Composites.record(names, forms, optional, () -> allowsNull);
           }
 
           @Override

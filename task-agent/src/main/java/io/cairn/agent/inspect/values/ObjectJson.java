@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.cairn.api.Serializer;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,9 @@ public final class ObjectJson {
             serializer.write(object, out);
           } catch (IOException | RuntimeException e) {
             throw BadValueException.expected(
-                "what a " + type.get().getSimpleName() + " can be made from; give its bytes as 0x…",
+                "what a "
+                    + Objects.requireNonNull(type.get()).getSimpleName()
+                    + " can be made from; give its bytes as 0x…",
                 value);
           }
         });

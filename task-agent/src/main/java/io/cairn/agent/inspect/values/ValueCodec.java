@@ -14,12 +14,13 @@ import java.util.Optional;
  * use an instance.
  */
 public final class ValueCodec {
+  private final Forms forms;
   private final Form form;
   private final boolean reversible;
   private final boolean opaque;
 
   private ValueCodec(String schema, Map<String, Serializer<?>> custom) {
-    Forms forms = new Forms(custom);
+    this.forms = new Forms(custom);
     this.form = forms.of(Schema.parse(schema));
     this.reversible = forms.isReversible();
     this.opaque = forms.hasOpaqueParts();
@@ -76,12 +77,42 @@ public final class ValueCodec {
     }
   }
 
-  /** Returns whether {@link #encode} gives back the bytes from which a value was decoded. */
+  /**
+   * Works like {@link #encode}, but refuses null in a record's component that is not an {@code
+   * Optional}. A schema does not say whether a component is of a primitive type, and a job would
+   * fail to read a null in such a component.
+   */
+  public byte[] encodeWithoutNulls(JsonNode value) {
+    forms.allowNull(false);
+    try {
+      return encode(value);
+    } finally {
+      forms.allowNull(true);
+    }
+  }
+
+  /**
+   * Returns whether {@link #encodeWithoutNulls} gives back the bytes from which a value was
+   * decoded.
+   */
   public boolean restores(JsonNode decoded, byte[] bytes) {
     try {
-      return reversible || (shape() != Shape.Scalar.JSON && Arrays.equals(encode(decoded), bytes));
+      return (reversible && !hasNull(decoded))
+          || (shape() != Shape.Scalar.JSON && Arrays.equals(encodeWithoutNulls(decoded), bytes));
     } catch (BadValueException e) {
       return false;
     }
+  }
+
+  private static boolean hasNull(JsonNode value) {
+    if (!value.isContainerNode()) {
+      return value.isNull();
+    }
+    for (JsonNode part : value) {
+      if (hasNull(part)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

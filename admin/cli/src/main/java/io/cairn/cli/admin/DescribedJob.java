@@ -1,0 +1,75 @@
+package io.cairn.cli.admin;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.agent.GraphJson;
+import io.cairn.agent.app.JobClassPath;
+import io.cairn.api.JobDefinitionException;
+import io.cairn.cli.CliException;
+import io.cairn.coordinator.admin.commands.JobCommands;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.Library;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/**
+ * The job that a job file describes, as a cluster would store it. Finding it needs no cluster.
+ *
+ * @param code the local file of each jar, by its path in a blob store
+ */
+public record DescribedJob(JobSpec spec, JobClassPath classPath, Map<String, Path> code) {
+  /**
+   * Reads a job file, and runs the job's definition in this process.
+   *
+   * @throws CliException if the file does not describe a job that a cluster would accept
+   */
+  public static DescribedJob read(Path file) {
+    WantedJob wanted = WantedJob.read(file);
+    List<Path> libraries = wanted.libraries().orElse(List.of());
+    try {
+      JobSpec spec = JobCommands.specOf(submission(wanted, libraries).toString());
+      Map<String, Path> byHash = new HashMap<>();
+      for (Path library : libraries) {
+        byHash.put(LibraryJars.sha256(library), library);
+      }
+      Map<String, Path> code = new TreeMap<>();
+      code.put("jars/" + spec.jarSha256() + ".jar", wanted.jar());
+      for (Library library : spec.libraries()) {
+        code.put(library.path(), Objects.requireNonNull(byHash.get(library.sha256())));
+      }
+      return new DescribedJob(spec, new JobClassPath(wanted.jar(), libraries), code);
+    } catch (IOException | JobDefinitionException | ProblemException e) {
+      throw new CliException(ExitCode.USAGE, file + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static ObjectNode submission(WantedJob wanted, List<Path> libraries) throws IOException {
+    JobSubmission.requireReferences(wanted.jar(), wanted.arguments());
+    JobSubmission job =
+        new JobSubmission(
+                wanted.jar(),
+                wanted.entryClass(),
+                wanted.name(),
+                wanted.arguments(),
+                JobSubmission.Policy.every(0))
+            .withLibraries(libraries);
+    ObjectNode body = JsonNodeFactory.instance.objectNode().put("name", wanted.name());
+    body.put("entryClass", wanted.entryClass()).put("jarSha256", LibraryJars.sha256(wanted.jar()));
+    body.set("libraries", LibraryJars.read(libraries).json());
+    body.set(
+        "graph",
+        new WantedParallelism(wanted.operators(), OptionalInt.empty(), Map.of())
+            .applyTo(GraphJson.of(job.definition().plan())));
+    wanted.arguments().forEach(body.putObject("arguments")::put);
+    wanted.settings().forEach(body.putObject("policy")::put);
+    return body;
+  }
+}
