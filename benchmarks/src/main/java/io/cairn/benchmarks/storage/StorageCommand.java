@@ -6,6 +6,7 @@ import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.cli.hdfs.HdfsServers;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -24,10 +25,15 @@ import picocli.CommandLine.Option;
           + " from it. The NameNode and the DataNode run in separate processes, with replication"
           + " 1. For comparison, the same run copies the same bytes with Hadoop's shell (-put and"
           + " -get, with 1 and 4 streams) and writes them to the raw disk.",
-      "COMPACTION needs no HDFS. It measures the checkpoints of one large task for 30 minutes."
+      "COMPACTION needs no HDFS. It measures the checkpoints of one large task for 30 minutes.",
+      "STATE measures the commands of 'cairn state' on 0.6, 2 and 6 GB in HDFS."
     },
     mixinStandardHelpOptions = true)
 public final class StorageCommand implements Callable<Integer> {
+  /** The long benchmarks, which have states of their own. */
+  private static final EnumSet<Benchmark> SEPARATE =
+      EnumSet.of(Benchmark.COMPACTION, Benchmark.STATE);
+
   @Mixin private final ReportOptions output = new ReportOptions();
   @Mixin private final WorkOptions place = new WorkOptions();
   @Mixin private final CompactionOptions compaction = new CompactionOptions();
@@ -57,16 +63,24 @@ public final class StorageCommand implements Callable<Integer> {
       names = "--only",
       paramLabel = "BENCHMARK",
       split = ",",
-      description = "Run only these: ${COMPLETION-CANDIDATES} (default: all but COMPACTION).")
-  private Set<Benchmark> selected = EnumSet.complementOf(EnumSet.of(Benchmark.COMPACTION));
+      description = "Run only these: ${COMPLETION-CANDIDATES} (default: all but the last two).")
+  private Set<Benchmark> selected = EnumSet.complementOf(SEPARATE);
 
   /** The benchmarks that {@code --only} can select. */
+  @Option(
+      names = "--state-mb",
+      paramLabel = "N",
+      split = ",",
+      description = "The sizes for STATE, the smallest first (default 600,2000,6000).")
+  private List<Integer> stateMegabytes = List.of(600, 2_000, 6_000);
+
   enum Benchmark {
     FULL,
     RESTORE,
     INCREMENTAL,
     SMALL,
-    COMPACTION
+    COMPACTION,
+    STATE
   }
 
   @Override
@@ -75,7 +89,10 @@ public final class StorageCommand implements Callable<Integer> {
     if (selected.contains(Benchmark.COMPACTION)) {
       place.run(work -> CompactionCheckpoints.measure(compaction, work.resolve("large"), report));
     }
-    if (!selected.equals(Set.of(Benchmark.COMPACTION))) {
+    if (selected.contains(Benchmark.STATE)) {
+      place.run(work -> StateCommands.measure(stateMegabytes, work, report));
+    }
+    if (!SEPARATE.containsAll(selected)) {
       measureOnHdfs(report);
     }
     output.publish(report);
