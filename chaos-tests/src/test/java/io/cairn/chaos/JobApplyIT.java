@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One job file leads a job through its life on a cluster, with PostgreSQL as its sink. */
 @Tag("slow")
+@SuppressWarnings("ClosingStandardOutputStreams") // The cluster only prints to it.
 class JobApplyIT {
   @TempDir Path directory;
   private LocalCluster cluster;

@@ -14,6 +14,7 @@ import io.cairn.jdbc.Database;
 import java.util.function.Function;
 
 /** Two versions of a job that counts even and odd numbers, and writes each count to a table. */
+@SuppressWarnings("SameNameButDifferent") // Two versions of a job have the same names.
 final class RegionalCounts {
   private RegionalCounts() {}
 

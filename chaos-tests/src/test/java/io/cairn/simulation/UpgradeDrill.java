@@ -33,7 +33,8 @@ final class UpgradeDrill {
   }
 
   void run() {
-    UpgradeStep step = UpgradeStep.values()[world.random.nextInt(UpgradeStep.values().length)];
+    UpgradeStep step =
+        List.of(UpgradeStep.values()).get(world.random.nextInt(UpgradeStep.values().length));
     Version version = versionThatReaches(step);
     Event request = new Upgrades(cluster, people).request(job(), version);
     for (long end = world.micros() + STEP_WITHIN; job().versions().upgrade() == null; ) {

@@ -41,7 +41,7 @@ final class Upgrades {
   }
 
   static Version any(World world) {
-    return Version.values()[world.random.nextInt(Version.values().length)];
+    return List.of(Version.values()).get(world.random.nextInt(Version.values().length));
   }
 
   /**

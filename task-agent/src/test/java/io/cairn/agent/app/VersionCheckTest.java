@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an agent finds out about a new version before the old one is touched. */
 class VersionCheckTest {
+  @SuppressWarnings("UnnecessaryLambda") // The tests use it as a value.
   private static final Consumer<KeyedContext> AS_BEFORE =
       state -> state.value("total", Serializers.longs());
 

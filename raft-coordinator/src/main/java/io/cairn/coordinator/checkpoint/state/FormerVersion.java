@@ -41,8 +41,9 @@ public record FormerVersion(
   }
 
   /** Returns a copy that records a later upgrade, which has dropped these operators and states. */
+  @SuppressWarnings("JdkObsolete") // The record's component is a SortedSet.
   FormerVersion replacedWithout(List<String> more) {
-    SortedSet<String> all = new TreeSet<>(dropped);
+    TreeSet<String> all = new TreeSet<>(dropped);
     more.stream()
         .filter(each -> spec.graph().operator(RestoreWish.operatorOf(each)) != null)
         .forEach(all::add);
@@ -55,7 +56,7 @@ public record FormerVersion(
     for (Map.Entry<String, String> argument : spec.arguments().entrySet()) {
       characters += argument.getKey().length() + argument.getValue().length();
     }
-    long elements = spec.graph().operators().size() + spec.graph().edges().size();
+    long elements = (long) spec.graph().operators().size() + spec.graph().edges().size();
     elements += spec.libraries().size() + dropped.size() + scale.former().size();
     return BYTES_PER_CHARACTER * characters + ELEMENT_BYTES * elements;
   }
