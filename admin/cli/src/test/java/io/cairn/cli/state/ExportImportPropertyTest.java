@@ -118,7 +118,7 @@ final class ExportImportPropertyTest {
               Path again = directory.resolve("again.parquet");
               long rows = json("export", checkpoint, "kinds", "--to", file).path("rows").asLong();
               String copy =
-                  "copy (from '%s' order by hash(raw_bytes, state_name)) to '%s' (compression zstd)";
+                  "copy (from '%s' order by hash(raw_bytes, state_name)) to '%s' (codec zstd)";
               assertEquals(List.of(), StateCli.duckDb(copy.formatted(file, again)));
               JsonNode answer = json("import", checkpoint, "kinds", "--from", again);
               assertEquals(rows, answer.at("/operators/0/importedEntries").asLong());

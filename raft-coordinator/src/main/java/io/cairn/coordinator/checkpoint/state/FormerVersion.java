@@ -41,7 +41,6 @@ public record FormerVersion(
   }
 
   /** Returns a copy that records a later upgrade, which has dropped these operators and states. */
-  @SuppressWarnings("JdkObsolete") // The record's component is a SortedSet.
   FormerVersion replacedWithout(List<String> more) {
     TreeSet<String> all = new TreeSet<>(dropped);
     more.stream()
