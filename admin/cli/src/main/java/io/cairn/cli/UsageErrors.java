@@ -1,9 +1,11 @@
 package io.cairn.cli;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -42,9 +44,20 @@ final class UsageErrors {
     String what = e.isUnknownOption() ? "option" : group ? "command" : "argument";
     String prefix =
         what.equals("command") ? e.getCommandLine().getCommandSpec().qualifiedName() + " " : "";
-    List<String> meant = e.getSuggestions().stream().map(word -> prefix + word).toList();
+    List<String> meant =
+        e.getSuggestions().stream()
+            .sorted(Comparator.comparingLong(word -> -lettersInPlace(word, typed)))
+            .map(word -> prefix + word)
+            .toList();
     String hint = meant.isEmpty() ? "" : " Did you mean: " + String.join(" or ", meant) + "?";
     return "unknown " + what + " '" + typed + "'." + hint;
+  }
+
+  /** Picocli compares pairs of letters, and so would rank "state" above "status" for "statos". */
+  private static long lettersInPlace(String word, String typed) {
+    return IntStream.range(0, Math.min(word.length(), typed.length()))
+        .filter(i -> word.charAt(i) == typed.charAt(i))
+        .count();
   }
 
   private static String plain(ParameterException e) {

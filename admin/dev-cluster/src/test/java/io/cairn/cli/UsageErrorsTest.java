@@ -20,8 +20,8 @@ final class UsageErrorsTest {
   @Test
   void whatIsUnknownIsNamedWithTheNearestRightWords() {
     assertEquals(
-        "cairn: unknown command 'statu'. Did you mean: cairn status or cairn cluster or cairn"
-            + " coordinator? Try 'cairn --help'.\n",
+        "cairn: unknown command 'statu'. Did you mean: cairn status or cairn state or cairn"
+            + " cluster? Try 'cairn --help'.\n",
         errorOf("statu"));
     assertEquals(
         "cairn: unknown option '--foo'. Try 'cairn demo --help'.\n", errorOf("demo", "--foo"));
