@@ -41,9 +41,13 @@ public final class BenchMain implements Runnable {
    */
   public static void main(String[] args) {
     CommonPool.prepare();
-    int code = new CommandLine(new BenchMain()).execute(args);
+    int code = commandLine().execute(args);
     System.out.flush();
     System.exit(code);
+  }
+
+  static CommandLine commandLine() {
+    return new CommandLine(new BenchMain());
   }
 
   @Override

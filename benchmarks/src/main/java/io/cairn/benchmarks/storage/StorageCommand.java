@@ -66,14 +66,14 @@ public final class StorageCommand implements Callable<Integer> {
       description = "Run only these: ${COMPLETION-CANDIDATES} (default: all but the last two).")
   private Set<Benchmark> selected = EnumSet.complementOf(SEPARATE);
 
-  /** The benchmarks that {@code --only} can select. */
   @Option(
-      names = "--state-mb",
+      names = "--checkpoint-mb",
       paramLabel = "N",
       split = ",",
       description = "The sizes for STATE, the smallest first (default 600,2000,6000).")
   private List<Integer> stateMegabytes = List.of(600, 2_000, 6_000);
 
+  /** The benchmarks that {@code --only} can select. */
   enum Benchmark {
     FULL,
     RESTORE,
