@@ -52,7 +52,8 @@ final class StateCommands {
       Path own = work.resolve(megabytes + "mb");
       try (HdfsServers hdfs = HdfsServers.start(own.resolve("hdfs"), Map.of())) {
         CustomerCheckpoints stored =
-            CustomerCheckpoints.write(hdfs.uri(), own.resolve("tasks"), megabytes * 1_000_000L);
+            CustomerCheckpoints.write(
+                hdfs.uri().resolve("/cairn"), own.resolve("tasks"), megabytes * 1_000_000L);
         commands.lookUp(stored, megabytes);
         commands.scan(stored, megabytes);
       }
