@@ -61,7 +61,8 @@ class OlderStateIT {
       assertEquals(written, exported(savepoint, jar));
       JsonNode found =
           JSON.readTree(state("get", savepoint, OPERATOR, "--key=DFW", "--jar", jar, "-o=json"));
-      assertEquals(written.get("DFW"), Totals.of(found.at("/states/0/value")), found::toString);
+      assertEquals(
+          written.get("DFW"), Totals.of(found.at("/operators/0/states/0/value")), found::toString);
       String top = state("top", savepoint, OPERATOR);
       assertTrue(top.contains("in " + written.size() + " keys"), top);
 
@@ -81,6 +82,7 @@ class OlderStateIT {
                 JsonNodeFactory.instance
                     .objectNode()
                     .put("requestId", UUID.randomUUID().toString())
+                    .put("who", "ada")
                     .put("mode", "savepoint")
                     .put("savepoint", "older"));
     run.awaitFinished();
