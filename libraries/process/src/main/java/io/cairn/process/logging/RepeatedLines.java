@@ -18,8 +18,8 @@ import org.slf4j.Marker;
  * each distinct line pass only once every ten seconds. When the line next passes, the filter also
  * logs how many repetitions it has dropped. Cairn's own lines are never dropped.
  *
- * <p>Two lines count as the same if they have the same logger, format string and first argument.
- * This class is thread-safe.
+ * <p>Two lines count as the same if they have the same logger, format string and first argument,
+ * unless that argument is a number. This class is thread-safe.
  */
 public final class RepeatedLines extends TurboFilter {
   private static final String OWN = "io.cairn";
@@ -62,7 +62,9 @@ public final class RepeatedLines extends TurboFilter {
     if (seen.size() >= MAX_TRACKED) {
       seen.clear();
     }
-    String first = params == null || params.length == 0 ? "" : String.valueOf(params[0]);
+    // A number in that place is usually the id of a request, which differs in each line.
+    boolean names = params != null && params.length > 0 && !(params[0] instanceof Number);
+    String first = params != null && names ? String.valueOf(params[0]) : "";
     long now = nanoClock.getAsLong();
     int[] dropped = {-1};
     seen.compute(

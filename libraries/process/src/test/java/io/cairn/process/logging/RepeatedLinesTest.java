@@ -47,6 +47,13 @@ class RepeatedLinesTest {
   }
 
   @Test
+  void linesThatDifferOnlyInTheIdOfARequestAreTheSame() {
+    library.error("send failed, id={}", 1);
+    library.error("send failed, id={}", 2);
+    assertEquals(List.of("send failed, id=1"), logged());
+  }
+
+  @Test
   void whatIsNotLoggedAnywayIsNoRepetition() {
     library.info("started");
     library.setLevel(Level.INFO);

@@ -58,7 +58,10 @@ final class PreambleGate extends AdmissionGate {
     if (in.isReadable()) {
       in.skipBytes(in.readableBytes());
       refuse(context, "the peer closed in the middle of the preamble");
-    } else if (undecided() && connecting(context) && preamble.proof() == null) {
+    } else if (undecided()
+        && connecting(context)
+        && preamble.proof() == null
+        && !TlsGate.hasFailed(context.channel())) {
       refuse(
           context,
           "it disconnected without sending anything: "

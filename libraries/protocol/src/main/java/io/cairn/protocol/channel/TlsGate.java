@@ -70,6 +70,12 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
     return Boolean.TRUE.equals(channel.attr(PASSED).get());
   }
 
+  /** Returns whether the connection has ended with a TLS error. Call this on its event loop. */
+  static boolean hasFailed(Channel channel) {
+    TlsGate gate = channel.pipeline().get(TlsGate.class);
+    return gate != null && gate.failed;
+  }
+
   /**
    * Returns the peer's certificate. The result is empty if TLS is not used, or if the handshake has
    * not succeeded yet.
