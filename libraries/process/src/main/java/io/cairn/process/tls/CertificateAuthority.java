@@ -20,8 +20,9 @@ import javax.security.auth.x500.X500Principal;
 
 /**
  * A minimal certificate authority (RFC 5280) for clusters that do not have one. It creates P-256
- * keys and signs with ECDSA and SHA-256. It keeps no list of issued certificates and cannot revoke
- * them. It does not create intermediate authorities. This class is thread-safe.
+ * keys and signs with SHA-256, by ECDSA or, if it reads an authority with such a key, by RSA. It
+ * keeps no list of issued certificates and cannot revoke them. It does not create intermediate
+ * authorities. This class is thread-safe.
  *
  * <p>The JDK has no public API for creating certificates, and both alternatives have drawbacks. The
  * BouncyCastle library would add 10.8 MB to the distribution, although only one command needs it.
@@ -30,8 +31,9 @@ import javax.security.auth.x500.X500Principal;
  * JDK does all parsing, and tests check that it reads these certificates as intended.
  */
 public final class CertificateAuthority {
-  private static final String SIGNATURE = "SHA256withECDSA";
-  private static final byte[] SIGNATURE_ID = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
+  private static final byte[] ECDSA_ID = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
+  private static final byte[] RSA_ID =
+      Der.sequence(Der.oid("1.2.840.113549.1.1.11"), new byte[] {0x05, 0x00}); // NULL parameters
   // A serial number must be positive and at most 20 bytes long.
   private static final int SERIAL_BITS = 127;
   private static final int KEY_ID_BYTES = 20; // RFC 7093, section 2, method 1
@@ -48,11 +50,7 @@ public final class CertificateAuthority {
   public record Issued(X509Certificate certificate, PrivateKey key) {
     /** Returns the certificate in PEM format. */
     public String certificatePem() {
-      try {
-        return Pem.block(Pem.CERTIFICATE, certificate.getEncoded());
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException(e);
-      }
+      return Pem.of(certificate);
     }
 
     /** Returns the private key in PEM format. Anyone who has it can impersonate the subject. */
@@ -88,7 +86,7 @@ public final class CertificateAuthority {
     PrivateKey secret = own.key();
     if (secret == null
         || first.getBasicConstraints() < 0
-        || !first.getPublicKey().getAlgorithm().equals("EC")) {
+        || !List.of("EC", "RSA").contains(first.getPublicKey().getAlgorithm())) {
       throw new TlsFileException(
           "certificate",
           certificate
@@ -111,8 +109,14 @@ public final class CertificateAuthority {
    *     certificate
    */
   public Issued issue(PeerName peer, List<String> names, Validity validity) {
-    X500Principal subject = new X500Principal(peer.subject());
     KeyPair pair = newKey();
+    return new Issued(certify(peer, pair.getPublic(), names, validity), pair.getPrivate());
+  }
+
+  /** Works like {@link #issue}, for a key that its owner has created. */
+  public X509Certificate certify(
+      PeerName peer, PublicKey key, List<String> names, Validity validity) {
+    X500Principal subject = new X500Principal(peer.subject());
     List<byte[]> extensions = new ArrayList<>();
     extensions.add(extension("2.5.29.19", true, Der.sequence()));
     extensions.add(extension("2.5.29.15", true, Der.flags(SIGNS)));
@@ -124,34 +128,41 @@ public final class CertificateAuthority {
       byte[][] hosts = names.stream().map(HostName::encoded).toArray(byte[][]::new);
       extensions.add(extension("2.5.29.17", false, Der.sequence(hosts)));
     }
-    byte[] issuerKey = keyId(self.certificate().getPublicKey());
-    extensions.add(extension("2.5.29.14", false, Der.bytes(keyId(pair.getPublic()))));
+    // Other programs derive the id of a key in other ways, so the authority's own claim counts.
+    byte[] claimed = self.certificate().getExtensionValue("2.5.29.14");
+    byte[] issuerKey =
+        claimed == null
+            ? keyId(self.certificate().getPublicKey())
+            : Der.content(Der.content(claimed));
+    extensions.add(extension("2.5.29.14", false, Der.bytes(keyId(key))));
     extensions.add(extension("2.5.29.35", false, Der.sequence(Der.implicit(0, issuerKey))));
-    Body body = new Body(subject, pair.getPublic(), validity, extensions);
-    X500Principal issuer = self.certificate().getSubjectX500Principal();
-    return new Issued(body.signed(issuer, self.key()), pair.getPrivate());
+    Body body = new Body(subject, key, validity, extensions);
+    return body.signed(self.certificate().getSubjectX500Principal(), self.key());
   }
 
   private record Body(
       X500Principal subject, PublicKey key, Validity validity, List<byte[]> extensions) {
     X509Certificate signed(X500Principal issuer, PrivateKey signer) {
+      boolean rsa = signer.getAlgorithm().equals("RSA");
+      String algorithm = rsa ? "SHA256withRSA" : "SHA256withECDSA";
+      byte[] algorithmId = rsa ? RSA_ID : ECDSA_ID;
       byte[] body =
           Der.sequence(
               Der.explicit(0, Der.integer(BigInteger.TWO)), // version 3
               Der.integer(new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(0)),
-              SIGNATURE_ID,
+              algorithmId,
               issuer.getEncoded(),
               Der.sequence(Der.time(validity.from()), Der.time(validity.until())),
               subject.getEncoded(),
               key.getEncoded(),
               Der.explicit(3, Der.sequence(extensions.toArray(byte[][]::new))));
       try {
-        Signature signing = Signature.getInstance(SIGNATURE);
+        Signature signing = Signature.getInstance(algorithm);
         signing.initSign(signer);
         signing.update(body);
-        return Credentials.parse(Der.sequence(body, SIGNATURE_ID, Der.bits(signing.sign())));
+        return Credentials.parse(Der.sequence(body, algorithmId, Der.bits(signing.sign())));
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("this JDK cannot sign with " + SIGNATURE, e);
+        throw new IllegalStateException("this JDK cannot sign with " + algorithm, e);
       }
     }
   }
@@ -163,7 +174,7 @@ public final class CertificateAuthority {
         : Der.sequence(Der.oid(id), content);
   }
 
-  private static KeyPair newKey() {
+  static KeyPair newKey() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));

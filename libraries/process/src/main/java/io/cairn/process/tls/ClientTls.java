@@ -38,6 +38,15 @@ public final class ClientTls {
   }
 
   /**
+   * Returns a context without a certificate that accepts only coordinators as servers.
+   *
+   * @throws TlsFileException if the file cannot be used
+   */
+  public static SSLContext ofCoordinators(Path authorities) throws TlsFileException {
+    return Contexts.of(Credentials.trustOnly(authorities), Peers.COORDINATORS);
+  }
+
+  /**
    * Returns an empty context for an HTTP client that never uses TLS. Without a context, the client
    * would create the JDK's default context, which loads all public certificate authorities. Loading
    * them would take a tenth of a coordinator's start-up time.

@@ -2,6 +2,7 @@ package io.cairn.process.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ record Credentials(
    */
   static Credentials read(Path certificate, Path key, Path authorities) throws TlsFileException {
     List<X509Certificate> chain = certificates("certificate", certificate);
-    PrivateKey secret = key("key", key, chain.get(0).getPublicKey().getAlgorithm());
+    PrivateKey secret = key("key", key, chain.get(0).getPublicKey());
     if (!belong(secret, chain.get(0).getPublicKey())) {
       throw new TlsFileException(
           "key", key + " is not the key of the certificate " + certificate + "; issue both again");
@@ -84,13 +85,20 @@ record Credentials(
             .generateCertificate(new ByteArrayInputStream(content));
   }
 
-  static PrivateKey key(String setting, Path file, String algorithm) throws TlsFileException {
+  /**
+   * Reads a private key. Besides PKCS #8, it accepts the older formats for RSA and EC keys, which
+   * Helm and cert-manager write by default.
+   */
+  static PrivateKey key(String setting, Path file, PublicKey certified) throws TlsFileException {
+    String algorithm = certified.getAlgorithm();
     List<Pem.Block> blocks = blocks(setting, file);
     for (Pem.Block block : blocks) {
-      if (block.label().equals(Pem.KEY)) {
+      boolean older =
+          block.label().equals("RSA " + Pem.KEY) || block.label().equals("EC " + Pem.KEY);
+      if (older || block.label().equals(Pem.KEY)) {
+        byte[] pkcs8 = older ? asPkcs8(block.content(), certified) : block.content();
         try {
-          return KeyFactory.getInstance(algorithm)
-              .generatePrivate(new PKCS8EncodedKeySpec(block.content()));
+          return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException e) {
           throw new TlsFileException(
               setting,
@@ -107,6 +115,12 @@ record Credentials(
     }
     throw new TlsFileException(
         setting, file + " holds no key; it should be PEM, -----BEGIN PRIVATE KEY-----");
+  }
+
+  /** Wraps a key as RFC 5208 says. Its algorithm is described as in its public key. */
+  private static byte[] asPkcs8(byte[] bare, PublicKey certified) {
+    return Der.sequence(
+        Der.integer(BigInteger.ZERO), Der.firstElement(certified.getEncoded()), Der.bytes(bare));
   }
 
   private static List<Pem.Block> blocks(String setting, Path file) throws TlsFileException {

@@ -6,11 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Encodes the ASN.1 values of a certificate in DER (ITU-T X.690, sections 8 and 10). There is no
- * decoder, because the JDK parses all input. This class has no side effects.
+ * Encodes the ASN.1 values of a certificate in DER (ITU-T X.690, sections 8 and 10). The JDK parses
+ * all input. This class only takes apart values that the JDK has checked, and has no side effects.
  */
 final class Der {
   private static final int SHORT_LENGTH = 0x80;
@@ -81,6 +82,29 @@ final class Der {
   /** Encodes content with the implicit tag {@code [number]} instead of its own tag. */
   static byte[] implicit(int number, byte[] content) {
     return value(CONTEXT | number, content);
+  }
+
+  /** Returns the content of the first value in these bytes, without its tag and its length. */
+  static byte[] content(byte[] encoded) {
+    return Arrays.copyOfRange(encoded, headerBytes(encoded), end(encoded));
+  }
+
+  /** Returns the first element of a SEQUENCE, with its tag and its length. */
+  static byte[] firstElement(byte[] sequence) {
+    byte[] elements = content(sequence);
+    return Arrays.copyOf(elements, end(elements));
+  }
+
+  private static int headerBytes(byte[] encoded) {
+    return 2 + ((encoded[1] & SHORT_LENGTH) == 0 ? 0 : encoded[1] & 0x7f);
+  }
+
+  private static int end(byte[] encoded) {
+    int header = headerBytes(encoded);
+    return header
+        + (header == 2
+            ? encoded[1]
+            : new BigInteger(1, Arrays.copyOfRange(encoded, 2, header)).intValueExact());
   }
 
   private static byte[] value(int tag, byte[] content) {

@@ -1,6 +1,8 @@
 package io.cairn.process.tls;
 
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -44,6 +46,14 @@ final class Pem {
       found.add(block);
     }
     return found;
+  }
+
+  static String of(X509Certificate certificate) {
+    try {
+      return block(CERTIFICATE, certificate.getEncoded());
+    } catch (CertificateEncodingException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   static String block(String label, byte[] content) {

@@ -28,13 +28,18 @@ public record TlsSettings(
   /**
    * Reads the section and checks its files, or returns empty if the section is absent. The private
    * key must belong to the certificate. The certificate must be currently valid, signed by a
-   * trusted authority, and issued to this process.
+   * trusted authority, and issued to this process. If the process obtains its certificate by
+   * itself, only the authorities are checked here.
    *
    * @param top the top-level section of the configuration
    * @throws ConfigException if a file is unusable or one of these checks fails
    */
   public static Optional<TlsSettings> read(ConfigSection top, PeerName self, List<String> hosts) {
-    return top.sectionIfPresent("tls").map(section -> read(section, self, hosts, Instant.now()));
+    boolean automatic = top.has(CertificateRenewal.SECTION);
+    if (automatic && !top.has("tls")) {
+      throw top.invalid(CertificateRenewal.SECTION, "needs the section tls, which names the files");
+    }
+    return top.sectionIfPresent("tls").map(section -> read(section, self, hosts, automatic));
   }
 
   /**
@@ -56,7 +61,7 @@ public record TlsSettings(
   }
 
   private static TlsSettings read(
-      ConfigSection section, PeerName self, List<String> hosts, Instant now) {
+      ConfigSection section, PeerName self, List<String> hosts, boolean automatic) {
     TlsSettings settings =
         new TlsSettings(
             path(section, "certificate"),
@@ -65,7 +70,8 @@ public record TlsSettings(
             self,
             hosts);
     try {
-      Credentials unused = settings.load(now);
+      Credentials unused =
+          automatic ? Credentials.trustOnly(settings.authorities()) : settings.load(Instant.now());
       return settings;
     } catch (TlsFileException e) {
       throw section.invalid(e.key(), String.valueOf(e.getMessage()));

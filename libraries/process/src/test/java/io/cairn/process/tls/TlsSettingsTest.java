@@ -97,7 +97,7 @@ class TlsSettingsTest {
   @Test
   void aKeyInAnotherFormIsRefusedWithTheWayOut() throws IOException {
     Files.writeString(
-        files.key(), Files.readString(files.key()).replace("PRIVATE KEY", "EC PRIVATE KEY"));
+        files.key(), Files.readString(files.key()).replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY"));
     assertRefused("3: tls.key", "openssl pkcs8 -topk8 -nocrypt");
   }
 
