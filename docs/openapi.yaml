@@ -1109,6 +1109,7 @@ components:
         - damaged
         - foreign-store
         - look-up-failed
+        - review-failed
         - no-such-tap
         - no-such-jar
         - no-such-library
@@ -1184,7 +1185,7 @@ components:
       properties:
         id: {type: string}
         incarnation: {$ref: "#/components/schemas/Id"}
-        state: {type: string, enum: [REGISTERED, LOST, DRAINING, RETURNED, FENCED]}
+        state: {type: string, enum: [REGISTERED, LOST, DRAINING, RETURNED, FENCED, STOPPED]}
         host: {type: string}
         port: {type: integer}
         zone: {type: string, description: "The failure domain that the agent names. If it is absent, the agent's host counts as its zone"}
@@ -1481,6 +1482,15 @@ components:
             who: {type: string}
         standby: {$ref: "#/components/schemas/Standbys"}
         move: {$ref: "#/components/schemas/Move"}
+        scaling:
+          type: object
+          description: Present while automatic scaling is switched on
+          required: [minParallelism, maxParallelism, adviceOnly, reason]
+          properties:
+            minParallelism: {type: integer, minimum: 1}
+            maxParallelism: {type: integer, minimum: 1}
+            adviceOnly: {type: boolean}
+            reason: {type: string, description: "Why the job has its parallelism, or gets another one"}
         upgrade: {$ref: "#/components/schemas/Upgrade"}
         lastCompletedAt: {type: integer, format: int64, description: "When the last checkpoint completed, in milliseconds since 1970. It is absent if there was none"}
         edges:
@@ -1596,6 +1606,12 @@ components:
         recoveryGoalMillis: {$ref: "#/components/schemas/Millis"}
         overheadPercent: {type: integer, minimum: 0, maximum: 100}
         standbyCopies: {type: integer, minimum: 0, maximum: 1}
+        minParallelism: {type: integer, minimum: 1, maximum: 10000}
+        maxParallelism: {type: integer, minimum: 0, maximum: 10000}
+        scalingAdviceOnly: {type: integer, minimum: 0, maximum: 1}
+        scalingIntervalMillis: {type: integer, minimum: 4000, maximum: 3600000}
+        scaleDownDelayMillis: {type: integer, minimum: 0, maximum: 604800000}
+        jobList: {type: integer, minimum: 0}
     Graph:
       type: object
       required: [operators, edges]
@@ -1962,7 +1978,7 @@ components:
       required: [job, kind, operator, severity, what, why, forMillis, next]
       properties:
         job: {type: string}
-        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, upgrade-rolled-back]}
+        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, scaling, upgrade-rolled-back]}
         operator: {type: string, description: Empty if it concerns the whole job}
         severity: {type: string, enum: [warning, critical]}
         what: {type: string}
@@ -1986,7 +2002,7 @@ components:
         leftOut: {$ref: "#/components/schemas/Count"}
     Settings:
       type: object
-      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies]
+      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList]
       properties:
         intervalMillis: {$ref: "#/components/schemas/Millis"}
         timeoutMillis: {$ref: "#/components/schemas/Millis"}
@@ -2003,6 +2019,12 @@ components:
         recoveryGoalMillis: {$ref: "#/components/schemas/Millis"}
         overheadPercent: {type: integer, minimum: 0, maximum: 100}
         standbyCopies: {type: integer, minimum: 0, maximum: 1}
+        minParallelism: {type: integer, minimum: 1, maximum: 10000}
+        maxParallelism: {type: integer, minimum: 0, maximum: 10000}
+        scalingAdviceOnly: {type: integer, minimum: 0, maximum: 1}
+        scalingIntervalMillis: {type: integer, minimum: 4000, maximum: 3600000}
+        scaleDownDelayMillis: {type: integer, minimum: 0, maximum: 604800000}
+        jobList: {type: integer, minimum: 0}
     Orphan:
       type: object
       required: [path, why, bytes, detail]

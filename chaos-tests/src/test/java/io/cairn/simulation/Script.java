@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -54,7 +55,7 @@ final class Script {
       world.count("format level raised");
       return;
     }
-    people.propose(new Event.FormatRaised(FormatLevel.NEWEST));
+    people.propose(new MemberEvent.FormatRaised(FormatLevel.NEWEST));
     world.after(100 * World.MILLI, cluster.eternal(), this::raiseFormat);
   }
 

@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -83,7 +84,7 @@ final class Transitions {
         }
       }
     }
-    if (event instanceof Event.StartAttempt || event instanceof Event.FormatRaised) {
+    if (event instanceof Event.StartAttempt || event instanceof MemberEvent.FormatRaised) {
       SlotCheck.observe(world, after);
     }
   }

@@ -3,6 +3,7 @@ package io.cairn.chaos.pages;
 import io.cairn.coordinator.admin.AdminServer;
 import io.cairn.coordinator.admin.Observation;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
@@ -164,7 +165,7 @@ public final class PlayedCluster implements AutoCloseable {
 
   /** Raises the cluster to the newest format level, which zones and standbys need. */
   void upgrade() {
-    log.append(playedUntil, List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    log.append(playedUntil, List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
   }
 
   /**

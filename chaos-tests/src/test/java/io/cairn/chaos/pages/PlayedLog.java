@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ final class PlayedLog {
       all = List.copyOf(replicas);
     }
     all.forEach(PlayedReplica::leadershipChanged);
-    id.ifPresent(now -> append(atMillis, List.of(new Event.LeaderStarted(term(), now))));
+    id.ifPresent(now -> append(atMillis, List.of(new MemberEvent.LeaderStarted(term(), now))));
   }
 
   /** Whether enough replicas live to agree on anything. */

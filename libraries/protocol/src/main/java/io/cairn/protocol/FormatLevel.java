@@ -39,9 +39,11 @@ public final class FormatLevel {
    *       maximum parallelism.
    *   <li>11: A job can be upgraded to new code, and keeps the specifications of its former
    *       versions.
+   *   <li>12: An agent that is told to stop has its tasks moved away first. A job may be scaled
+   *       automatically, and may belong to a list of job files.
    * </ul>
    */
-  public static final int NEWEST = 11;
+  public static final int NEWEST = 12;
 
   /** The level from which snapshots may hold the in-flight records of unaligned checkpoints. */
   public static final int UNALIGNED_CHECKPOINTS = 4;
@@ -63,6 +65,9 @@ public final class FormatLevel {
 
   /** The level from which a job can be upgraded. */
   public static final int UPGRADES = 11;
+
+  /** The level from which the log records that an agent has been told to stop. */
+  public static final int STOPPING_AGENTS = 12;
 
   private FormatLevel() {}
 

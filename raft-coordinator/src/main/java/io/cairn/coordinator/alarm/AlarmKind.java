@@ -59,6 +59,8 @@ public enum AlarmKind {
   STANDBY_SAME_ZONE,
   /** A drain or a rescale waits for free slots, or for an agent that cannot copy state. */
   MOVE_WAITS,
+  /** A job with a range of parallelism cannot follow its load. */
+  SCALING,
   /** The upgrade of a job was rolled back a short time ago. */
   UPGRADE_ROLLED_BACK,
   /** A job reads timestamps far ahead of the clock. */

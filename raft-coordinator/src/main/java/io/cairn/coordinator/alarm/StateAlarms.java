@@ -78,6 +78,9 @@ public final class StateAlarms {
   private void ofAgent(AgentState agent) {
     String id = agent.id().value();
     Drain drain = agent.drain();
+    if (agent.hasStopped()) {
+      return;
+    }
     if (agent.status() == AgentStatus.LOST) {
       alarms.add(
           Alarm.warning(AlarmKind.AGENT_LOST, id, "agent is lost")
@@ -125,7 +128,16 @@ public final class StateAlarms {
     if (lost.filter(Alarm::isCritical).isPresent()) {
       return lost;
     }
-    return runningWell(job).or(() -> lost).or(() -> rolledBack(job));
+    return runningWell(job).or(() -> lost).or(() -> rolledBack(job)).or(() -> scaling(job));
+  }
+
+  private static Optional<Alarm> scaling(JobState job) {
+    return Optional.ofNullable(job.policy().isScaled() ? job.scaling().trouble() : null)
+        .map(
+            trouble ->
+                Alarm.warning(AlarmKind.SCALING, job.spec().name(), "cannot follow its load")
+                    .because(trouble.cause())
+                    .next(trouble.remedy()));
   }
 
   /** Warns that the job does not run the version that a user last asked for. */

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.cluster.Cluster;
@@ -61,7 +61,7 @@ final class FormatWatch {
       }
       int known = Math.min(ofAgents(), ofMembers(level));
       if (known > level) {
-        cluster.replica().propose(term.get(), List.of(new Event.FormatRaised(known))).join();
+        cluster.replica().propose(term.get(), List.of(new MemberEvent.FormatRaised(known))).join();
         LOG.info(
             "the format level is {} from now on: all coordinators and agents support it", known);
       }

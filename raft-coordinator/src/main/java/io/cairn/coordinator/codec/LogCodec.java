@@ -2,6 +2,7 @@ package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.encoding.format.NewerFormat;
 import io.cairn.protocol.FormatLevel;
@@ -58,7 +59,7 @@ public final class LogCodec {
   }
 
   private static Event known(Event event) {
-    if (event instanceof Event.FormatRaised raised && raised.level() > FormatLevel.NEWEST) {
+    if (event instanceof MemberEvent.FormatRaised raised && raised.level() > FormatLevel.NEWEST) {
       throw new IllegalArgumentException(
           "the cluster's format level is %s from here on, and this release knows %s: run the"
                   .formatted(raised.level(), FormatLevel.NEWEST)

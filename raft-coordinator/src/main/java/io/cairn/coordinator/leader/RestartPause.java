@@ -100,7 +100,7 @@ final class RestartPause {
     Map<AgentId, Long> toDownload = new HashMap<>();
     for (int task = 0; task < Math.min(tasks.size(), attempt.placement().size()); task++) {
       AgentState agent = view.state().agent(attempt.placement().get(task).agent());
-      if (agent != null && agent.status() == AgentStatus.LOST && agent.drain() == null) {
+      if (agent != null && agent.status() == AgentStatus.LOST && !agent.isDraining()) {
         long bytes = missing.getOrDefault(tasks.get(task), snapshots.bytes(tasks.get(task)));
         if (toDownload.merge(agent.id(), bytes, Long::sum) >= WORTH_WAITING_BYTES) {
           return agent.id();

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.metrics;
 
+import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -49,6 +50,13 @@ public final class JobMeters {
       metrics.gauge(name, "Slots of the REGISTERED agents", () -> slots(state));
     }
     metrics.gauge(
+        "cluster.slots.wanted",
+        "Slots that all jobs would take if the cluster had them",
+        () ->
+            state.jobs().entries().values().stream()
+                .mapToInt(job -> Slots.wanted(state, job))
+                .sum());
+    metrics.gauge(
         "history.checkpoints",
         "Ended checkpoints in the checkpoint history",
         () -> state.history().size());
@@ -80,7 +88,8 @@ public final class JobMeters {
     jobs.register(rows(JobStatus.values(), byJobStatus), true);
     Map<AgentStatus, Integer> byAgentStatus = new EnumMap<>(AgentStatus.class);
     for (AgentState agent : state.agents().values()) {
-      byAgentStatus.merge(agent.status(), 1, Integer::sum);
+      byAgentStatus.merge(
+          agent.hasStopped() ? AgentStatus.STOPPED : agent.status(), 1, Integer::sum);
     }
     agents.register(rows(AgentStatus.values(), byAgentStatus), true);
   }

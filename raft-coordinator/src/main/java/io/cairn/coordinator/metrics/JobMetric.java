@@ -100,6 +100,10 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
               job -> job.retained().size()),
           of("attempt", "Number of the newest attempt", job -> job.attemptNumber().value()),
           of("tasks", "Tasks of the job", job -> job.spec().graph().taskCount()),
+          new JobMetric(
+              "slotsWanted",
+              "Slots that the job would take if the cluster had them",
+              Slots::wanted),
           of("runningTasks", "Tasks that have reported RUNNING", Slots::running),
           new JobMetric(
               "oldestInProgressCheckpointAge",

@@ -12,7 +12,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
  *
  * <p>This distinction affects only what people are shown. This class has no side effects.
  */
-final class ControlOperator {
+public final class ControlOperator {
   private static final String ID = "flink-control";
 
   private ControlOperator() {}
@@ -28,7 +28,7 @@ final class ControlOperator {
   }
 
   /** Returns whether the operator is a hosted source. */
-  static boolean isHostedSource(JobGraph graph, OperatorNode operator) {
+  public static boolean isHostedSource(JobGraph graph, OperatorNode operator) {
     return isIn(graph)
         && !is(operator)
         && graph.edges().stream()

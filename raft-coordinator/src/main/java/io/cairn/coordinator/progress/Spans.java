@@ -1,7 +1,7 @@
 package io.cairn.coordinator.progress;
 
 /** Formats durations for messages. */
-final class Spans {
+public final class Spans {
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;
   private static final long DAY = 24 * HOUR;
@@ -9,7 +9,7 @@ final class Spans {
   private Spans() {}
 
   /** Rounds a duration to one unit, as in {@code 25 s}, {@code 3 min} or {@code 2 days}. */
-  static String format(long millis) {
+  public static String format(long millis) {
     if (millis < 2 * MINUTE) {
       return Math.max(1, Math.round(millis / 1_000.0)) + " s";
     }

@@ -110,12 +110,13 @@ public record TaskCounters(
     queuePercent = Math.min(100, Math.max(0, queuePercent));
   }
 
-  long allMillis() {
+  /** Returns the time for which the task has been running. */
+  public long allMillis() {
     return busyMillis + blockedMillis + idleMillis;
   }
 
   /** Returns whether these counters continue the given earlier ones, without a restart. */
-  boolean follows(TaskCounters before) {
+  public boolean follows(TaskCounters before) {
     return attempt == before.attempt && allMillis() >= before.allMillis() && read >= before.read;
   }
 }

@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.codec.CorruptEntry;
 import io.cairn.coordinator.codec.LogCodec;
@@ -199,7 +200,7 @@ final class LogStateMachine extends StateMachineAdapter {
     if (!applied.current().state().isBootstrapped()) {
       opening.add(new Event.Bootstrap(UUID.randomUUID().toString()));
     }
-    opening.add(new Event.LeaderStarted(term, settings.membership().selfId()));
+    opening.add(new MemberEvent.LeaderStarted(term, settings.membership().selfId()));
     proposer.begin(new Term(term), opening);
   }
 

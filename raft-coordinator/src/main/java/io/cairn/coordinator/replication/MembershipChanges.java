@@ -1,6 +1,7 @@
 package io.cairn.coordinator.replication;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.member.RemovedMember;
@@ -129,7 +130,8 @@ public final class MembershipChanges {
                 propose(
                     order.term(),
                     List.of(
-                        new Event.MemberRemoved(id, old.raft().toString(), false, order.who()))));
+                        new MemberEvent.MemberRemoved(
+                            id, old.raft().toString(), false, order.who()))));
   }
 
   private CompletableFuture<Void> exchange(
@@ -185,12 +187,13 @@ public final class MembershipChanges {
     List<Event> events = new ArrayList<>();
     for (ClusterMember member : members.members()) {
       if (!directory.present().contains(member.id())) {
-        events.add(new Event.MemberDescribed(stateOf(member), ""));
+        events.add(new MemberEvent.MemberDescribed(stateOf(member), ""));
       }
     }
     adding
         .filter(member -> !described(member))
-        .ifPresent(member -> events.add(new Event.MemberDescribed(stateOf(member), order.who())));
+        .ifPresent(
+            member -> events.add(new MemberEvent.MemberDescribed(stateOf(member), order.who())));
     return events.isEmpty()
         ? CompletableFuture.completedFuture(null)
         : propose(order.term(), events);
@@ -209,7 +212,8 @@ public final class MembershipChanges {
             return CompletableFuture.failedFuture(cause);
           }
           Event undo =
-              new Event.MemberRemoved(member.id(), member.raft().toString(), true, order.who());
+              new MemberEvent.MemberRemoved(
+                  member.id(), member.raft().toString(), true, order.who());
           return propose(order.term(), List.of(undo))
               .exceptionally(alsoFailed -> null)
               .thenCompose(undone -> CompletableFuture.failedFuture(cause));

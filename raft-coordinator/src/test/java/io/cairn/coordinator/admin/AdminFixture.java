@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.admin.views.ProgressQueries;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -98,7 +99,7 @@ public final class AdminFixture implements AutoCloseable {
             new Observation(metrics, audit::add));
     server.start();
     replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
-    replica.applyAsOther(List.of(new Event.LeaderStarted(1, "c1")));
+    replica.applyAsOther(List.of(new MemberEvent.LeaderStarted(1, "c1")));
     replica.takeLeadership();
   }
 

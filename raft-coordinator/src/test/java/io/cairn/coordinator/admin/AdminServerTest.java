@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -330,7 +331,7 @@ class AdminServerTest {
     String skip = "{\"requestId\":\"%s\",\"who\":\"ada\",\"operator\":\"%s\",\"action\":\"skip\"}";
     assertProblem(
         409, "format-level", post("jobs/flights/bad-records", skip.formatted("early", "out")));
-    replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
     assertProblem(400, "invalid", post("jobs/flights/bad-records", skip.formatted("a", "none")));
     assertEquals("RUNNING", get("jobs/flights").json().path("state").asText());
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.leader.JobLog;
@@ -51,7 +52,7 @@ final class JobGraphAnswersTest {
     apply(Samples.start(1, 0, 0, 2, Scenario.PLACE));
     assertEquals(2, admin.get("agents").json().at("/agents/0/usedSlots").asInt());
     assertEquals(2, admin.get("jobs/job").json().path("slots").asInt());
-    apply(new Event.FormatRaised(8));
+    apply(new MemberEvent.FormatRaised(8));
     JsonNode agent = admin.get("agents").json().at("/agents/0");
     assertEquals(1, agent.path("usedSlots").asInt());
     assertEquals(2, agent.path("tasks").asInt());
@@ -60,7 +61,7 @@ final class JobGraphAnswersTest {
 
   @Test
   void anEdgeKeepsItsSideOutputAndItsSeparateSlot() throws Exception {
-    apply(new Event.FormatRaised(8));
+    apply(new MemberEvent.FormatRaised(8));
     JsonNode job = submit(DETAILED);
     assertEquals("[" + DETAILED + "]", job.path("edges").toString());
     assertTrue(job.path("waitsFor").asText().startsWith("2 slots are needed"), job.toString());
@@ -68,13 +69,13 @@ final class JobGraphAnswersTest {
 
   @Test
   void aClusterBelowLevel8TakesTheJobWithoutTheDetailsOfItsEdges() throws Exception {
-    apply(new Event.FormatRaised(7));
+    apply(new MemberEvent.FormatRaised(7));
     assertEquals("[" + FORWARD + "]", submit(DETAILED).path("edges").toString());
   }
 
   @Test
   void twoEdgesBetweenTheSameOperatorsAreBothKept() throws Exception {
-    apply(new Event.FormatRaised(8));
+    apply(new MemberEvent.FormatRaised(8));
     JsonNode job = submit(FORWARD + "," + FORWARD);
     assertEquals(2, job.path("edges").size());
     assertEquals(2, job.path("slots").asInt());

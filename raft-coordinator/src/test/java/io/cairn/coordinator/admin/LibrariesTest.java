@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -58,7 +59,7 @@ class LibrariesTest {
 
   @Test
   void aClusterBelowLevel10RefusesBeforeAnythingIsUploaded() throws Exception {
-    admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.LIBRARIES - 1)));
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.LIBRARIES - 1)));
     JsonNode refusal = admin.post("libraries/missing", "{" + field("a") + "}").json();
     assertEquals("format-level", refusal.path("code").asText());
     String detail = refusal.path("detail").asText();
@@ -215,7 +216,7 @@ class LibrariesTest {
   }
 
   private void raise() {
-    admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.LIBRARIES)));
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.LIBRARIES)));
   }
 
   private static String hash(String content) {

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
@@ -156,7 +156,7 @@ class OpenApiTest {
     valid("post", "/gc/run", admin.post("gc/run", "{\"requestId\":\"g\"}"));
     valid("post", "/leader/transfer", admin.post("leader/transfer", "{\"to\":\"c1\"}"));
     valid("post", "/jars", admin.post("jars", "code"));
-    admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
     valid("post", "/libraries", admin.post("libraries", "code"));
     String wanted = "{\"libraries\":[{\"sha256\":\"%s\"}]}".formatted(AdminFixture.SHA);
     valid("post", "/libraries/missing", admin.post("libraries/missing", wanted));
@@ -188,7 +188,7 @@ class OpenApiTest {
   @Test
   void answersAboutAnUpgradeAreAsDescribed() throws Exception {
     admin.run(2);
-    admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
     String version =
         AdminFixture.submission("flights", 2).replace("submit-", "up-").replace("x.Job", "y.Job");
     valid("post", "/checks", answeredByAnAgent("checks", version));

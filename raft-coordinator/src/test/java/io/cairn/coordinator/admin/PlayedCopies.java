@@ -3,6 +3,7 @@ package io.cairn.coordinator.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -36,7 +37,7 @@ public final class PlayedCopies {
     this.job = new JobId(admin.run(sources));
     admin.replica.applyAsOther(
         List.of(
-            new Event.FormatRaised(FormatLevel.NEWEST),
+            new MemberEvent.FormatRaised(FormatLevel.NEWEST),
             new Event.RegisterAgent(
                 STANDBY, "m", "127.0.0.1", 10, sources + 1, SalvageWait.NONE, "west")));
     want(1);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
@@ -251,7 +252,7 @@ class StateAlarmsTest {
   @Test
   void fromLevel8OnAJobNeedsASlotForEachChain() {
     Scenario wide =
-        Scenario.submitted(Samples.pipeline("wide", 41)).then(new Event.FormatRaised(8));
+        Scenario.submitted(Samples.pipeline("wide", 41)).then(new MemberEvent.FormatRaised(8));
     assertEquals(
         "critical wide: does not run: too few free slots; it needs 82, 80 are free",
         after(0, wide));
@@ -261,7 +262,7 @@ class StateAlarmsTest {
   void regionsThatStillRunDoNotCountAgainstTheirOwnJob() {
     Scenario s =
         Scenario.submitted(Samples.apart("wide", 40))
-            .then(new Event.FormatRaised(8))
+            .then(new MemberEvent.FormatRaised(8))
             .then(Samples.start(1, 0, 0, 80, Scenario.PLACE))
             .allRunning(1);
     s.then(Samples.register("a2", "smaller", 1)).then(Samples.status(1, 1, 0, TaskPhase.FAILED, 0));
@@ -301,7 +302,7 @@ class StateAlarmsTest {
 
   @Test
   void aJobThatFailedAndIsCancelledHasBeenSeen() {
-    Scenario scenario = failed().then(new Event.FormatRaised(3));
+    Scenario scenario = failed().then(new MemberEvent.FormatRaised(3));
     scenario.then(new Event.StopJob("seen", scenario.job().id(), StopMode.CANCEL));
     assertEquals("", after(100_000, scenario));
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorChains;
@@ -46,7 +47,7 @@ final class ChainSlotsTest {
   }
 
   private static Scenario submitted(int level, JobSpec spec) {
-    return Scenario.submitted(spec).then(new Event.FormatRaised(level));
+    return Scenario.submitted(spec).then(new MemberEvent.FormatRaised(level));
   }
 
   @Test
@@ -69,7 +70,7 @@ final class ChainSlotsTest {
   @Test
   void twoEdgesBetweenTheSameOperatorsAreTwoInputs() {
     JobSpec union = job(2, READ_MAP, READ_MAP, MAP_WRITE);
-    Scenario s = Scenario.running(union).then(new Event.FormatRaised(8)).completed(1, 1);
+    Scenario s = Scenario.running(union).then(new MemberEvent.FormatRaised(8)).completed(1, 1);
     assertEquals(CheckpointStatus.COMPLETED, s.checkpoint(1).status());
     assertEquals(Map.of(Scenario.PLACE.agent(), 4), Slots.used(s.state()));
   }
@@ -92,9 +93,10 @@ final class ChainSlotsTest {
 
   @Test
   void aRunningJobGivesSlotsBackWhenTheLevelIsRaised() {
-    Scenario s = Scenario.running(job(2, READ_MAP, MAP_WRITE)).then(new Event.FormatRaised(7));
+    Scenario s =
+        Scenario.running(job(2, READ_MAP, MAP_WRITE)).then(new MemberEvent.FormatRaised(7));
     assertEquals(Map.of(Scenario.PLACE.agent(), 6), Slots.used(s.state()));
-    s.then(new Event.FormatRaised(8));
+    s.then(new MemberEvent.FormatRaised(8));
     assertEquals(JobStatus.RUNNING, s.job().status());
     assertEquals(Map.of(Scenario.PLACE.agent(), 2), Slots.used(s.state()));
   }
@@ -108,20 +110,22 @@ final class ChainSlotsTest {
                 Attempt.NONE,
                 CheckpointId.NONE,
                 List.of(Scenario.PLACE, OTHER, Scenario.PLACE)))
-        .then(new Event.FormatRaised(8));
+        .then(new MemberEvent.FormatRaised(8));
     assertEquals(Map.of(Scenario.PLACE.agent(), 2, OTHER.agent(), 1), Slots.used(s.state()));
   }
 
   @Test
   void aFailedRegionGivesItsSlotBack() {
-    Scenario s = Scenario.running(job(3, READ_MAP, MAP_WRITE)).then(new Event.FormatRaised(8));
+    Scenario s =
+        Scenario.running(job(3, READ_MAP, MAP_WRITE)).then(new MemberEvent.FormatRaised(8));
     s.then(Samples.status(1, 1, 4, TaskPhase.FAILED, 0));
     assertEquals(Map.of(Scenario.PLACE.agent(), 2), Slots.used(s.state()));
   }
 
   @Test
   void aRescaleNeedsASlotForEachChain() {
-    Scenario s = Scenario.running(job(1, READ_MAP, MAP_WRITE)).then(new Event.FormatRaised(8));
+    Scenario s =
+        Scenario.running(job(1, READ_MAP, MAP_WRITE)).then(new MemberEvent.FormatRaised(8));
     s.then(new Event.RescaleJob("r1", s.job().id(), 81, new TreeMap<>(), "ada"));
     assertTrue(
         s.last().reason().startsWith("81 slots are needed, 80 are there"), s.last().reason());

@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import java.util.List;
 
@@ -18,13 +19,13 @@ public final class GatedWalk {
     this.source = new RandomEvents(seed);
     this.level = level;
     apply(new Event.Bootstrap("cluster-1"));
-    apply(new Event.FormatRaised(level));
+    apply(new MemberEvent.FormatRaised(level));
   }
 
   /** A random event for the present state. It never raises the level. */
   public Event propose() {
     Event event = source.next(state);
-    return event instanceof Event.FormatRaised ? new Event.FormatRaised(level) : event;
+    return event instanceof MemberEvent.FormatRaised ? new MemberEvent.FormatRaised(level) : event;
   }
 
   public void apply(Event event) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -30,7 +31,7 @@ class HistoryTest {
   private static Scenario cluster(int jobs, int level) {
     Scenario scenario =
         Scenario.bootstrapped()
-            .then(new Event.FormatRaised(level))
+            .then(new MemberEvent.FormatRaised(level))
             .then(Samples.register("a3", "n3", jobs));
     Placement place = new Placement(new AgentId("a3"), new Incarnation(3));
     for (int job = 1; job <= jobs; job++) {
@@ -125,7 +126,7 @@ class HistoryTest {
                   ? Samples.abort(job, id, AbortReason.PERSON)
                   : Samples.inlineAck(job, 1, 0, id),
               Samples.durable(job, id),
-              round == 1_000 ? new Event.FormatRaised(3) : new Event.FormatRaised(2));
+              round == 1_000 ? new MemberEvent.FormatRaised(3) : new MemberEvent.FormatRaised(2));
       for (Event event : events) {
         ClusterState next = machine.apply(state, new Batch(1, 0, List.of(event))).next();
         HistoryInvariants.check(state, next);

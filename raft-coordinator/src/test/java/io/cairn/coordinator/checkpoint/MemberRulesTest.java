@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.LeaderChange;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.member.MemberState;
@@ -34,7 +35,7 @@ class MemberRulesTest {
   }
 
   private static Event described(String id, int port) {
-    return new Event.MemberDescribed(
+    return new MemberEvent.MemberDescribed(
         new MemberState(id, "h:" + port, "h:" + (port + 1), "h:" + (port + 2)), "");
   }
 
@@ -53,14 +54,14 @@ class MemberRulesTest {
     assertNotEquals(before, with);
     assertTrue(apply(described("c1", 10)).isAccepted(), "said again, it changes nothing");
     assertEquals(with, state.stateHash());
-    assertTrue(apply(new Event.MemberRemoved("c1", "h:10", true, "")).isAccepted());
+    assertTrue(apply(new MemberEvent.MemberRemoved("c1", "h:10", true, "")).isAccepted());
     assertEquals(before, state.stateHash(), "what never voted leaves no trace");
   }
 
   @Test
   void aRemovedOneIsRememberedUntilItsAddressIsDescribedAgain() {
     apply(described("c1", 10));
-    assertTrue(apply(new Event.MemberRemoved("c1", "h:10", false, "")).isAccepted());
+    assertTrue(apply(new MemberEvent.MemberRemoved("c1", "h:10", false, "")).isAccepted());
     assertNull(state.members().present().get("c1"));
     assertTrue(state.members().wasRemoved("c1", "h:10"));
     assertFalse(state.members().wasRemoved("c1", "h:99"));
@@ -72,14 +73,14 @@ class MemberRulesTest {
   void sessionAndAdminAddressesMayChangeButNotTheOneThatRaftKnows() {
     apply(described("c1", 10));
     assertTrue(
-        apply(new Event.MemberDescribed(new MemberState("c1", "h:10", "x:1", "x:2"), ""))
+        apply(new MemberEvent.MemberDescribed(new MemberState("c1", "h:10", "x:1", "x:2"), ""))
             .isAccepted());
     MemberState now = state.members().present().get("c1");
     assertEquals(new MemberState("c1", "h:10", "x:1", "x:2"), now);
     rejects(described("c1", 20), Outcome.Code.CONFLICT);
     rejects(described("c2", 10), Outcome.Code.CONFLICT);
     rejects(
-        new Event.MemberDescribed(new MemberState("c2", "h:30", "", "h:32"), ""),
+        new MemberEvent.MemberDescribed(new MemberState("c2", "h:30", "", "h:32"), ""),
         Outcome.Code.INVALID);
   }
 
@@ -88,9 +89,9 @@ class MemberRulesTest {
     apply(described("c1", 10));
     ClusterState before = state;
     assertInstanceOf(
-        Outcome.Ignored.class, apply(new Event.MemberRemoved("c1", "h:99", false, "")));
+        Outcome.Ignored.class, apply(new MemberEvent.MemberRemoved("c1", "h:99", false, "")));
     assertInstanceOf(
-        Outcome.Ignored.class, apply(new Event.MemberRemoved("c9", "h:10", false, "")));
+        Outcome.Ignored.class, apply(new MemberEvent.MemberRemoved("c9", "h:10", false, "")));
     assertEquals(before, state);
   }
 
@@ -102,11 +103,11 @@ class MemberRulesTest {
     rejects(described("one-more", 5), Outcome.Code.LIMIT);
     for (int i = 0; i <= MemberDirectory.MAX_REMOVED; i++) {
       String raft = "h:" + (1_000 + 10 * i);
-      apply(new Event.MemberRemoved("c0", "h:0", false, ""));
-      apply(new Event.MemberRemoved("r" + (i - 1), "h:" + (1_000 + 10 * (i - 1)), false, ""));
+      apply(new MemberEvent.MemberRemoved("c0", "h:0", false, ""));
+      apply(new MemberEvent.MemberRemoved("r" + (i - 1), "h:" + (1_000 + 10 * (i - 1)), false, ""));
       assertTrue(apply(described("r" + i, 1_000 + 10 * i)).isAccepted(), raft);
     }
-    apply(new Event.MemberRemoved("r64", "h:1640", false, ""));
+    apply(new MemberEvent.MemberRemoved("r64", "h:1640", false, ""));
     assertEquals(MemberDirectory.MAX_REMOVED, state.members().removed().size());
     assertFalse(state.members().wasRemoved("c0", "h:0"), "the oldest is forgotten");
     assertTrue(state.members().wasRemoved("r64", "h:1640"));
@@ -115,14 +116,14 @@ class MemberRulesTest {
   @Test
   void whoLedIsRememberedOncePerTermAndBounded() throws IOException {
     long before = state.stateHash();
-    assertTrue(apply(new Event.LeaderStarted(4, "c1")).isAccepted());
+    assertTrue(apply(new MemberEvent.LeaderStarted(4, "c1")).isAccepted());
     assertNotEquals(before, state.stateHash());
     ClusterState told = state;
-    assertInstanceOf(Outcome.Ignored.class, apply(new Event.LeaderStarted(4, "c2")));
-    assertInstanceOf(Outcome.Ignored.class, apply(new Event.LeaderStarted(3, "c2")));
+    assertInstanceOf(Outcome.Ignored.class, apply(new MemberEvent.LeaderStarted(4, "c2")));
+    assertInstanceOf(Outcome.Ignored.class, apply(new MemberEvent.LeaderStarted(3, "c2")));
     assertEquals(told.members(), state.members());
     for (int i = 1; i <= MemberDirectory.MAX_LEADERS; i++) {
-      assertTrue(apply(new Event.LeaderStarted(4 + 2 * i, "c" + i % 3)).isAccepted());
+      assertTrue(apply(new MemberEvent.LeaderStarted(4 + 2 * i, "c" + i % 3)).isAccepted());
     }
     assertEquals(MemberDirectory.MAX_LEADERS, state.members().leaders().size());
     LeaderChange last = state.members().lastLeader();
@@ -139,12 +140,12 @@ class MemberRulesTest {
     assertEquals(0, state.members().changes().size());
     long before = state.stateHash();
     MemberState c2 = new MemberState("c2", "h:20", "h:21", "h:22");
-    apply(new Event.MemberDescribed(c2, "ada"));
-    apply(new Event.MemberDescribed(c2, "bob"));
-    apply(new Event.MemberDescribed(new MemberState("c2", "h:20", "x:1", "h:22"), "bob"));
-    apply(new Event.MemberRemoved("c2", "h:20", false, "cy"));
-    apply(new Event.MemberDescribed(c2, "ada"));
-    apply(new Event.MemberRemoved("c2", "h:20", true, "ada"));
+    apply(new MemberEvent.MemberDescribed(c2, "ada"));
+    apply(new MemberEvent.MemberDescribed(c2, "bob"));
+    apply(new MemberEvent.MemberDescribed(new MemberState("c2", "h:20", "x:1", "h:22"), "bob"));
+    apply(new MemberEvent.MemberRemoved("c2", "h:20", false, "cy"));
+    apply(new MemberEvent.MemberDescribed(c2, "ada"));
+    apply(new MemberEvent.MemberRemoved("c2", "h:20", true, "ada"));
     assertEquals(
         List.of("1 ADDED ada", "2 CORRECTED bob", "3 REMOVED cy", "4 ADDED ada", "5 NOT_ADDED ada"),
         state.members().changes().entries().values().stream()
@@ -152,8 +153,8 @@ class MemberRulesTest {
             .toList());
     assertNotEquals(before, state.stateHash());
     for (int i = 0; i < MemberDirectory.MAX_CHANGES; i++) {
-      apply(new Event.MemberDescribed(c2, "ada"));
-      apply(new Event.MemberRemoved("c2", "h:20", true, "ada"));
+      apply(new MemberEvent.MemberDescribed(c2, "ada"));
+      apply(new MemberEvent.MemberRemoved("c2", "h:20", true, "ada"));
     }
     assertEquals(MemberDirectory.MAX_CHANGES, state.members().changes().size());
   }

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -68,7 +69,7 @@ final class RandomEvents {
       return past.get(random.nextInt(past.size()));
     }
     if (random.nextInt(1_000) == 0) {
-      return new Event.FormatRaised(2 + random.nextInt(4));
+      return new MemberEvent.FormatRaised(2 + random.nextInt(4));
     }
     if (chance(6)) {
       return foreign();

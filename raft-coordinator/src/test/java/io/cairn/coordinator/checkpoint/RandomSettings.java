@@ -71,8 +71,7 @@ final class RandomSettings {
       case JITTER_MILLIS -> random.nextInt(2) * 700L;
       case PAUSED -> random.nextInt(3) / 2;
       case RESTART_DOUBLINGS -> random.nextInt(21);
-      case ALIGNMENT_TIMEOUT_MILLIS, RECOVERY_GOAL_MILLIS, OVERHEAD_PERCENT, STANDBY_COPIES ->
-          throw new IllegalArgumentException("it is not drawn");
+      default -> throw new IllegalArgumentException("it is not drawn");
     };
   }
 }

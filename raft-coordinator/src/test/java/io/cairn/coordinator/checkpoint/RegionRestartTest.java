@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -42,7 +43,7 @@ class RegionRestartTest {
 
   private static Scenario running(int level) {
     return Scenario.bootstrapped()
-        .then(new Event.FormatRaised(level))
+        .then(new MemberEvent.FormatRaised(level))
         .then(new Event.SubmitJob("submit-1", JOB))
         .then(start(1, 0, 0, 4, Scenario.PLACE))
         .allRunning(1)
@@ -91,7 +92,7 @@ class RegionRestartTest {
             true);
     Scenario isNew =
         Scenario.bootstrapped()
-            .then(new Event.FormatRaised(5))
+            .then(new MemberEvent.FormatRaised(5))
             .then(new Event.SubmitJob("submit-1", JOB))
             .then(start(1, 0, 0, 4, Scenario.PLACE));
     ClusterState before = isNew.state();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.rules.StopRules;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -32,7 +33,7 @@ class StopTest {
 
   private static Scenario stopping() {
     return Scenario.running(JOB)
-        .then(new Event.FormatRaised(StopRules.LEVEL))
+        .then(new MemberEvent.FormatRaised(StopRules.LEVEL))
         .completed(1, 1)
         .then(stop(StopMode.SAVEPOINT, "s"))
         .then(request(1, CheckpointKind.FINAL_SAVEPOINT, ""));

@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.coordinator.replication.Term;
@@ -51,9 +52,9 @@ class AgeWatchTest {
 
   @Test
   void leadersAreCountedByWhenTheyBeganAndNotWhenSomebodyLooked() {
-    pass(1, new Event.LeaderStarted(1, "c1"));
-    pass(30_000, new Event.LeaderStarted(2, "c2"));
-    pass(31_000, new Event.LeaderStarted(3, "c1"));
+    pass(1, new MemberEvent.LeaderStarted(1, "c1"));
+    pass(30_000, new MemberEvent.LeaderStarted(2, "c2"));
+    pass(31_000, new MemberEvent.LeaderStarted(3, "c1"));
     assertEquals(2, ages.of(state).leadersWithin(60_000, state));
     AgeWatch later = new AgeWatch(state, () -> nanos);
     assertEquals(0, later.of(state).leadersWithin(60_000, state), "it saw none of them begin");
@@ -66,7 +67,7 @@ class AgeWatchTest {
     for (int term = 1; term <= 5; term++) {
       assertEquals("", told());
       nanos += 3_000_000_000L; // an election, which the cluster's time leaves out
-      pass(1, new Event.LeaderStarted(term, "c1"));
+      pass(1, new MemberEvent.LeaderStarted(term, "c1"));
     }
     assertEquals("CRITICAL no checkpoint completes", told());
     state = saved.completed(1, 2).state();

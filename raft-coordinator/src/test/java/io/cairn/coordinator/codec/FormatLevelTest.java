@@ -10,12 +10,14 @@ import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobLoad;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Library;
@@ -23,6 +25,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.state.Scaling;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -48,7 +51,7 @@ class FormatLevelTest {
   private static ClusterState at(int level) {
     List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("cluster-1")));
     if (level > FormatLevel.FIRST) {
-      events.add(new Event.FormatRaised(level));
+      events.add(new MemberEvent.FormatRaised(level));
     }
     if (level >= 5) {
       events.addAll(jobWithAGoalOfWhichARegionIsDown());
@@ -74,8 +77,47 @@ class FormatLevelTest {
     if (level >= 11) {
       events.addAll(upgrades());
     }
+    if (level >= 12) {
+      events.addAll(aScaledJobOnAStoppingAgent());
+    }
     return StateMachine.apply(ClusterState.empty(), new Batch(5, 1_700_000_000_000L, events))
         .next();
+  }
+
+  static List<Event> aScaledJobOnAStoppingAgent() {
+    Placement place = new Placement(new AgentId("a6"), new Incarnation(6));
+    JobLoad load =
+        new JobLoad(List.of(new JobLoad.OfOperator(990, 1, 800, 700, 5, 1_500)), 6, true);
+    Scaling scaling =
+        new Scaling(
+            List.of(1),
+            List.of(load),
+            2,
+            List.of(400),
+            List.of(3),
+            new Scaling.Trial(List.of(1), 6),
+            4,
+            3,
+            "reason",
+            new Scaling.Trouble("cause", "remedy"));
+    return List.of(
+        Samples.register("a6", "n6", 8),
+        new Event.SubmitJob("scaled", Samples.sourceOnly("scaled")),
+        Samples.settings(7, "range", Setting.MAX_PARALLELISM, 4L, Setting.JOB_LIST, 1L),
+        Samples.start(7, 0, 0, 1, place),
+        new Event.LoadMeasured(new JobId(7), new Attempt(1), scaling),
+        new Event.AgentStopping(place.agent(), place.incarnation()));
+  }
+
+  @Test
+  void aSnapshotOfLevel12HasWhatScalingRemembersAndWhoIsStopping() throws Exception {
+    ClusterState state =
+        SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-level-12.txt")));
+
+    Scaling scaling = state.existing(new JobId(7)).scaling();
+    assertEquals(1_500, scaling.recent().get(0).operators().get(0).pressure());
+    assertEquals("remedy", scaling.trouble().remedy());
+    assertTrue(state.agent(new AgentId("a6")).stopping());
   }
 
   static JobSpec jobWithLibraries() {
@@ -274,13 +316,14 @@ class FormatLevelTest {
   @Test
   void theLevelOnlyGrows() {
     ClusterState state = at(2);
-    Batch again = new Batch(0, 0, List.of(new Event.FormatRaised(1), new Event.FormatRaised(2)));
+    Batch again =
+        new Batch(0, 0, List.of(new MemberEvent.FormatRaised(1), new MemberEvent.FormatRaised(2)));
     assertEquals(2, StateMachine.apply(state, again).next().members().format());
   }
 
   @Test
   void aReplicaThatDoesNotKnowTheLevelSaysWhatToDo() {
-    Event raised = new Event.FormatRaised(FormatLevel.NEWEST + 1);
+    Event raised = new MemberEvent.FormatRaised(FormatLevel.NEWEST + 1);
     byte[] bytes = LogCodec.encode(new Batch(0, 0, List.of(raised)));
     CorruptEntry e = assertThrows(CorruptEntry.class, () -> LogCodec.decode(bytes));
     assertTrue(e.getMessage().contains("run the release of the other coordinators"), e.toString());

@@ -178,6 +178,18 @@ class SchemaDecodingTest {
         new Event.SubmitJob("libraries", FormatLevelTest.jobWithLibraries()),
         Samples.upgrade(1, "upgrade", Samples.spec("job", graph, Samples.POLICY), "read/position"),
         new Event.UpgradeOverdue(job),
+        new Event.SubmitJob(
+            "scaled",
+            Samples.spec(
+                "scaled",
+                graph,
+                Samples.POLICY
+                    .with(Setting.MIN_PARALLELISM, 2)
+                    .with(Setting.SCALING_ADVICE_ONLY, 1)
+                    .with(Setting.SCALING_INTERVAL_MILLIS, 5_000)
+                    .with(Setting.SCALE_DOWN_DELAY_MILLIS, 60_000))),
+        FormatLevelTest.aScaledJobOnAStoppingAgent().get(4),
+        FormatLevelTest.aScaledJobOnAStoppingAgent().get(5),
         new Event.SubmitJob("side", Samples.spec("side", withSideOutput, Samples.POLICY)),
         new Event.TaskStatusUpdate(
             job, attempt, 0, TaskPhase.FAILED, checkpoint, "why", SalvageWait.NONE, true));

@@ -8,6 +8,7 @@ import io.cairn.coordinator.alarm.Ages;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.replication.Lateness;
 import java.time.Duration;
@@ -35,7 +36,7 @@ class ChurnTest {
       last = seconds[term - 1];
       // The clock on the wall of each is wrong by another hour.
       long wall = BEGIN + 3_600_000L * (term % 3);
-      Batch batch = new Batch(passed, wall, List.of(new Event.LeaderStarted(term, "c1")));
+      Batch batch = new Batch(passed, wall, List.of(new MemberEvent.LeaderStarted(term, "c1")));
       state = StateMachine.apply(state, batch).next();
       ages = ages.at(state, 0);
     }

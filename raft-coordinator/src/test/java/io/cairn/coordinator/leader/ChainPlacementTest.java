@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -22,7 +23,7 @@ final class ChainPlacementTest {
   /** The job has one chain of a source and a sink for each unit of parallelism. */
   private static Scenario submitted(int level, int agents, int parallelism) {
     Scenario s = Scenario.withAgents(agents);
-    s.apply(new Event.FormatRaised(level));
+    s.apply(new MemberEvent.FormatRaised(level));
     s.apply(new Event.SubmitJob("r1", Samples.apart("job", parallelism)));
     return s;
   }
@@ -69,7 +70,7 @@ final class ChainPlacementTest {
     Scenario s = running(7, 2, 4);
     lose(s, "a1");
     assertEquals(List.of(), s.proposals());
-    s.apply(new Event.FormatRaised(8));
+    s.apply(new MemberEvent.FormatRaised(8));
     s.start();
     assertEquals(JobStatus.DEPLOYING, s.job().status());
     assertEquals(Map.of(s.place("a2").agent(), 4), Slots.used(s.state));
@@ -97,7 +98,7 @@ final class ChainPlacementTest {
     s.apply(new Event.AgentDraining("d", s.place("a1").agent(), true, "ada", 0));
     Event move = new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.RELOCATION, "");
     assertFalse(s.proposals().contains(move));
-    s.apply(new Event.FormatRaised(8));
+    s.apply(new MemberEvent.FormatRaised(8));
     assertEquals(List.of(move), s.proposals());
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
@@ -18,7 +19,7 @@ final class RegionPlacementTest {
   /** read/0 and write/0 are on one agent, the other two on the other. */
   private static Scenario running() {
     Scenario s = Scenario.withAgents(2);
-    s.apply(new Event.FormatRaised(5));
+    s.apply(new MemberEvent.FormatRaised(5));
     s.apply(new Event.SubmitJob("r1", Samples.apart("job", 2)));
     s.start();
     s.phase(TaskPhase.RUNNING, 0, 1, 2, 3);

@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -107,7 +108,7 @@ public final class Scenario {
    */
   static Scenario withState(long sinkBytes, String... zones) {
     Scenario scenario = withAgents(0);
-    scenario.apply(new Event.FormatRaised(FormatLevel.NEWEST));
+    scenario.apply(new MemberEvent.FormatRaised(FormatLevel.NEWEST));
     scenario.sinkBytes = sinkBytes;
     scenario.join("a1", 4, zones[0]);
     scenario.join("a2", 4, zones[1]);

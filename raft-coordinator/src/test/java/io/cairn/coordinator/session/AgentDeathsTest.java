@@ -21,7 +21,8 @@ final class AgentDeathsTest {
   private static final AgentId ID = new AgentId("a1");
   private static final Incarnation FIRST = new Incarnation(1);
   private static final AgentState AGENT =
-      new AgentState(ID, FIRST, AgentStatus.REGISTERED, "n", "host", 9, 4, List.of(), null, 0, "");
+      new AgentState(
+          ID, FIRST, AgentStatus.REGISTERED, "n", "host", 9, 4, List.of(), null, 0, "", false);
 
   private final Queue<Consumer<ProbeResult>> probes = new ArrayDeque<>();
   private final AgentLiveness liveness = new AgentLiveness(() -> 0);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -90,7 +91,7 @@ final class LeaderSessionsTest {
   @Test
   void aChangeOfTheMembersIsToldWithTheNextHeartbeatAndOnlyOnce() {
     leader.replicated.applyAsOther(
-        List.of(new Event.MemberDescribed(new MemberState("c9", "h:1", "h:2", "h:3"), "")));
+        List.of(new MemberEvent.MemberDescribed(new MemberState("c9", "h:1", "h:2", "h:3"), "")));
     one.heartbeat();
     HeartbeatReply told =
         one.await("an answer", CoordinatorMessage::hasHeartbeatReply).getHeartbeatReply();

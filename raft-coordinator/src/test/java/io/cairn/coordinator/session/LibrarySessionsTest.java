@@ -3,6 +3,7 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -26,7 +27,7 @@ final class LibrarySessionsTest {
     try (LeaderFixture leader = new LeaderFixture();
         ScriptedAgent owner = new ScriptedAgent("a1", "n1");
         ScriptedAgent standby = new ScriptedAgent("a2", "n2")) {
-      leader.replicated.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+      leader.replicated.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
       join(leader, owner);
       CheckpointPolicy policy = Scenario.policy(100, 60_000).with(Setting.STANDBY_COPIES, 1);
       leader.replicated.applyAsOther(

@@ -3,7 +3,7 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.leader.Scenario;
@@ -76,7 +76,7 @@ final class TakeoverSessionsTest {
 
   private static LeaderFixture atNewestLevel() throws Exception {
     LeaderFixture leader = new LeaderFixture();
-    leader.replicated.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    leader.replicated.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
     return leader;
   }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -35,7 +36,7 @@ class TaskRestoresTest {
         Scenario.running(JOB)
             .completed(1, 1)
             .then(new Event.StopJob("stop", new JobId(1), StopMode.CANCEL))
-            .then(new Event.FormatRaised(level))
+            .then(new MemberEvent.FormatRaised(level))
             .then(
                 new Event.SubmitJob(
                     "second",
@@ -92,7 +93,7 @@ class TaskRestoresTest {
 
   @Test
   void jobsOfOlderClustersAreNotAsked() {
-    Scenario scenario = newVersion(5).then(new Event.FormatRaised(6));
+    Scenario scenario = newVersion(5).then(new MemberEvent.FormatRaised(6));
     assertFalse(told(scenario).getNewCode());
   }
 }

@@ -89,7 +89,7 @@ final class JobShowCommand implements Callable<Integer> {
     if (!rescale.isMissingNode()) {
       lines.add(rescale(rescale, job.has("move")));
     }
-    lines.addAll(upgrade(job.path("upgrade")));
+    lines.addAll(upgradeAndScaling(job));
     lines.addAll(CopyLines.of(job));
     JsonNode counts = job.path("counts");
     lines.add(
@@ -124,6 +124,14 @@ final class JobShowCommand implements Callable<Integer> {
     }
     JobProgress.table(placement, job.path("movement"), look).forEach(lines::add);
     lines.addAll(CopyLines.table(job.path("standby"), look));
+    return lines;
+  }
+
+  private static List<String> upgradeAndScaling(JsonNode job) {
+    List<String> lines = new ArrayList<>(upgrade(job.path("upgrade")));
+    if (job.has("scaling")) {
+      lines.add("scaling: " + job.at("/scaling/reason").asText());
+    }
     return lines;
   }
 

@@ -85,7 +85,7 @@ const TONES = {
   good: ['RUNNING', 'COMPLETED', 'REGISTERED', 'FINISHED', 'ACKED', 'ON', 'OK', 'leader'],
   warn: ['RESTARTING', 'DEPLOYING', 'STOPPING', 'SALVAGING', 'PAUSED', 'DRAINING', 'RETURNED', 'LAGS', 'EMPTY', 'NOT_COMPARED', 'DEAD_UPLOAD', 'DEAD_METADATA'],
   bad: ['FAILED', 'ABORTED', 'LOST', 'FENCED', 'HELD', 'UNREACHABLE', 'DIFFERS', 'FOREIGN'],
-  off: ['SUBSUMED', 'DISCARDED', 'CANCELLED', 'OFF', 'PENDING', 'follower', 'not_voting'],
+  off: ['SUBSUMED', 'DISCARDED', 'CANCELLED', 'STOPPED', 'OFF', 'PENDING', 'follower', 'not_voting'],
 };
 
 export const tone = (state) => Object.keys(TONES).find((name) => TONES[name].includes(state)) ?? '';

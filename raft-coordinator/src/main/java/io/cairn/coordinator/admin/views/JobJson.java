@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -19,6 +20,7 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
+import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.http.Json;
@@ -51,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  *     without state. If that checkpoint belongs to another cluster, the origin also names that
  *     cluster's blob store
  * @param rescale the pending rescale; absent if there is none
+ * @param scaling what automatic scaling makes of the job's load; absent if it is switched off
  * @param upgrade the newest upgrade; absent if there has been none
  * @param standby the job's standbys; only in the answer about a single job that wants standbys
  * @param move the progress of a drain or a rescale that is copying state or waiting for slots; only
@@ -86,6 +89,7 @@ public record JobJson(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PaceJson pace,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OriginJson origin,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScaleJson rescale,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScalingJson scaling,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UpgradeJson upgrade,
     @JsonInclude(JsonInclude.Include.NON_NULL) CopiesJson.@Nullable StandbysJson standby,
     @JsonInclude(JsonInclude.Include.NON_NULL) CopiesJson.@Nullable MoveJson move,
@@ -188,6 +192,26 @@ public record JobJson(
     }
   }
 
+  /**
+   * The state of automatic scaling.
+   *
+   * @param reason why the job has its parallelism, or gets another one, in one line
+   */
+  record ScalingJson(long minParallelism, long maxParallelism, boolean adviceOnly, String reason) {
+    static @Nullable ScalingJson of(JobState job) {
+      CheckpointPolicy policy = job.policy();
+      if (job.status().isEnded() || !policy.isScaled()) {
+        return null;
+      }
+      String reason = job.scaling().reason();
+      return new ScalingJson(
+          policy.get(Setting.MIN_PARALLELISM),
+          policy.get(Setting.MAX_PARALLELISM),
+          policy.get(Setting.SCALING_ADVICE_ONLY) == 1,
+          reason.isEmpty() ? "measuring the load" : reason);
+    }
+  }
+
   record PlacementJson(int task, String operator, int instance, String agent, String phase) {}
 
   /** Builds the cacheable JSON of a job. */
@@ -272,6 +296,7 @@ public record JobJson(
         PaceJson.of(job, state == null ? 0 : state.elapsedMillis()),
         OriginJson.of(job),
         ScaleJson.of(job),
+        ScalingJson.of(job),
         UpgradeJson.of(job),
         copies == null ? null : copies.standby(),
         copies == null ? null : copies.move(),

@@ -1,6 +1,5 @@
 package io.cairn.coordinator.checkpoint.event;
 
-import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -16,6 +15,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.SavepointName;
+import io.cairn.coordinator.checkpoint.state.Scaling;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
@@ -45,7 +45,17 @@ import org.jspecify.annotations.Nullable;
  * job has failed, so that the job can restart from it.
  */
 @Reserved("19, 21, 24 to 27, 29")
-public sealed interface Event {
+public sealed interface Event
+    permits Event.OfJob,
+        MemberEvent,
+        Event.Bootstrap,
+        Event.RegisterAgent,
+        Event.AgentStopping,
+        Event.AgentLost,
+        Event.AgentDraining,
+        Event.AgentRemoved,
+        Event.SubmitJob,
+        Event.RestoreJob {
   /** An event about a job that already exists. */
   sealed interface OfJob extends Event {
     /** Returns the job's id. */
@@ -96,6 +106,11 @@ public sealed interface Event {
       Text.name("zone", zone);
     }
   }
+
+  /** An agent's process has been told to stop, and waits for its tasks to be moved away. */
+  @Field(value = 37, level = 12)
+  record AgentStopping(@Field(1) AgentId agent, @Field(2) Incarnation incarnation)
+      implements Event {}
 
   /** An agent has stopped or was silent for too long. Its jobs may wait to salvage checkpoints. */
   @Field(3)
@@ -369,6 +384,11 @@ public sealed interface Event {
     }
   }
 
+  /** The leader has measured the load of an attempt, and has drawn its conclusions. */
+  @Field(value = 38, level = 12)
+  record LoadMeasured(@Field(1) JobId job, @Field(2) Attempt attempt, @Field(3) Scaling scaling)
+      implements OfJob {}
+
   /** A user replaces the code of a job. The rule allocates the upgrade's id. */
   @Field(value = 35, level = 11, feature = "upgrading a job")
   record UpgradeJob(@Field(1) String requestId, @Field(2) JobId job, @Field(3) UpgradeRequest to)
@@ -441,58 +461,6 @@ public sealed interface Event {
       implements Event, Asked {
     public AgentRemoved {
       Text.asked(requestId, who);
-    }
-  }
-
-  /**
-   * Records a coordinator's addresses before it is added to Raft's configuration. {@code who} is
-   * empty for a member from the configuration files.
-   */
-  @Field(17)
-  record MemberDescribed(@Field({1, 2, 3, 4}) MemberState member, @Field(5) String who)
-      implements Event {
-    public MemberDescribed {
-      Text.name("who", who);
-    }
-  }
-
-  /**
-   * A coordinator has left Raft's configuration. If {@code neverVoted} is true, it could not be
-   * added in the first place. The Raft address identifies the coordinator, because a newer
-   * coordinator may reuse the same id.
-   */
-  @Field(18)
-  record MemberRemoved(
-      @Field(1) String id,
-      @Field(2) String raft,
-      @Field(3) boolean neverVoted,
-      @Field(4) String who)
-      implements Event {
-    public MemberRemoved {
-      Text.name("member id", id);
-      Text.name("raft address", raft);
-      Text.name("who", who);
-    }
-  }
-
-  /**
-   * A coordinator has become the leader. This needs its own event, because Raft stores only the
-   * term of an entry and not its leader, and a snapshot replaces the entries.
-   */
-  @Field(30)
-  record LeaderStarted(@Field(1) long term, @Field(2) String leader) implements Event {
-    public LeaderStarted {
-      Text.name("member id", leader);
-    }
-  }
-
-  /** The cluster switches to a newer version (level) of its formats, which all processes know. */
-  @Field(value = 31, level = 2)
-  record FormatRaised(@Field(1) int level) implements Event {
-    public FormatRaised {
-      if (level < 1) {
-        throw new IllegalArgumentException("a format level is at least 1, not " + level);
-      }
     }
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaders the most recent leaders, by sequence number
  * @param changes the most recent changes of membership that users made, by sequence number
  * @param format the format level, which is the version of the stored formats that all coordinators
- *     and agents have agreed to use; see {@code Event.FormatRaised}
+ *     and agents have agreed to use; see {@code MemberEvent.FormatRaised}
  */
 @Editable
 public record MemberDirectory(

@@ -63,7 +63,7 @@ final class AgentRules {
       AgentState back =
           known.status() == AgentStatus.REGISTERED
               ? known
-              : known.withStatus(AgentStatus.REGISTERED);
+              : known.withStatus(AgentStatus.REGISTERED).withStopping(false);
       // The zone is missing if a coordinator of an older release logged the first registration.
       AgentState zoned = back.withZone(event.zone());
       ClusterState next = zoned.equals(known) ? state : state.withAgent(zoned);
@@ -102,8 +102,20 @@ final class AgentRules {
             fenced,
             drain,
             0,
-            event.zone());
+            event.zone(),
+            false);
     return Verdict.accepted(state.withAgent(agent), granted.value());
+  }
+
+  /** Drains an incarnation that has been told to stop. The agent's next one is not drained. */
+  static Verdict stopping(ClusterState state, Event.AgentStopping event) {
+    AgentState known = state.agent(event.agent());
+    if (known == null || !known.incarnation().equals(event.incarnation())) {
+      return Verdict.ignored(state, "not the agent's newest incarnation");
+    }
+    return known.status() == AgentStatus.LOST || known.stopping()
+        ? Verdict.ignored(state, "the agent is stopping or lost already")
+        : Verdict.accepted(state.withAgent(known.withStopping(true)));
   }
 
   static Verdict lost(ClusterState state, Event.AgentLost event) {
@@ -114,7 +126,8 @@ final class AgentRules {
     if (known.status() == AgentStatus.LOST) {
       return Verdict.ignored(state, "the agent is lost already");
     }
-    ClusterState marked = state.withAgent(known.withStatus(AgentStatus.LOST));
+    boolean orderly = known.stopping() && Slots.jobsOn(state, known).isEmpty();
+    ClusterState marked = state.withAgent(known.withStatus(AgentStatus.LOST).withStopping(orderly));
     String reason = "agent " + known.id() + (event.stopped() ? " was stopped" : " was lost");
     return Verdict.accepted(failJobsOn(marked, known, reason, event.salvage()));
   }

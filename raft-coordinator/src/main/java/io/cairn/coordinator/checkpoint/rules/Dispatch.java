@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ public final class Dispatch {
 
   static {
     on(Event.RegisterAgent.class, AgentRules::register);
+    on(Event.AgentStopping.class, AgentRules::stopping);
     on(Event.AgentLost.class, AgentRules::lost);
     on(Event.StartAttempt.class, ofJob(AttemptRules::start));
     on(Event.TaskStatusUpdate.class, Dispatch::report);
@@ -31,10 +33,11 @@ public final class Dispatch {
     on(Event.SinkCommitted.class, SinkRules::committed);
     on(Event.FilesDeleted.class, Retention::deleted);
     on(Event.FilesMissing.class, MissingRules::found);
-    on(Event.MemberDescribed.class, MemberRules::describe);
-    on(Event.MemberRemoved.class, MemberRules::remove);
-    on(Event.LeaderStarted.class, MemberRules::lead);
-    on(Event.FormatRaised.class, MemberRules::raise);
+    on(MemberEvent.MemberDescribed.class, MemberRules::describe);
+    on(MemberEvent.MemberRemoved.class, MemberRules::remove);
+    on(MemberEvent.LeaderStarted.class, MemberRules::lead);
+    on(MemberEvent.FormatRaised.class, MemberRules::raise);
+    on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
     on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
     once(Event.SubmitJob.class, "submit", SubmitRules::submit);
     once(Event.RestoreJob.class, "restore", ForeignRules::restore);

@@ -58,7 +58,7 @@ public final class DrainRules {
     }
     Set<Placement> draining = new HashSet<>();
     for (AgentState agent : state.agents().values()) {
-      if (agent.drain() != null) {
+      if (agent.isDraining()) {
         draining.add(new Placement(agent.id(), agent.incarnation()));
       }
     }

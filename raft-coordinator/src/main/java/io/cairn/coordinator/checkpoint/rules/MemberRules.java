@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.member.LeaderChange;
 import io.cairn.coordinator.checkpoint.member.MemberChange;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
@@ -17,7 +17,7 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 final class MemberRules {
   private MemberRules() {}
 
-  static Verdict describe(ClusterState state, Event.MemberDescribed event) {
+  static Verdict describe(ClusterState state, MemberEvent.MemberDescribed event) {
     MemberState member = event.member();
     if (member.id().isEmpty()
         || member.raft().isEmpty()
@@ -56,7 +56,7 @@ final class MemberRules {
   }
 
   /** Records a new leader. Its start time is the state's wall clock, which never runs backwards. */
-  static Verdict lead(ClusterState state, Event.LeaderStarted event) {
+  static Verdict lead(ClusterState state, MemberEvent.LeaderStarted event) {
     LeaderChange last = state.members().lastLeader();
     if (last != null && event.term() <= last.term()) {
       return Verdict.ignored(state, "term " + last.term() + " was told already");
@@ -66,14 +66,14 @@ final class MemberRules {
     return Verdict.accepted(state.withMembers(state.members().plus(now)));
   }
 
-  static Verdict raise(ClusterState state, Event.FormatRaised event) {
+  static Verdict raise(ClusterState state, MemberEvent.FormatRaised event) {
     return event.level() <= state.members().format()
         ? Verdict.ignored(state, "the format level is " + state.members().format() + " already")
         : Verdict.accepted(
             HistoryRules.renew(state.withMembers(state.members().withFormat(event.level()))));
   }
 
-  static Verdict remove(ClusterState state, Event.MemberRemoved event) {
+  static Verdict remove(ClusterState state, MemberEvent.MemberRemoved event) {
     MemberDirectory members = state.members();
     MemberState known = members.present().get(event.id());
     if (known == null || !known.raft().equals(event.raft())) {

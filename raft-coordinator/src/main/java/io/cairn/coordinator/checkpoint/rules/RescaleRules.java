@@ -85,6 +85,14 @@ final class RescaleRules {
     return Verdict.accepted(state.with(later ? wishing : switched(wishing)), attempt);
   }
 
+  /** Stores what automatic scaling remembers. A step that it has chosen is a separate event. */
+  static Verdict measured(ClusterState state, Event.LoadMeasured event) {
+    JobState job = state.existing(event.job());
+    return job.isLiveAttempt(event.attempt())
+        ? Verdict.accepted(state.with(job.withScaling(event.scaling())))
+        : Verdict.ignored(state, "the attempt is over");
+  }
+
   /**
    * Returns whether the job has yet to restore another cluster's checkpoint. Restoring it needs the
    * original graph, so the rescale must wait.

@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -33,6 +34,17 @@ public final class Slots {
   /** Returns how many slots a job with this graph needs. */
   public static int needed(ClusterState state, JobGraph graph) {
     return chains(state, graph).count();
+  }
+
+  /** Returns how many slots a job would take if the cluster had them, or 0 if it has ended. */
+  public static int wanted(ClusterState state, JobState job) {
+    if (job.status().isEnded()) {
+      return 0;
+    }
+    JobGraph graph = job.spec().graph();
+    JobScale.Wish wish = job.scale().wish();
+    int present = needed(state, wish == null ? graph : graph.withParallelism(wish.parallelism()));
+    return job.policy().isScaled() ? Math.max(present, job.scaling().wantedSlots()) : present;
   }
 
   /**
@@ -105,6 +117,12 @@ public final class Slots {
    */
   public static List<Placement> of(JobState job) {
     return of(job.spec().graph(), job.attempt());
+  }
+
+  /** Returns the jobs of which a task is running or being deployed on this incarnation. */
+  public static List<JobState> jobsOn(ClusterState state, AgentState agent) {
+    Placement place = new Placement(agent.id(), agent.incarnation());
+    return state.jobs().entries().values().stream().filter(job -> of(job).contains(place)).toList();
   }
 
   /** Returns how many tasks of a job have reported RUNNING and are still running. */

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *     hashed
  * @param zone the failure domain that the agent's configuration names, or empty if it names none.
  *     No rule of the state machine reads it, so it is not hashed
+ * @param stopping whether this incarnation has been told to stop, which drains it. The value stays
+ *     true for a LOST agent only if that agent has left without any task
  */
 @Editable
 @Field(2)
@@ -42,7 +44,8 @@ public record AgentState(
     @Field(8) List<String> fencedNonces,
     @Field({9, 10}) @Nullable Drain drain,
     @Field(11) long sinceWallMillis,
-    @Field(value = 12, level = 9, ignorable = true) String zone)
+    @Field(value = 12, level = 9, ignorable = true) String zone,
+    @Field(value = 13, level = 12) boolean stopping)
     implements Hashed, AgentStateEdit.With {
   /**
    * The number of replaced processes that are remembered. It allows for several processes being
@@ -70,15 +73,28 @@ public record AgentState(
 
   /** Returns whether the agent is registered and is not draining. */
   public boolean mayHostMore() {
-    return status == AgentStatus.REGISTERED && drain == null;
+    return status == AgentStatus.REGISTERED && !isDraining();
+  }
+
+  /** Returns whether tasks must leave the agent, because a user drains it or it is stopping. */
+  public boolean isDraining() {
+    return drain != null || stopping;
+  }
+
+  /** Returns whether the agent was told to stop, and has left after all its tasks had moved. */
+  public boolean hasStopped() {
+    return status == AgentStatus.LOST && stopping;
   }
 
   /**
    * Returns the status that users see, which is DRAINING for a registered agent that is being
-   * drained.
+   * drained, and STOPPED for one that has left in good order.
    */
   public AgentStatus shownStatus() {
-    return status == AgentStatus.REGISTERED && drain != null ? AgentStatus.DRAINING : status;
+    if (hasStopped()) {
+      return AgentStatus.STOPPED;
+    }
+    return status == AgentStatus.REGISTERED && isDraining() ? AgentStatus.DRAINING : status;
   }
 
   @Override
@@ -94,6 +110,9 @@ public record AgentState(
     hash.add(fencedNonces.size());
     if (drain != null) {
       hash.add("drain").add(drain.who()).add(drain.wallMillis());
+    }
+    if (stopping) {
+      hash.add("stopping");
     }
     return hash.end();
   }

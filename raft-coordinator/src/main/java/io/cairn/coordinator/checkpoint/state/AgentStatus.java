@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.checkpoint.value.Field;
 
 /**
  * The status of an agent, which is a worker process that runs tasks. Each run of that process is
@@ -12,8 +13,8 @@ public enum AgentStatus implements Coded {
   /** The agent was silent for too long, or has announced that it is stopping. */
   LOST,
   /**
-   * The agent is registered, and a user has asked to move all tasks off it. This status is derived
-   * and not stored.
+   * The agent is registered, and all tasks are to move off it, because a user has asked for that or
+   * its process has been told to stop. This status is derived and not stored.
    */
   DRAINING,
   /**
@@ -24,5 +25,11 @@ public enum AgentStatus implements Coded {
    * A newer incarnation has replaced this one. This status is derived, because only the newest
    * incarnation is stored.
    */
-  FENCED
+  FENCED,
+  /**
+   * The agent was told to stop, and has left after all its tasks had moved. This status is derived,
+   * and the stored one is LOST.
+   */
+  @Field(level = 12)
+  STOPPED
 }

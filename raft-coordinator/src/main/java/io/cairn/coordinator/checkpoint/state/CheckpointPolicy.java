@@ -42,6 +42,11 @@ public final class CheckpointPolicy {
               + ", is "
               + recovery);
     }
+    if (isScaled() && get(Setting.MIN_PARALLELISM) > get(Setting.MAX_PARALLELISM)) {
+      throw new IllegalArgumentException(
+          "policy.minParallelism must be at most maxParallelism, which is %d, is %d"
+              .formatted(get(Setting.MAX_PARALLELISM), get(Setting.MIN_PARALLELISM)));
+    }
   }
 
   /** Creates a policy with these values, and with the default for every other setting. */
@@ -110,6 +115,11 @@ public final class CheckpointPolicy {
   /** Returns whether other agents are to keep copies of the tasks' state. */
   public boolean hasStandbys() {
     return get(Setting.STANDBY_COPIES) > 0;
+  }
+
+  /** Returns whether the job's load is measured, so that its parallelism can follow it. */
+  public boolean isScaled() {
+    return get(Setting.MAX_PARALLELISM) > 0;
   }
 
   /** Returns whether the policy asks for periodic checkpoints. */

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param badRecords the users' overrides of what operators do with records that they fail to
  *     process. The list is sorted by operator
  * @param versions the upgrades of the job, and the specifications that it had before them
+ * @param scaling what automatic scaling remembers
  */
 @Editable
 @Field(4)
@@ -59,7 +60,8 @@ public record JobState(
     @Field CheckpointSchedule schedule,
     @Field JobSavepoints savepoints,
     @Field(value = 50, level = 7) List<BadRecordOverride> badRecords,
-    @Field(value = 52, level = 11, sparse = true) JobVersions versions)
+    @Field(value = 52, level = 11, sparse = true) JobVersions versions,
+    @Field(value = 53, level = 12, sparse = true) Scaling scaling)
     implements Hashed, JobStateEdit.With {
 
   public static JobState submitted(JobId id, JobSpec spec) {
@@ -79,7 +81,8 @@ public record JobState(
         CheckpointSchedule.of(spec.policy()),
         JobSavepoints.NONE,
         List.of(),
-        JobVersions.NONE);
+        JobVersions.NONE,
+        Scaling.NONE);
   }
 
   /**
@@ -264,6 +267,7 @@ public record JobState(
     }
     savepoints.addTo(hash);
     versions.addTo(hash);
+    scaling.addTo(hash);
     for (BadRecordOverride override : badRecords) {
       override.addTo(hash);
     }

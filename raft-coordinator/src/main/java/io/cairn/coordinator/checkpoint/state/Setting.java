@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.Coded;
 
 /**
@@ -69,7 +70,22 @@ public enum Setting implements Coded {
    * How many other agents keep a copy of each task's state, so that they can take over without a
    * download. A job with standby copies does not wait to salvage a checkpoint after a failure.
    */
-  STANDBY_COPIES("standbyCopies", 9, 0, 1, 0);
+  STANDBY_COPIES("standbyCopies", 9, 0, 1, 0),
+  /** The lowest parallelism that automatic scaling gives an operator. */
+  MIN_PARALLELISM("minParallelism", 12, 1, JobGraph.MAX_TASKS, 1),
+  /** The highest parallelism that automatic scaling gives an operator, or 0 to switch it off. */
+  MAX_PARALLELISM("maxParallelism", 12, 0, JobGraph.MAX_TASKS, 0),
+  /** Whether automatic scaling only says what it would do, as 1 or 0. */
+  SCALING_ADVICE_ONLY("scalingAdviceOnly", 12, 0, 1, 0),
+  /** The length of one measurement of the load. Agents report their tasks every two seconds. */
+  SCALING_INTERVAL_MILLIS("scalingIntervalMillis", 12, 4_000, 3_600_000, 30_000),
+  /** How long the load must stay low before the job shrinks. The maximum is a week. */
+  SCALE_DOWN_DELAY_MILLIS("scaleDownDelayMillis", 12, 0, 604_800_000, 1_800_000),
+  /**
+   * The number of the list of job files that the job belongs to, or 0 for none. The coordinators
+   * only store it, so that {@code cairn job apply --prune} can tell which jobs are its own.
+   */
+  JOB_LIST("jobList", 12, 0, Integer.MAX_VALUE, 0);
 
   private final String shown;
   private final int level;

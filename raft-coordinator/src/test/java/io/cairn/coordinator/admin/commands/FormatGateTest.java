@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
@@ -64,7 +65,8 @@ class FormatGateTest {
   void aNewClusterIsWaitedFor() throws Exception {
     CompletableFuture<Reply> early = set(Setting.RETAINED, Setting.RECOVERY_GOAL_MILLIS);
     assertFalse(early.isDone());
-    replica.applyAsOther(List.of(new Event.FormatRaised(Setting.RECOVERY_GOAL_MILLIS.level())));
+    replica.applyAsOther(
+        List.of(new MemberEvent.FormatRaised(Setting.RECOVERY_GOAL_MILLIS.level())));
     assertEquals(DONE, early.get(60, TimeUnit.SECONDS));
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -122,9 +123,9 @@ class CheckpointDetailTest {
       admin.replica.advance(Duration.ofSeconds(5));
       admin.replica.applyAsOther(
           List.of(
-              new Event.LeaderStarted(3, "c2"),
-              new Event.LeaderStarted(3, "c2"),
-              new Event.LeaderStarted(2, "c1")));
+              new MemberEvent.LeaderStarted(3, "c2"),
+              new MemberEvent.LeaderStarted(3, "c2"),
+              new MemberEvent.LeaderStarted(2, "c1")));
       JsonNode leaders = admin.get("leaders").json();
       assertEquals(2, leaders.path("changes").asLong(), leaders.toString());
       assertEquals(2, leaders.path("leaders").size());

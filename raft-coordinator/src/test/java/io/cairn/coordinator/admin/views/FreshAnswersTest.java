@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.admin.SilentGroup;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -149,7 +150,7 @@ final class FreshAnswersTest {
     post("jobs/1/savepoints", "{\"requestId\":\"s1\",\"who\":\"ada\",\"name\":\"kept\"}");
     admin.complete(job, 3, SOURCES + 1);
     judge("the savepoint is complete");
-    admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
     post(
         "jobs/1/settings",
         "{\"requestId\":\"g1\",\"who\":\"ada\",\"settings\":{\"overheadPercent\":1}}");

@@ -122,6 +122,7 @@ const story = (job, progress) => html`
   ${progress?.told ? html`<p class="lead">${progress.told}</p>` : ''}
   ${troubles(progress)}
   ${upgrade(job)}
+  ${job.scaling ? html`<p><strong>Scaling:</strong> ${job.scaling.reason}</p>` : ''}
   ${moving(job)}
   ${progress?.time ? html`<p><strong>Watermark:</strong> ${progress.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}

@@ -1,0 +1,101 @@
+package io.cairn.coordinator.scaling;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Setting;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Turns demands into a parallelism that a job can have. Operators that forward edges connect get
+ * the same parallelism, fixed operators keep theirs, and the others stay in the job's range. This
+ * class is immutable.
+ */
+final class Sizes {
+  private final JobGraph graph;
+  private final List<List<Integer>> groups = new ArrayList<>();
+  private final int[] least;
+  private final int[] most;
+
+  Sizes(JobState job) {
+    graph = job.spec().graph();
+    List<OperatorNode> operators = graph.operators();
+    least = new int[operators.size()];
+    most = new int[operators.size()];
+    Set<String> fixed = graph.fixedOperators();
+    Set<String> grouped = new HashSet<>();
+    for (OperatorNode operator : operators) {
+      if (grouped.contains(operator.id())) {
+        continue;
+      }
+      Set<String> ids = graph.inStepWith(List.of(operator.id()));
+      grouped.addAll(ids);
+      List<Integer> group =
+          IntStream.range(0, operators.size())
+              .filter(i -> ids.contains(operators.get(i).id()))
+              .boxed()
+              .toList();
+      groups.add(group);
+      int limit = (int) Math.min(job.policy().get(Setting.MAX_PARALLELISM), graph.keyGroups());
+      for (int member : group) {
+        int own = operators.get(member).maxParallelism();
+        limit = own == 0 ? limit : Math.min(limit, own);
+      }
+      int floor = (int) Math.min(limit, job.policy().get(Setting.MIN_PARALLELISM));
+      for (int member : group) {
+        least[member] = fixed.contains(operator.id()) ? operator.parallelism() : floor;
+        most[member] = fixed.contains(operator.id()) ? operator.parallelism() : limit;
+      }
+    }
+  }
+
+  /** Returns the highest parallelism that the operator at this place in the graph may have. */
+  int most(int operator) {
+    return most[operator];
+  }
+
+  /** Returns the parallelism that is allowed and gives each operator at least so many tasks. */
+  List<Integer> atLeast(IntToDoubleFunction tasks) {
+    Integer[] parallelism = new Integer[most.length];
+    for (List<Integer> group : groups) {
+      double wanted = group.stream().mapToDouble(tasks::applyAsDouble).max().orElseThrow();
+      for (int member : group) {
+        // The small amount keeps a rounding error from costing a whole task.
+        int rounded = (int) Math.min(most[member], Math.ceil(wanted - 1e-9));
+        parallelism[member] = Math.max(least[member], rounded);
+      }
+    }
+    return List.of(parallelism);
+  }
+
+  /** Returns the size of a job with this parallelism, counting only what can be changed. */
+  int total(List<Integer> parallelism) {
+    return groups.stream()
+        .map(group -> group.get(0))
+        .filter(first -> least[first] < most[first])
+        .mapToInt(parallelism::get)
+        .sum();
+  }
+
+  /** Describes a change, as in {@code count 2 → 6, write 1 → 2}. It names one of each group. */
+  String describe(List<Integer> wanted, int preferred) {
+    List<String> changes = new ArrayList<>();
+    for (List<Integer> group : groups) {
+      int named = group.contains(preferred) ? preferred : group.get(0);
+      OperatorNode operator = graph.operators().get(named);
+      if (operator.parallelism() != wanted.get(named)) {
+        changes.add(
+            group.contains(preferred) ? 0 : changes.size(),
+            operator.id() + " " + operator.parallelism() + " → " + wanted.get(named));
+      }
+    }
+    return changes.size() <= 2
+        ? String.join(", ", changes)
+        : changes.get(0) + " and " + (changes.size() - 1) + " more";
+  }
+}
