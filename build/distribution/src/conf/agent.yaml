@@ -79,3 +79,12 @@ blobStore: hdfs://localhost:8020/cairn
 # Set this to true to listen beyond loopback without TLS or authentication. Everybody on that
 # network may then do everything.
 #  allowInsecure: false
+
+# How long the supervisor waits between SIGTERM and the kill. The agent uses that time to have its
+# tasks moved to other agents.
+#stopTimeoutSeconds: 60
+
+# In Kubernetes, the agent can get its certificate from a coordinator; see docs/kubernetes.md.
+#certificates:
+#  from: ["127.0.0.1:7301"]
+#  tokenFile: /join/token

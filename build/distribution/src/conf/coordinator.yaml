@@ -89,3 +89,18 @@ blobStore: hdfs://localhost:8020/cairn
 # Set this to true to listen beyond loopback without TLS or authentication. Everybody on that
 # network may then do everything.
 #  allowInsecure: false
+
+# With this section the coordinator writes the files tls.certificate and tls.key itself, and renews
+# them. It also issues the certificates of agents in Kubernetes; see docs/kubernetes.md.
+#certificates:
+#  authorityCertificate: /etc/cairn/tls/authorities.pem
+#  authorityKey: /etc/cairn/tls/authority.key
+#  lifetimeDays: 30
+#  hosts: [localhost]
+#  agents:
+#    namespace: cairn
+#    serviceAccount: agent
+#    audience: coordinator.cairn
+#    domains: [agent]
+#    apiServer: "kubernetes.default.svc:443"
+#    ownAccount: /var/run/secrets/kubernetes.io/serviceaccount

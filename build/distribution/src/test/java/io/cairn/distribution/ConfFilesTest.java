@@ -80,6 +80,7 @@ class ConfFilesTest {
     assertEquals(plain.advertisedHost(), full.advertisedHost());
     assertEquals(plain.uploadBytesPerSecond(), full.uploadBytesPerSecond());
     assertEquals(plain.stateMemory(), full.stateMemory());
+    assertEquals(plain.stopTimeout(), full.stopTimeout());
     assertSameSwitches(plain.security(), full.security());
   }
 
@@ -101,7 +102,8 @@ class ConfFilesTest {
     security = security.substring(0, security.indexOf("\n## ", 1));
     String stores = reference.substring(reference.indexOf("| key of both |"));
     security += "\n" + stores.substring(0, stores.indexOf("\n\n"));
-    assertShown(reference.substring(0, agent) + security, "coordinator.yaml");
+    String own = security.replaceAll("(?m)^.*\\| agent \\|.*$", "");
+    assertShown(reference.substring(0, agent) + own, "coordinator.yaml");
     String both = security.replaceAll("(?m)^.*\\| coordinator \\|.*$", "");
     assertShown(reference.substring(agent, rest) + both, "agent.yaml");
   }
@@ -173,6 +175,7 @@ class ConfFilesTest {
     CertificateAuthority authority = CertificateAuthority.create("test", validity);
     Issued issued = authority.issue(peer, List.of("127.0.0.1"), validity);
     Files.writeString(scratch.resolve("authorities.pem"), authority.self().certificatePem());
+    Files.writeString(scratch.resolve("authority.key"), authority.self().keyPem());
     Files.writeString(scratch.resolve(peer.id() + ".pem"), issued.certificatePem());
     Files.writeString(scratch.resolve(peer.id() + ".key"), issued.keyPem());
     Files.writeString(scratch.resolve("tokens"), "");

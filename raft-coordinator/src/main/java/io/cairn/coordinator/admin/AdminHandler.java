@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.views.EventStream;
+import io.cairn.coordinator.health.Readiness;
 import io.cairn.coordinator.http.AccessControl;
 import io.cairn.coordinator.http.AuditLog;
 import io.cairn.coordinator.http.BodyReader;
@@ -16,6 +17,7 @@ import io.cairn.process.security.Role;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.server.Handler;
@@ -33,6 +35,8 @@ final class AdminHandler extends Handler.Abstract {
   private static final String API = "/api/";
   private static final String EVENTS = "/api/v1/events";
   private static final List<String> PREFIX = List.of("api", "v1");
+  private static final Set<String> OUTSIDE_API =
+      Set.of(TextPages.METRICS, Readiness.LIVE, Readiness.READY, JoinRoute.PATH);
 
   private final Routes routes;
   private final JarReceiver jars;
@@ -45,10 +49,13 @@ final class AdminHandler extends Handler.Abstract {
    * The objects that the handler needs besides the routes.
    *
    * @param texts the pages that are plain text instead of JSON
+   * @param probes the answers to a supervisor's probes
+   * @param join the route at which agents get their certificates
    * @param meters the metrics that count the requests
    * @param audit the log that records the commands
    */
-  record Pages(TextPages texts, HttpMeters meters, AuditLog audit) {}
+  record Pages(
+      TextPages texts, Readiness probes, JoinRoute join, HttpMeters meters, AuditLog audit) {}
 
   AdminHandler(
       Routes routes, JarReceiver jars, EventStream events, Pages pages, AccessControl access) {
@@ -95,7 +102,7 @@ final class AdminHandler extends Handler.Abstract {
    */
   private boolean answersItself(Request request, Response response, Callback callback) {
     String path = Request.getPathInContext(request);
-    if (!path.startsWith(API) && !path.equals(TextPages.METRICS)) {
+    if (!path.startsWith(API) && !OUTSIDE_API.contains(path)) {
       dashboard.serve(request, response, callback);
       return true;
     }
@@ -113,6 +120,16 @@ final class AdminHandler extends Handler.Abstract {
       access.authenticateForMetrics(request);
       requireRead(request.getMethod());
       return afterBody(request, pages.texts().metrics());
+    }
+    if (path.equals(JoinRoute.PATH)) {
+      if (!request.getMethod().equals("POST")) {
+        throw ProblemException.of(405, "method-not-allowed", "only POST is served on this path");
+      }
+      return BodyReader.read(request, JoinRoute.MAX_BYTES).thenCompose(pages.join()::answer);
+    }
+    if (OUTSIDE_API.contains(path)) {
+      requireRead(request.getMethod());
+      return afterBody(request, pages.probes().answer(path));
     }
     Caller caller = access.authenticate(request);
     if (path.equals(TextPages.OPENAPI)) {

@@ -24,6 +24,7 @@ import io.cairn.coordinator.health.Certificates;
 import io.cairn.coordinator.health.HealthCheck;
 import io.cairn.coordinator.health.Links;
 import io.cairn.coordinator.health.Probe;
+import io.cairn.coordinator.health.Readiness;
 import io.cairn.coordinator.health.ReplicaRoute;
 import io.cairn.coordinator.health.UploadTroubles;
 import io.cairn.coordinator.http.AccessControl;
@@ -33,6 +34,7 @@ import io.cairn.coordinator.http.AuditLog;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.HttpMeters;
 import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.join.AgentCertificates;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
 import io.cairn.coordinator.metrics.HealthMeters;
@@ -98,6 +100,8 @@ public final class AdminServer implements AutoCloseable {
   private final Probe store;
   private final Optional<Probe> disk;
   private final AlarmWatch alarms;
+  private final Readiness readiness;
+  private final JoinRoute join;
   private final List<Repeated.Running> repeated = new ArrayList<>();
 
   /**
@@ -120,8 +124,15 @@ public final class AdminServer implements AutoCloseable {
    *
    * @param address the address to bind; port 0 means any free port
    * @param tls if present, the server and its requests to other coordinators use only HTTPS
+   * @param joins if present, agents can get their certificates here
    */
-  public record Entrance(HostPort address, Optional<Tls> tls, AdminAccess access) {}
+  public record Entrance(
+      HostPort address, Optional<Tls> tls, AdminAccess access, Optional<AgentCertificates> joins) {
+    /** Creates the settings of a server that issues no certificates. */
+    public Entrance(HostPort address, Optional<Tls> tls, AdminAccess access) {
+      this(address, tls, access, Optional.empty());
+    }
+  }
 
   /** Creates a server that is not started yet. */
   public AdminServer(
@@ -177,14 +188,24 @@ public final class AdminServer implements AutoCloseable {
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());
     this.events = new EventStream(cluster.replica());
     this.texts = new TextPages(observation.metrics());
-    AdminHandler.Pages pages = pages(observation);
-    server.setHandler(
-        new AdminHandler(
-            routes,
-            new JarReceiver(stores.own(), jarThreads, System::nanoTime),
-            events,
-            pages,
-            new AccessControl(entrance.access())));
+    this.readiness = new Readiness(cluster, peers, store);
+    this.join = join(entrance, live);
+    JarReceiver jars = new JarReceiver(stores.own(), jarThreads, System::nanoTime);
+    AccessControl access = new AccessControl(entrance.access());
+    server.setHandler(new AdminHandler(routes, jars, events, pages(observation), access));
+  }
+
+  /**
+   * Only the leader raises alarms, because only it learns that an agent has registered after all.
+   */
+  private JoinRoute join(Entrance entrance, LiveProgress live) {
+    return new JoinRoute(
+        entrance.joins(),
+        (agent, why) -> {
+          if (cluster.replica().leadership().isReady()) {
+            live.refusals().put(agent, why);
+          }
+        });
   }
 
   private JobPaces paces(ProgressQueries queries, LiveProgress live, LeaderRoute toLeader) {
@@ -198,6 +219,8 @@ public final class AdminServer implements AutoCloseable {
     alarms.register(observation.metrics());
     return new AdminHandler.Pages(
         texts,
+        readiness,
+        join,
         new HttpMeters(observation.metrics().registry()),
         new AuditLog(
             cluster.members().selfId(), cluster.replica()::leadership, observation.auditLines()));
@@ -254,6 +277,11 @@ public final class AdminServer implements AutoCloseable {
             .toArray(CompletableFuture<?>[]::new));
   }
 
+  /** Makes {@code /ready} fail from now on, because this process has been told to stop. */
+  public void stopping() {
+    readiness.stopping();
+  }
+
   /** Returns the port that the server listens on. */
   public int port() {
     return connector.getLocalPort();
@@ -272,6 +300,7 @@ public final class AdminServer implements AutoCloseable {
     repeated.forEach(Repeated.Running::close);
     events.close();
     texts.close();
+    join.close();
     try {
       server.stop();
     } catch (Exception e) { // Jetty's life cycle declares Exception

@@ -21,6 +21,7 @@ import io.cairn.coordinator.replication.JraftReplicatedState;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicaStartException;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.scaling.Autoscaler;
 import io.cairn.coordinator.session.SessionServer;
 import io.cairn.coordinator.session.SessionSettings;
 import io.cairn.process.Daemons;
@@ -28,8 +29,10 @@ import io.cairn.process.FaultHandler;
 import io.cairn.process.StartPace;
 import io.cairn.process.logging.LogFile;
 import io.cairn.process.metrics.Metrics;
+import io.cairn.process.tls.CertificateRenewal;
 import io.cairn.process.tls.Peers;
 import io.cairn.process.tls.Tls;
+import io.cairn.process.tls.TlsSettings;
 import io.cairn.protocol.channel.TlsEngines;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
@@ -41,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +57,11 @@ final class Coordinator implements AutoCloseable {
 
   /** The started components, which are closed in the reverse order of their start. */
   private final Deque<AutoCloseable> components = new ArrayDeque<>();
+
+  private @Nullable Running running;
+
+  /** What is needed to stop in good order. */
+  private record Running(Cluster cluster, AdminServer admin) {}
 
   private Coordinator() {}
 
@@ -67,7 +76,7 @@ final class Coordinator implements AutoCloseable {
    * @throws IOException when the event history cannot be opened
    */
   static Coordinator start(CoordinatorConfig config, FaultHandler faults, Consumer<String> removed)
-      throws ReplicaStartException, IOException {
+      throws ReplicaStartException, IOException, InterruptedException {
     config.requireSafeAddresses();
     PortCheck.check(config);
     Coordinator coordinator = new Coordinator();
@@ -86,7 +95,7 @@ final class Coordinator implements AutoCloseable {
 
   private void startComponents(
       CoordinatorConfig config, DiskFailureNotice faults, Consumer<String> removed)
-      throws ReplicaStartException, IOException {
+      throws ReplicaStartException, IOException, InterruptedException {
     DirectoryLock unused = opened(lock(config));
     Optional<Tls> tls = openTls(config);
     BlobStore blobs = opened(openStore(config));
@@ -109,7 +118,9 @@ final class Coordinator implements AutoCloseable {
     liveness.startedSlower(StartPace.timesSlower());
     Leading leading = new Leading(timed, blobs, progress, metrics, tls);
     startLeading(config, leading, liveness, faults);
-    faults.notifyWith(startAdmin(config, cluster, leading)::reportFailedDisk);
+    AdminServer admin = startAdmin(config, cluster, leading);
+    faults.notifyWith(admin::reportFailedDisk);
+    running = new Running(cluster, admin);
     boolean bootstrap = config.replication().bootstrap();
     Membership membership = config.replication().membership();
     ExecutorService answers = Executors.newSingleThreadExecutor(Daemons.named("peer-answers"));
@@ -130,12 +141,19 @@ final class Coordinator implements AutoCloseable {
       Metrics metrics,
       Optional<Tls> tls) {}
 
-  private Optional<Tls> openTls(CoordinatorConfig config) throws IOException {
+  private Optional<Tls> openTls(CoordinatorConfig config) throws IOException, InterruptedException {
     if (config.tls().isEmpty()) {
       return Optional.empty();
     }
-    Tls tls = opened(Tls.open(config.tls().get()));
-    tls.watch();
+    TlsSettings settings = config.tls().get();
+    CertificateRenewal renewal =
+        config.authority().isPresent() ? config.authority().get().obtain(settings) : null;
+    Tls tls = opened(Tls.open(settings));
+    if (renewal == null) {
+      tls.watch();
+    } else {
+      components.push(renewal.start(tls));
+    }
     return Optional.of(tls);
   }
 
@@ -165,6 +183,7 @@ final class Coordinator implements AutoCloseable {
     loop.ask(components.progress());
     loop.publishOn(components.progress().copies());
     loop.start(faults);
+    this.components.push(new Autoscaler(components.progress().tasks()).start(components.replica()));
     StoreClaim claim = new StoreClaim(components.replica(), components.blobs());
     this.components.push(claim.start());
     SessionServer sessions =
@@ -193,7 +212,10 @@ final class Coordinator implements AutoCloseable {
         opened(
             new AdminServer(
                 new AdminServer.Entrance(
-                    config.bind().admin(), components.tls(), AdminAccess.of(config.security())),
+                    config.bind().admin(),
+                    components.tls(),
+                    AdminAccess.of(config.security()),
+                    config.authority().flatMap(OwnAuthority::forAgents)),
                 cluster,
                 new AdminServer.Stores(
                     components.blobs(),
@@ -282,6 +304,20 @@ final class Coordinator implements AutoCloseable {
   private <T extends AutoCloseable> T opened(T component) {
     components.push(component);
     return component;
+  }
+
+  /** Transfers the leadership if this coordinator has it, and then closes the coordinator. */
+  void stop() {
+    try {
+      if (running != null) {
+        running.admin().stopping();
+        Handover.perform(running.cluster());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      close();
+    }
   }
 
   @Override

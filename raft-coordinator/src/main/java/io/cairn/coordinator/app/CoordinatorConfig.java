@@ -44,6 +44,7 @@ import java.util.stream.Stream;
  * @param security the settings for authentication and authorization
  * @param logFormat the format of the lines on standard error
  * @param tls the TLS settings for all ports and connections; empty without TLS
+ * @param authority if present, this coordinator issues certificates
  * @param faults creates errors that name the file and line. It is used for configuration problems
  *     that show only during start-up
  */
@@ -61,6 +62,7 @@ public record CoordinatorConfig(
     SecuritySettings security,
     LogFormat logFormat,
     Optional<TlsSettings> tls,
+    Optional<OwnAuthority> authority,
     Faults faults) {
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
   private static final Duration DEFAULT_LEASE = Duration.ofSeconds(3);
@@ -138,6 +140,7 @@ public record CoordinatorConfig(
             SecuritySettings.read(top, SecuritySettings.Kind.COORDINATOR),
             LogFormat.read(top),
             tls(top, id, members),
+            OwnAuthority.read(top),
             new Faults(top, self, bind));
     top.rejectUnknownKeys();
     return config;

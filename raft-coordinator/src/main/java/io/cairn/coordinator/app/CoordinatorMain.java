@@ -4,6 +4,7 @@ import io.cairn.coordinator.replication.ReplicaStartException;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.LastLine;
+import io.cairn.process.NameCache;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
 import java.io.IOException;
@@ -23,6 +24,7 @@ public final class CoordinatorMain {
    * @return the process's exit code if the coordinator could not start
    */
   public static int run(Path configFile) {
+    NameCache.shorten();
     LogFormat.announce(configFile);
     try {
       CoordinatorConfig config = CoordinatorConfig.read(configFile);
@@ -78,7 +80,7 @@ public final class CoordinatorMain {
   }
 
   private static void stop(Coordinator coordinator) {
-    coordinator.close();
+    coordinator.stop();
     // A requested stop is not a failure, but the JVM's own exit code would be 143.
     Runtime.getRuntime().halt(ExitCode.OK);
   }

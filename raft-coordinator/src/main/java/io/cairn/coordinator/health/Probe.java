@@ -62,6 +62,7 @@ public final class Probe {
   private long wellAtNanos;
   private long askedAtNanos;
   private boolean waits;
+  private boolean passed;
   private String lasting = "";
 
   /** The test, which runs on the probe's thread. */
@@ -129,6 +130,11 @@ public final class Probe {
     return new Repeated("probe", this::ask).start(name, 0, PAUSE_MILLIS);
   }
 
+  /** Returns whether the test has ever passed in this process. */
+  synchronized boolean hasPassed() {
+    return passed;
+  }
+
   /** Returns the current problem, or null if there is none. */
   public synchronized @Nullable Trouble trouble() {
     long now = nanoClock.getAsLong();
@@ -180,6 +186,7 @@ public final class Probe {
     failure = why.isEmpty() ? lasting : why;
     if (failure.isEmpty()) {
       failures = 0;
+      passed = true;
       wellAtNanos = nanoClock.getAsLong();
     } else {
       failures++;

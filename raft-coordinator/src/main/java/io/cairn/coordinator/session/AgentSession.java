@@ -215,6 +215,7 @@ final class AgentSession {
         reply.addAllMembers(members);
         sentMembers = members;
       }
+      reply.setStay(heartbeat.getStopping() && StoppingAgents.shouldStay(state, agent()));
       libraries.addTo(reply, state);
       InspectionMessages.addTo(reply, agent(), heartbeat, progress, state);
       for (JobPlans.Question asked : progress.plans().next(agent())) {

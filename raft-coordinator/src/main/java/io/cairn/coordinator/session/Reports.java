@@ -81,6 +81,19 @@ final class Reports {
     }
   }
 
+  /**
+   * Records in the log that an agent has been told to stop, so that its tasks are moved. If the
+   * proposal fails, the agent's next heartbeat repeats it.
+   */
+  void stops(AgentSession session) {
+    Term term = sessions.leading();
+    if (term != null && StoppingAgents.isUnrecorded(replicated.state(), session.agent())) {
+      var unused =
+          replicated.propose(
+              term, List.of(new Event.AgentStopping(session.agent(), session.incarnation())));
+    }
+  }
+
   /** Proposes the waiting reports in their order of arrival, until the log accepts no more. */
   void retry() {
     Term term = sessions.leading();

@@ -4,15 +4,18 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.AppliedListener;
+import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.channel.ConnectionHandler;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.CoordinatorMessage;
+import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -184,6 +187,11 @@ public final class SessionService {
                   counted.settled(size);
                 }
               });
+    }
+
+    @Override
+    public void onWrongSecret(X509Certificate peer) {
+      owner.thread().execute(() -> sessions.lacksSecret(PeerName.of(peer)));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.channel.Complaints;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.AgentHeartbeat;
@@ -168,6 +169,8 @@ final class Sessions {
         liveness.recordHeartbeat(session.agent(), session.incarnation(), reported);
         if (heartbeat.getLeaving()) {
           reports.leaves(session);
+        } else if (heartbeat.getStopping()) {
+          reports.stops(session);
         }
       } else if (message.getMessageCase() == AgentMessage.MessageCase.REPORT) {
         return reports.take(agent, session, message);
@@ -357,6 +360,17 @@ final class Sessions {
       progress.refusals().put(new AgentId(id), refused.getDetail());
     }
     refuse(agent, refused.getCode(), refused.getDetail());
+  }
+
+  /** Records that an agent has a trusted certificate, but has not proved the agents' secret. */
+  void lacksSecret(PeerName certified) {
+    if (AgentId.isOne(certified.id())) {
+      progress
+          .refusals()
+          .put(
+              new AgentId(certified.id()),
+              "its security.agentSecret is missing or differs: give it the coordinators' secret");
+    }
   }
 
   void refuse(ConnectedAgent agent, Refused.Code code, String why) {

@@ -18,8 +18,10 @@ import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.history.HistoryWriter;
 import io.cairn.process.logging.JobLines;
 import io.cairn.process.metrics.Metrics;
+import io.cairn.process.tls.CertificateRenewal;
 import io.cairn.process.tls.Peers;
 import io.cairn.process.tls.Tls;
+import io.cairn.process.tls.TlsSettings;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.channel.FramedClient;
 import io.cairn.protocol.channel.FramedPreamble;
@@ -38,9 +40,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,16 +53,6 @@ public final class Agent implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Agent.class);
 
   private static final Duration CONNECT_CHANNELS_WITHIN = Duration.ofSeconds(30);
-  private static final Duration STOP_TASKS_WITHIN = Duration.ofSeconds(12);
-
-  /**
-   * How long a stopping agent waits for its uploads. Other agents wait longer than this before they
-   * report the loss of this agent as a failure; see {@link PeerGrace}.
-   */
-  private static final Duration FINISH_UPLOADS_WITHIN = Duration.ofSeconds(5);
-
-  private static final Duration NOTIFY_WITHIN = Duration.ofSeconds(1);
-  private static final long IDLE_POLL_MILLIS = 20;
 
   /**
    * How often the heartbeat thread checks whether a heartbeat is due. This is a sixth of the
@@ -90,12 +80,13 @@ public final class Agent implements AutoCloseable {
   private final AgentThread thread;
   private final Optional<Tls> tls;
   private final DataPlane dataPlane;
-  private final HostedJobs jobs;
   private final SessionClient session;
   private final StuckTasks stuck = new StuckTasks();
   private final SnapshotPipeline pipeline;
   private final MetricsPort metricsServer;
   private final HostServices services;
+  private final AgentProbes probes;
+  private final AgentShutdown shutdown;
   private boolean closed;
   private boolean stoppedWell;
 
@@ -124,7 +115,7 @@ public final class Agent implements AutoCloseable {
     services = hostServices(store, cluster, directory, reporter, meters, faults);
     pipeline = services.pipeline();
     resources.own(metrics); // The metrics are closed before the objects that their gauges read.
-    jobs = new HostedJobs(deploy -> AttemptHost.of(deploy, services), this::viewed);
+    HostedJobs jobs = new HostedJobs(deploy -> AttemptHost.of(deploy, services), this::viewed);
     AgentSessionListener listener =
         new AgentSessionListener(cluster, jobs, services, history, faults, ended::complete);
     session =
@@ -139,6 +130,8 @@ public final class Agent implements AutoCloseable {
             thread,
             System::nanoTime,
             listener);
+    shutdown = new AgentShutdown(thread, jobs, session, pipeline, stuck);
+    probes = new AgentProbes(listener::isRegistered, () -> whose.owner().isPresent());
     metricsServer = startMetrics(metrics);
     session.start(cluster.clusterId());
     var unused =
@@ -169,8 +162,22 @@ public final class Agent implements AutoCloseable {
     if (config.tls().isEmpty()) {
       return Optional.empty();
     }
-    Tls opened = resources.own(Tls.open(config.tls().get()));
-    opened.watch();
+    TlsSettings settings = config.tls().get();
+    CertificateRenewal renewal = null;
+    try {
+      if (config.join().isPresent()) {
+        renewal = config.join().get().obtain(settings);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while waiting for a certificate", e);
+    }
+    Tls opened = resources.own(Tls.open(settings));
+    if (renewal == null) {
+      opened.watch();
+    } else {
+      var unused = resources.own(renewal.start(opened));
+    }
     return Optional.of(opened);
   }
 
@@ -230,7 +237,8 @@ public final class Agent implements AutoCloseable {
     }
     try {
       return resources.own(
-          new MetricsPort(bind, metrics, tls, config.security().metricsAuthentication()));
+          new MetricsPort(
+              bind, metrics, tls, config.security().metricsAuthentication(), probes::whyNotReady));
     } catch (IOException e) {
       if (config.metrics().inFile()) {
         throw config
@@ -245,7 +253,8 @@ public final class Agent implements AutoCloseable {
                   new InetSocketAddress(bind.getAddress(), 0),
                   metrics,
                   tls,
-                  config.security().metricsAuthentication()));
+                  config.security().metricsAuthentication(),
+                  probes::whyNotReady));
       log.warn(
           "{} is taken, so this agent's metrics are at port {} until it ends; set metrics.bind",
           wanted,
@@ -381,17 +390,22 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
+   * Has the tasks moved to other agents, as far as that is possible within the configured time. It
+   * is called after SIGTERM, before {@link #stop}.
+   */
+  void moveTasksAway() {
+    probes.stopping();
+    shutdown.moveTasksAway(config.stopTimeout(), ended);
+  }
+
+  /**
    * Stops the tasks, finishes as many uploads as possible, notifies the coordinators, and closes
-   * all components. It waits at most {@link #STOP_TASKS_WITHIN} plus a few seconds, and may be
-   * called repeatedly.
+   * all components. It takes at most {@link AgentShutdown#LAST_STEPS}, and may be called
+   * repeatedly.
    */
   @Override
   public void close() {
     var unused = stop();
-  }
-
-  private boolean isIdle() {
-    return pipeline.isIdle() && session.isConfirmed();
   }
 
   /**
@@ -400,74 +414,11 @@ public final class Agent implements AutoCloseable {
    * @return whether all tasks have ended and all uploads have finished
    */
   synchronized boolean stop() {
-    if (closed) {
-      return stoppedWell;
+    if (!closed) {
+      closed = true;
+      stoppedWell = shutdown.stopTasks(!ended.isDone());
+      resources.close();
     }
-    closed = true;
-    long begun = System.nanoTime();
-    boolean mayNotify = !ended.isDone();
-    if (!mayNotify) {
-      session.close();
-    }
-    CompletableFuture<Void> gone = new CompletableFuture<>();
-    CompletableFuture<Void> idle = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          var unused = jobs.stopAll().thenRun(() -> gone.complete(null));
-        });
-    if (mayNotify) {
-      var polling =
-          thread.scheduleWithFixedDelay(
-              () -> {
-                if (isIdle()) {
-                  // Check again after the work that is already queued on this thread, because the
-                  // last checkpoint ack may not have been handed to the session client yet.
-                  thread.execute(
-                      () -> {
-                        if (isIdle()) {
-                          idle.complete(null);
-                        }
-                      });
-                }
-              },
-              IDLE_POLL_MILLIS,
-              IDLE_POLL_MILLIS,
-              TimeUnit.MILLISECONDS);
-      boolean uploaded = within(FINISH_UPLOADS_WITHIN, begun, idle);
-      polling.cancel(false);
-      if (!uploaded) {
-        log.warn(
-            "uploads were not finished within {} s; when this agent starts again, it resumes"
-                + " the uploads that are still needed",
-            FINISH_UPLOADS_WITHIN.toSeconds());
-      }
-      boolean notified = within(NOTIFY_WITHIN, System.nanoTime(), session.leave());
-      log.info(
-          notified
-              ? "the coordinators were notified that this agent is stopping"
-              : "no coordinator could be notified that this agent is stopping");
-      session.close();
-      stoppedWell = uploaded;
-    }
-    boolean tasksEnded = within(STOP_TASKS_WITHIN, begun, gone) && stuck.count() == 0;
-    if (!tasksEnded) {
-      log.warn("some tasks have not ended within {} s", STOP_TASKS_WITHIN.toSeconds());
-    }
-    stoppedWell &= tasksEnded;
-    resources.close();
     return stoppedWell;
-  }
-
-  private static boolean within(Duration bound, long sinceNanos, CompletableFuture<Void> done) {
-    long restNanos = Math.max(0, bound.toNanos() - (System.nanoTime() - sinceNanos));
-    try {
-      done.get(restNanos, TimeUnit.NANOSECONDS);
-      return true;
-    } catch (TimeoutException | ExecutionException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 }

@@ -13,6 +13,7 @@ import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.state.StateMemory;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,10 +32,12 @@ import java.util.regex.Pattern;
  * @param uploadBytesPerSecond the limit for all uploads together, or 0 for no limit
  * @param copyBytesPerSecond the limit for copying other agents' snapshots, or 0 for no limit
  * @param stateMemory the memory for the keyed state of all tasks together
- * @param metrics where the metrics are served
+ * @param stopTimeout the time between SIGTERM and the kill that the supervisor allows
+ * @param metrics where the metrics and the probes are served
  * @param security the settings for authentication and authorization
  * @param logFormat the format of the lines on standard error
  * @param tls the TLS settings for all ports and connections; empty without TLS
+ * @param join if present, the agent gets its certificate from a coordinator
  * @param faults creates the errors for invalid settings that are noticed only while the agent
  *     starts; each error names the file and the line
  */
@@ -51,10 +54,12 @@ public record AgentConfig(
     long copyBytesPerSecond,
     StateMemory stateMemory,
     Map<String, String> hadoop,
+    Duration stopTimeout,
     MetricsBind metrics,
     SecuritySettings security,
     LogFormat logFormat,
     Optional<TlsSettings> tls,
+    Optional<JoinClient> join,
     Faults faults) {
 
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
@@ -64,6 +69,11 @@ public record AgentConfig(
 
   private static final int DEFAULT_SLOTS = 8;
   private static final int MAX_SLOTS = 1_024;
+
+  /** This is also the timeout of the systemd unit and of the Helm chart. */
+  private static final int DEFAULT_STOP_SECONDS = 60;
+
+  private static final int MAX_STOP_SECONDS = 86_400;
 
   /** The default address of the metrics. */
   private static final HostPort DEFAULT_METRICS = new HostPort("127.0.0.1", 7501);
@@ -120,10 +130,13 @@ public record AgentConfig(
             top.number("copyBytesPerSecond", 0, Long.MAX_VALUE, 0),
             stateMemory(top),
             hadoop(top, dataDir(top)),
+            Duration.ofSeconds(
+                top.integer("stopTimeoutSeconds", 0, MAX_STOP_SECONDS, DEFAULT_STOP_SECONDS)),
             metrics(top),
             SecuritySettings.read(top, SecuritySettings.Kind.AGENT),
             LogFormat.read(top),
             TlsSettings.read(top, new PeerName(PeerName.AGENT, id), List.of(host)),
+            JoinClient.read(top),
             new Faults(top, data));
     top.rejectUnknownKeys();
     return config;

@@ -3,6 +3,7 @@ package io.cairn.agent.app;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.LastLine;
+import io.cairn.process.NameCache;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
 import java.io.IOException;
@@ -23,6 +24,7 @@ public final class AgentMain {
    * @return the process's exit code
    */
   public static int run(Path configFile) {
+    NameCache.shorten();
     LogFormat.announce(configFile);
     try {
       AgentConfig config = AgentConfig.read(configFile);
@@ -58,6 +60,9 @@ public final class AgentMain {
 
   private static void stop(Agent agent) {
     boolean askedTo = !agent.ended().isDone();
+    if (askedTo) {
+      agent.moveTasksAway();
+    }
     boolean well = agent.stop();
     if (askedTo) {
       // After SIGTERM the JVM would exit with code 143. Set the code here, because a requested stop

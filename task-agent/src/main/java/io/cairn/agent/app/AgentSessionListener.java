@@ -76,6 +76,7 @@ final class AgentSessionListener implements SessionListener {
   private final KeyQuestions keys;
   private final Follower follower;
   private final JarPrefetch prefetch;
+  private volatile boolean registered;
 
   /**
    * Why the process must exit.
@@ -116,6 +117,11 @@ final class AgentSessionListener implements SessionListener {
     this.prefetch = new JarPrefetch(services.jars(), services.workers(), room::hasRoomForCopies);
   }
 
+  /** Returns whether the agent has a session with a leader. Any thread may call this method. */
+  boolean isRegistered() {
+    return registered;
+  }
+
   @Override
   public void welcomed(Welcome welcome, String coordinator) {
     try {
@@ -130,6 +136,7 @@ final class AgentSessionListener implements SessionListener {
     members(welcome.getMembersList());
     grace.lease(welcome.getLeaseMillis());
     history.session("connected", welcome.getTerm(), coordinator, "");
+    registered = true;
     meters.connected(true);
     log.atInfo()
         .addKeyValue(LogFields.TERM, welcome.getTerm())
@@ -155,6 +162,7 @@ final class AgentSessionListener implements SessionListener {
     taps.endAll();
     keys.sessionLost();
     history.session("lost", term, coordinator, reason);
+    registered = false;
     meters.connected(false);
     log.atInfo()
         .addKeyValue(LogFields.TERM, term)

@@ -33,13 +33,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent's HTTP server, which serves only {@code /metrics}. Each connection carries one request
- * and has a deadline. This class is thread-safe, but {@link #close} should be called only once.
+ * The agent's HTTP server, which serves {@code /metrics} and the probes {@code /live} and {@code
+ * /ready}. The probes need no token. Each connection carries one request and has a deadline. This
+ * class is thread-safe, but {@link #close} should be called only once.
  */
 final class MetricsPort implements AutoCloseable {
   private static final String PATH = "/metrics";
@@ -52,6 +54,7 @@ final class MetricsPort implements AutoCloseable {
   private final Metrics metrics;
   private final Optional<Tls> tls;
   private final Authentication authentication;
+  private final Supplier<Optional<String>> whyNotReady;
   private final Channel listening;
 
   /**
@@ -61,14 +64,20 @@ final class MetricsPort implements AutoCloseable {
    *     returns
    * @param tls if present, only HTTPS is served; clients need no certificate
    * @param authentication checks the tokens of clients
+   * @param whyNotReady returns why the agent is not ready, or nothing if it is ready
    * @throws IOException when the address cannot be bound
    */
   MetricsPort(
-      InetSocketAddress address, Metrics metrics, Optional<Tls> tls, Authentication authentication)
+      InetSocketAddress address,
+      Metrics metrics,
+      Optional<Tls> tls,
+      Authentication authentication,
+      Supplier<Optional<String>> whyNotReady)
       throws IOException {
     this.metrics = metrics;
     this.tls = tls;
     this.authentication = authentication;
+    this.whyNotReady = whyNotReady;
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads)
@@ -130,6 +139,16 @@ final class MetricsPort implements AutoCloseable {
     if (request.decoderResult().isFailure()) {
       return text(HttpResponseStatus.BAD_REQUEST, "this is not a valid HTTP request");
     }
+    String path = request.uri().split("\\?", 2)[0];
+    if (path.equals("/live")) {
+      return text(HttpResponseStatus.OK, "live");
+    }
+    if (path.equals("/ready")) {
+      return whyNotReady
+          .get()
+          .map(why -> text(HttpResponseStatus.SERVICE_UNAVAILABLE, why))
+          .orElseGet(() -> text(HttpResponseStatus.OK, "ready"));
+    }
     Authentication.Verdict verdict =
         authentication.judge(request.headers().get(HttpHeaderNames.AUTHORIZATION), null);
     if (verdict.principal().isEmpty()) {
@@ -137,8 +156,8 @@ final class MetricsPort implements AutoCloseable {
       refusal.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"cairn\"");
       return refusal;
     }
-    if (!request.uri().equals(PATH) && !request.uri().startsWith(PATH + "?")) {
-      return text(HttpResponseStatus.NOT_FOUND, "only " + PATH + " is served here");
+    if (!path.equals(PATH)) {
+      return text(HttpResponseStatus.NOT_FOUND, "only /metrics, /live and /ready are served here");
     }
     if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
       FullHttpResponse refusal =

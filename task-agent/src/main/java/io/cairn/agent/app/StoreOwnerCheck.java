@@ -1,5 +1,6 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.OneLine;
 import io.cairn.process.Repeated;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
@@ -8,6 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds out which cluster owns this agent's blob store, and keeps checking until the store has an
@@ -19,7 +22,10 @@ final class StoreOwnerCheck implements AutoCloseable {
 
   private static final long PATIENCE_MILLIS = 1_000;
 
+  private static final Logger log = LoggerFactory.getLogger(StoreOwnerCheck.class);
+
   private final BlobStore store;
+  private String logged = "";
   private Repeated.@Nullable Running looking;
   private volatile Optional<String> owner = Optional.empty();
 
@@ -59,6 +65,11 @@ final class StoreOwnerCheck implements AutoCloseable {
       } catch (IOException | RuntimeException unknown) {
         // store clients throw both checked and unchecked exceptions
         owner = Optional.empty();
+        String why = OneLine.of(unknown);
+        if (!why.equals(logged)) {
+          logged = why;
+          log.warn("cannot read the blob store: {}", why);
+        }
       }
       looked.countDown();
     }

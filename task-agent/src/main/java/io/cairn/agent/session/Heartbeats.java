@@ -64,6 +64,11 @@ final class Heartbeats {
     send(leader, heartbeat);
   }
 
+  /** Returns the number of the last heartbeat. */
+  synchronized long sequence() {
+    return sequence;
+  }
+
   /** Stops repeating, because the session has ended. */
   synchronized void end() {
     last = null;

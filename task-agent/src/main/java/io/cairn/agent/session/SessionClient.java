@@ -68,6 +68,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private long highestTerm;
   private long heartbeatDueMillis;
   private long heartbeatSentMillis;
+  private @Nullable TaskMoveWait stopping;
   private @Nullable CompletableFuture<Void> leaving;
   private volatile boolean closed;
 
@@ -145,6 +146,24 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   /**
+   * Asks the leader to move this agent's tasks away. The future completes when they have moved, or
+   * when they cannot be moved.
+   */
+  public CompletableFuture<Void> moveTasksAway() {
+    return CompletableFuture.supplyAsync(
+            () -> {
+              TaskMoveWait wait = new TaskMoveWait(heartbeats.sequence(), now());
+              stopping = wait;
+              if (leader != null) {
+                sendHeartbeat(leader, now());
+              }
+              return wait;
+            },
+            thread)
+        .thenCompose(TaskMoveWait::over);
+  }
+
+  /**
    * Tells the leader that this process is about to end. The future completes when the session has
    * ended, or at once if there is no leader.
    */
@@ -193,6 +212,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     long silentMillis = silence.tick(now);
     CoordinatorLink session = leader;
     if (session == null) {
+      if (stopping != null) {
+        stopping.hasNoLeader(!listener.hosted().isEmpty(), now);
+      }
       dial();
       return;
     }
@@ -276,6 +298,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
         sendReports();
       }
       case HEARTBEAT_REPLY -> {
+        if (stopping != null) {
+          stopping.replied(message.getHeartbeatReply(), now());
+        }
         members(message.getHeartbeatReply().getMembersList());
         listener.questions(message.getHeartbeatReply().getPlansList());
         listener.taps(message.getHeartbeatReply().getTapsList());
@@ -396,7 +421,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private void sendHeartbeat(CoordinatorLink session, long now) {
     long everyMillis = Math.max(TICK_MILLIS, welcome.getHeartbeatMillis());
     heartbeatSentMillis = now;
-    heartbeatDueMillis = now + everyMillis;
+    heartbeatDueMillis = now + (stopping == null ? everyMillis : TaskMoveWait.HEARTBEAT_MILLIS);
     AgentHeartbeat heartbeat =
         AgentHeartbeat.newBuilder()
             .addAllHosted(listener.hosted())
@@ -413,6 +438,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
             .setInspects(true)
             .addAllTaps(listener.samples())
             .addAllKeys(listener.keyAnswers())
+            .setStopping(stopping != null)
             .setLeaving(leaving != null)
             .build();
     heartbeats.send(session::send, heartbeat, everyMillis);

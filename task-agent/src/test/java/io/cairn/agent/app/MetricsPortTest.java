@@ -48,7 +48,8 @@ class MetricsPortTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 metrics,
                 Optional.empty(),
-                Authentication.off())) {
+                Authentication.off(),
+                Optional::empty)) {
       metrics.source(value::incrementAndGet);
       metrics.registry().gauge("cairn.test.lastValue", value);
       assertTrue(send(server, "GET", "/metrics").body().contains("cairn_test_lastValue 1.0\n"));
@@ -77,7 +78,11 @@ class MetricsPortTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 metrics,
                 Optional.empty(),
-                by)) {
+                by,
+                () -> Optional.of("no leader"))) {
+      assertEquals(200, send(server, "GET", "/live").statusCode(), "probes need no token");
+      HttpResponse<String> unready = send(server, "GET", "/ready");
+      assertEquals("503 no leader\n", unready.statusCode() + " " + unready.body());
       HttpResponse<String> refused = send(server, "GET", "/metrics");
       assertEquals(401, refused.statusCode());
       assertEquals(1, refused.body().lines().count(), refused.body());

@@ -59,7 +59,8 @@ class MetricsPortTlsTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         metrics,
         Optional.of(tls),
-        Authentication.off());
+        Authentication.off(),
+        Optional::empty);
   }
 
   /** Opens a new connection each time. */

@@ -37,6 +37,9 @@ final class ConnectionEnd<I extends MessageLite, O extends MessageLite>
     } else if (event instanceof TlsGate.Failed failed) {
       broken = true; // TlsGate has already logged the failure.
       reason = failed.reason();
+    } else if (event instanceof ProofGate.Failed failed && failed.isMismatch()) {
+      TlsGate.peerCertificate(context.channel()).ifPresent(handler::onWrongSecret);
+      context.fireUserEventTriggered(event);
     } else {
       context.fireUserEventTriggered(event);
     }

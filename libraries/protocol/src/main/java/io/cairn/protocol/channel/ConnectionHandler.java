@@ -1,6 +1,7 @@
 package io.cairn.protocol.channel;
 
 import com.google.protobuf.MessageLite;
+import java.security.cert.X509Certificate;
 
 /**
  * Receives the events of one connection. All methods are called on the connection's event loop and
@@ -17,6 +18,12 @@ public interface ConnectionHandler<I extends MessageLite, O extends MessageLite>
    * the connection, which name the protocol and its version. Messages can be sent from now on.
    */
   void onOpen(FramedConnection<O> connection);
+
+  /**
+   * Called instead of all other methods if a peer with a trusted certificate has failed to prove
+   * that it knows the shared secret.
+   */
+  default void onWrongSecret(X509Certificate peer) {}
 
   /** Called for each complete, well-formed message. */
   void onMessage(FramedConnection<O> connection, I message);

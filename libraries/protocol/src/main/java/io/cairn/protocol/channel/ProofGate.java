@@ -30,6 +30,10 @@ public final class ProofGate extends AdmissionGate {
    */
   static final FramedPreamble PREAMBLE = new FramedPreamble('A', 1);
 
+  private static final String DIFFERS = "its security.agentSecret differs from the local one";
+  private static final String NO_PROOF =
+      ", so it does not prove that it knows security.agentSecret";
+
   private final SecretProof secret;
 
   /** The keys that were valid when the connection was opened. */
@@ -40,7 +44,12 @@ public final class ProofGate extends AdmissionGate {
   private byte @Nullable [] peers;
 
   /** The Netty user event that later handlers receive before a refused connection is closed. */
-  public record Failed(String reason) {}
+  public record Failed(String reason) {
+    /** Returns whether the peer has another secret or none, and has not just been slow or gone. */
+    boolean isMismatch() {
+      return reason.equals(DIFFERS) || reason.endsWith(NO_PROOF);
+    }
+  }
 
   ProofGate(SecretProof secret, Complaints complaints) {
     super(complaints);
@@ -78,7 +87,7 @@ public final class ProofGate extends AdmissionGate {
     String wrong = PREAMBLE.check(in.slice(in.readerIndex(), FramedPreamble.BYTES));
     if (!wrong.isEmpty()) {
       in.skipBytes(in.readableBytes());
-      refuse(context, wrong + ", so it does not prove that it knows security.agentSecret");
+      refuse(context, wrong + NO_PROOF);
       return;
     }
     if (in.readableBytes() < FramedPreamble.BYTES + SecretProof.BYTES) {
@@ -98,7 +107,7 @@ public final class ProofGate extends AdmissionGate {
   private void proved(ChannelHandlerContext context, byte[] theirs, byte[] proof) {
     SecretKeySpec used = accepting ? provedBy(theirs, proof) : answeredBy(theirs, proof);
     if (used == null) {
-      refuse(context, "its security.agentSecret differs from the local one");
+      refuse(context, DIFFERS);
       return;
     }
     if (accepting) {

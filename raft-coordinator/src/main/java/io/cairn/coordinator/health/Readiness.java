@@ -1,0 +1,96 @@
+package io.cairn.coordinator.health;
+
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.replication.ClusterMember;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Answers a supervisor's probes {@code /live} and {@code /ready}. They need no token, so the
+ * answers say little, and one check serves all probes of a short period. This class is thread-safe.
+ *
+ * <p>A coordinator is ready when another one may be stopped: it has caught up with a leader. It
+ * must also have reached the blob store once, so that a rollout with wrong credentials stops.
+ *
+ * <p>A coordinator that waits for the cluster to be founded is ready too. Founding needs all
+ * members. If the first install was wrong, Kubernetes replaces them one at a time, and would wait
+ * for ever for the first one.
+ */
+public final class Readiness {
+  public static final String LIVE = "/live";
+  public static final String READY = "/ready";
+
+  private static final long REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final Duration ANSWER = Duration.ofSeconds(2);
+
+  private final Cluster cluster;
+  private final PeerClient peers;
+  private final Probe store;
+  private CompletableFuture<String> newest = CompletableFuture.completedFuture("");
+  private long newestNanos = System.nanoTime() - 2 * REUSE_NANOS;
+  private volatile boolean stopping;
+
+  public Readiness(Cluster cluster, PeerClient peers, Probe store) {
+    this.cluster = cluster;
+    this.peers = peers;
+    this.store = store;
+  }
+
+  /** Makes this coordinator unready for good. */
+  public void stopping() {
+    stopping = true;
+  }
+
+  /** Returns the answer to one of the two paths. */
+  public CompletableFuture<Reply> answer(String path) {
+    if (path.equals(LIVE)) {
+      return CompletableFuture.completedFuture(text(200, "live"));
+    }
+    return whyNotReady().thenApply(why -> why.isEmpty() ? text(200, "ready") : text(503, why));
+  }
+
+  private static Reply text(int status, String line) {
+    return new Reply(status, "text/plain; charset=utf-8", line + "\n");
+  }
+
+  private synchronized CompletableFuture<String> whyNotReady() {
+    if (stopping) {
+      return CompletableFuture.completedFuture("the coordinator is stopping");
+    }
+    if (!store.hasPassed()) {
+      return CompletableFuture.completedFuture("the coordinator has not reached the blob store");
+    }
+    if (newest.isDone() && System.nanoTime() - newestNanos > REUSE_NANOS) {
+      newestNanos = System.nanoTime();
+      newest = cluster.group().status().isEmpty() ? withoutLog() : withLog();
+    }
+    return newest;
+  }
+
+  private CompletableFuture<String> withLog() {
+    return cluster
+        .replica()
+        .readLinearizable()
+        .thenApply(state -> "")
+        .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(failure -> "the coordinator has not caught up with a leader");
+  }
+
+  private CompletableFuture<String> withoutLog() {
+    CompletableFuture<Boolean> founded = CompletableFuture.completedFuture(false);
+    for (ClusterMember member : cluster.members().members()) {
+      if (!member.id().equals(cluster.members().selfId())) {
+        CompletableFuture<Boolean> hasLog =
+            peers
+                .get(member.admin(), "replica", ANSWER)
+                .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((status, failure) -> failure == null && !status.path("empty").asBoolean());
+        founded = founded.thenCombine(hasLog, Boolean::logicalOr);
+      }
+    }
+    return founded.thenApply(is -> is ? "the coordinator waits for the cluster's log" : "");
+  }
+}

@@ -1,0 +1,42 @@
+package io.cairn.coordinator.session;
+
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.protocol.FormatLevel;
+
+/**
+ * Decides how long an agent that has been told to stop should keep running. It stays while a job
+ * can still move off it. It does not wait for slots that the other agents lack, because nothing
+ * says that more slots will come. This class has no side effects.
+ */
+final class StoppingAgents {
+  private StoppingAgents() {}
+
+  /** Returns whether the log has yet to record that this agent is stopping. */
+  static boolean isUnrecorded(ClusterState state, AgentId id) {
+    AgentState agent = state.agent(id);
+    return state.members().format() >= FormatLevel.STOPPING_AGENTS
+        && agent != null
+        && !agent.stopping();
+  }
+
+  /** Returns whether this agent, which has been told to stop, should keep running for now. */
+  static boolean shouldStay(ClusterState state, AgentId id) {
+    AgentState agent = state.agent(id);
+    if (agent == null || !agent.stopping()) {
+      return isUnrecorded(state, id);
+    }
+    return Slots.jobsOn(state, agent).stream().anyMatch(job -> canMove(state, job));
+  }
+
+  private static boolean canMove(ClusterState state, JobState job) {
+    AttemptState attempt = job.attempt();
+    // A move that has begun ends with a checkpoint, which saves work even if the slots are gone.
+    return (attempt != null && attempt.relocating())
+        || Slots.lack(state, job, job.spec().graph()) == null;
+  }
+}
