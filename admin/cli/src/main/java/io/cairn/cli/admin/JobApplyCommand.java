@@ -1,7 +1,16 @@
 package io.cairn.cli.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.cli.CliException;
+import io.cairn.process.ExitCode;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,14 +28,16 @@ import picocli.CommandLine.Spec;
           + " servers of its sources and sinks. If it fails before its first checkpoint, the old"
           + " version goes on, and the exit code is 1.",
       "",
-      "The file has the keys name, jar, class, libraries, arguments, parallelism, operators and"
-          + " settings. A parallelism or setting that it does not name stays as it is."
+      "The file has the keys name, jar, sha256, class, libraries, arguments, parallelism,"
+          + " operators and settings. A parallelism or setting that it does not name stays as it"
+          + " is. If one of several jobs fails, the others are still applied."
     },
     footer = {
       "",
       "Examples:",
       "  cairn job apply -f job.yaml --dry-run",
-      "  cairn job apply -f job.yaml"
+      "  cairn job apply -f job.yaml",
+      "  cairn job apply -f jobs/ --prune"
     },
     mixinStandardHelpOptions = true)
 final class JobApplyCommand implements Callable<Integer> {
@@ -38,13 +49,87 @@ final class JobApplyCommand implements Callable<Integer> {
       names = {"-f", "--file"},
       required = true,
       paramLabel = "FILE",
-      description = "The job file, in YAML.")
-  private Path file = Path.of("");
+      description = "A job file in YAML, or a directory of such files. May be repeated.")
+  private List<Path> files = new ArrayList<>();
+
+  @Option(
+      names = "--prune",
+      arity = "0..1",
+      fallbackValue = "1",
+      paramLabel = "LIST",
+      description =
+          "Stop, with a savepoint, each job that was applied with --prune before and has no file"
+              + " now. If a cluster has several lists of jobs, give each its own number (default"
+              + " 1).")
+  private @Nullable Integer list;
+
+  @Option(
+      names = "--await-agents",
+      paramLabel = "N",
+      description =
+          "First wait, for up to --timeout, until the cluster is up and has N registered agents.")
+  private int agents;
 
   @Override
   public Integer call() throws InterruptedException {
-    WantedJob wanted = WantedJob.read(file);
-    return new JobApplication(admin, spec, options)
-        .run(AdminOptions.job("name:" + wanted.name()), old -> wanted);
+    if (list != null && list < 1) {
+      throw new CliException(ExitCode.USAGE, "--prune should be 1 or more, but is " + list);
+    }
+    List<WantedJob> wanted = JobList.read(files);
+    if (wanted.isEmpty() && list == null) {
+      throw new CliException(ExitCode.USAGE, files.get(0) + " has no file named *.yaml or *.yml");
+    }
+    JobList jobs =
+        new JobList(
+            new PatientClient(admin.client()), Duration.ofSeconds(options.timeoutSeconds()));
+    List<String> failures = new ArrayList<>();
+    try {
+      if (agents > 0) {
+        jobs.awaitAgents(agents);
+      }
+      if (list != null) { // Stopping comes first, because it frees slots.
+        for (JsonNode job : jobs.takenOff(list, wanted)) {
+          prune(jobs, job, failures);
+        }
+      }
+    } catch (AdminException e) {
+      throw AdminOptions.failed(e);
+    }
+    for (WantedJob job : wanted) {
+      try {
+        apply(list == null ? job : job.onList(list));
+      } catch (CliException e) {
+        if (wanted.size() == 1 && failures.isEmpty()) {
+          throw e;
+        }
+        failures.add(job.name() + ": " + e.getMessage());
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw new CliException(ExitCode.FAILED, String.join("; ", failures));
+    }
+    return ExitCode.OK;
+  }
+
+  private void apply(WantedJob wanted) throws InterruptedException {
+    int unused =
+        new JobApplication(admin, spec, options)
+            .run(AdminOptions.job("name:" + wanted.name()), old -> wanted);
+  }
+
+  private void prune(JobList jobs, JsonNode job, List<String> failures)
+      throws InterruptedException {
+    String name = job.path("name").asText();
+    String line = name + (options.dryRun() ? ": would stop" : ": stop") + " with a savepoint";
+    ObjectNode result = JsonNodeFactory.instance.objectNode().put("action", "stop");
+    admin.show(
+        spec, result.put("job", name).put("dryRun", options.dryRun()), shown -> List.of(line));
+    try {
+      if (!options.dryRun()) {
+        jobs.stop(job, options.waits());
+      }
+    } catch (AdminException | CliException e) {
+      failures.add(name + ": " + e.getMessage());
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.cairn.cli.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.coordinator.checkpoint.state.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +85,10 @@ record JobChange(
     }
     if (action == Action.SUBMIT) {
       for (Map.Entry<String, Long> setting : old.numericSettings().entrySet()) {
-        settings.putIfAbsent(setting.getKey(), setting.getValue());
+        // A job that was taken off a list does not return to it by being submitted again.
+        if (!setting.getKey().equals(Setting.JOB_LIST.shown())) {
+          settings.putIfAbsent(setting.getKey(), setting.getValue());
+        }
       }
     }
     return new JobChange(action, version, graph, settings, differences, kept);

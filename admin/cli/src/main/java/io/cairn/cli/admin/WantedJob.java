@@ -5,7 +5,6 @@ import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.process.config.ConfigFile;
 import io.cairn.process.config.ConfigSection;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +52,7 @@ record WantedJob(
       throw top.invalid(
           top.has("name") ? "name" : "class", "a job's name must match " + OperatorNode.SYNTAX);
     }
-    Path jar = file.toAbsolutePath().resolveSibling(top.path("jar")).normalize();
+    JarSource source = JarSource.read(top, file);
     SortedMap<String, String> arguments = new TreeMap<>(top.textMap("arguments"));
     if (top.has(PARALLELISM)) {
       if (arguments.containsKey(PARALLELISM)) {
@@ -61,21 +60,28 @@ record WantedJob(
       }
       arguments.put(PARALLELISM, Integer.toString(top.integer(PARALLELISM, 1, MAX_PARALLELISM)));
     }
-    WantedJob wanted =
-        new WantedJob(
-            name,
-            jar,
-            entryClass,
-            Optional.of(libraries(top, file)),
-            arguments,
-            arguments.containsKey(PARALLELISM),
-            operators(top),
-            top.sectionIfPresent("settings").map(WantedJob::settings).orElseGet(TreeMap::new));
+    List<Path> libraries = libraries(top, file);
+    SortedMap<String, Integer> operators = operators(top);
+    SortedMap<String, Long> settings =
+        top.sectionIfPresent("settings").map(WantedJob::settings).orElseGet(TreeMap::new);
     top.rejectUnknownKeys();
-    if (!Files.isRegularFile(jar)) {
-      throw top.invalid("jar", "there is no file " + jar + "; build the jar, or correct its path");
-    }
-    return wanted;
+    return new WantedJob(
+        name,
+        source.fetch(),
+        entryClass,
+        Optional.of(libraries),
+        arguments,
+        arguments.containsKey(PARALLELISM),
+        operators,
+        settings);
+  }
+
+  /** Returns the same job as a member of a list; see {@link JobList}. */
+  WantedJob onList(int list) {
+    SortedMap<String, Long> all = new TreeMap<>(settings);
+    all.put(Setting.JOB_LIST.shown(), (long) list);
+    return new WantedJob(
+        name, jar, entryClass, libraries, arguments, namesParallelism, operators, all);
   }
 
   private static List<Path> libraries(ConfigSection top, Path file) {

@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import io.cairn.cli.CliException;
 import io.cairn.process.config.ConfigException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,11 +77,51 @@ class WantedJobTest {
         "settings: {retained: 101} | 1..100",
         "operators: {daily: many} | operators.daily",
         "name: Shop Revenue | must match",
-        "libraries: [nowhere] | no such library"
+        "libraries: [nowhere] | no such library",
+        "sha256: abc | 64 hexadecimal digits",
+        "sha256: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa | hash: e3b0"
       })
   void aMistakeIsNamedWithItsLine(String line, String hint) {
     String message = assertThrows(ConfigException.class, () -> read(LEAST + line)).getMessage();
     assertTrue(message.contains("job.yaml:3") && message.contains(hint), message);
+  }
+
+  @Test
+  void aJarThatCannotBeDownloadedIsNamedWithoutTheSignatureInItsUrl() throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.start();
+    try {
+      String jarLine =
+          "class: a.B\njar: http://127.0.0.1:%d/shop.jar?signature=secret\n"
+              .formatted(server.getAddress().getPort());
+      String unpinned = assertThrows(ConfigException.class, () -> read(jarLine)).getMessage();
+      assertTrue(unpinned.contains("use https, or add the key sha256"), unpinned);
+
+      String pinned = jarLine + "sha256: " + "a".repeat(64);
+      String missing = assertThrows(ConfigException.class, () -> read(pinned)).getMessage();
+      assertTrue(missing.contains("/shop.jar cannot be read") && missing.contains("404"), missing);
+      assertFalse(missing.contains("secret"), missing);
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void aDirectoryGivesItsYamlFilesAndTwoOfOneNameAreRefused() throws IOException {
+    Files.writeString(directory.resolve("b.YML"), LEAST + "name: second");
+    Files.writeString(directory.resolve("a.yaml"), LEAST);
+    Files.writeString(directory.resolve(".hidden.yaml"), "not a job");
+    Files.writeString(directory.resolve("README.md"), "not a job");
+    List<Path> list = List.of(directory);
+    assertEquals(
+        List.of("shop-revenue", "second"),
+        JobList.read(list).stream().map(WantedJob::name).toList());
+
+    Files.writeString(directory.resolve("c.yaml"), LEAST);
+
+    String message = assertThrows(CliException.class, () -> JobList.read(list)).getMessage();
+    assertTrue(message.contains("both describe the job shop-revenue"), message);
   }
 
   @Test
