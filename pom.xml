@@ -117,7 +117,7 @@
       JUnit tags that "mvn verify" leaves out. Each has a profile below; docs/testing.md says which
       command runs it.
     -->
-    <cairn.excluded.tags>slow | simulator | full | containers | containers-full | upgrade</cairn.excluded.tags>
+    <cairn.excluded.tags>slow | simulator | full | containers | containers-full | upgrade | kubernetes</cairn.excluded.tags>
     <!-- Side by side, as most tests wait most of the time. -->
     <cairn.test.forks>2</cairn.test.forks>
     <cairn.test.heap>512m</cairn.test.heap>
@@ -510,7 +510,17 @@
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-networking</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-model-policy</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-rbac</artifactId>
         <version>${fabric8.version}</version>
       </dependency>
       <dependency>
@@ -1214,7 +1224,7 @@
         <cairn.full>true</cairn.full>
         <cairn.test.jvm/>
         <cairn.test.compiler/>
-        <cairn.excluded.tags>containers | containers-full | upgrade</cairn.excluded.tags>
+        <cairn.excluded.tags>containers | containers-full | upgrade | kubernetes</cairn.excluded.tags>
         <cairn.test.timeout>40 m</cairn.test.timeout>
         <cairn.module.timeout.seconds>7200</cairn.module.timeout.seconds>
       </properties>
@@ -1226,6 +1236,16 @@
         <groups>containers</groups>
         <cairn.test.forks>1</cairn.test.forks>
         <cairn.excluded.tags>containers-full</cairn.excluded.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The test on a real Kubernetes; .ci/kubernetes calls it. -->
+      <id>kubernetes</id>
+      <properties>
+        <groups>kubernetes</groups>
+        <cairn.excluded.tags>none</cairn.excluded.tags>
+        <cairn.test.timeout>40 m</cairn.test.timeout>
+        <cairn.module.timeout.seconds>3600</cairn.module.timeout.seconds>
       </properties>
     </profile>
     <profile>

@@ -1,25 +1,170 @@
+# .ci/manifests renders this file from deploy/helm. See kustomization.yaml.
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: coordinator
+  labels:
+    app: cairn-coordinator
+    app.kubernetes.io/name: cairn
+    app.kubernetes.io/instance: cairn
+    app.kubernetes.io/component: coordinator
+spec:
+  maxUnavailable: 1
+  selector: {matchLabels: {app: cairn-coordinator}}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: coordinator
+  labels:
+    app: cairn-coordinator
+    app.kubernetes.io/name: cairn
+    app.kubernetes.io/instance: cairn
+    app.kubernetes.io/component: coordinator
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: coordinator
+  labels:
+    app: cairn-coordinator
+    app.kubernetes.io/name: cairn
+    app.kubernetes.io/instance: cairn
+    app.kubernetes.io/component: coordinator
+data:
+  coordinator.yaml: |
+    bind:
+      admin: 0.0.0.0:7301
+      raft: 0.0.0.0:7101
+      session: 0.0.0.0:7201
+    blobStore: s3a://BUCKET/cairn
+    bootstrap: true
+    certificates:
+      agents:
+        audience: coordinator.cairn
+        domains:
+        - agent
+        - agent.cairn
+        - agent.cairn.svc
+        - agent.cairn.svc.cluster.local
+        namespace: cairn
+        serviceAccount: agent
+      authorityCertificate: /authority/tls.crt
+      authorityKey: /authority/tls.key
+      hosts:
+      - localhost
+      - 127.0.0.1
+      - coordinator
+      - ${POD}.coordinator
+      - coordinator.cairn
+      - ${POD}.coordinator.cairn
+      - coordinator.cairn.svc
+      - ${POD}.coordinator.cairn.svc
+      - coordinator.cairn.svc.cluster.local
+      - ${POD}.coordinator.cairn.svc.cluster.local
+      - admin
+      - admin.cairn
+      - admin.cairn.svc
+      - admin.cairn.svc.cluster.local
+    dataDir: /var/lib/cairn/data
+    id: ${POD}
+    log:
+      format: json
+    members:
+    - admin: coordinator-0.coordinator:7301
+      id: coordinator-0
+      raft: coordinator-0.coordinator:7101
+      session: coordinator-0.coordinator:7201
+    - admin: coordinator-1.coordinator:7301
+      id: coordinator-1
+      raft: coordinator-1.coordinator:7101
+      session: coordinator-1.coordinator:7201
+    - admin: coordinator-2.coordinator:7301
+      id: coordinator-2
+      raft: coordinator-2.coordinator:7101
+      session: coordinator-2.coordinator:7201
+    security:
+      tokens: /tokens/tokens
+    tls:
+      authorities: /trust/ca.crt
+      certificate: /identity/tls.crt
+      key: /identity/tls.key
+---
+# The configuration of the cairn command in pods.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: client
+  labels:
+    app: cairn-coordinator
+    app.kubernetes.io/name: cairn
+    app.kubernetes.io/instance: cairn
+    app.kubernetes.io/component: coordinator
+data:
+  client.yaml: |
+    coordinators:
+      - coordinator-0.coordinator:7301
+      - coordinator-1.coordinator:7301
+      - coordinator-2.coordinator:7301
+    authorities: /trust/ca.crt
+    tokenFile: /client/token
+    requestTimeoutSeconds: 15
+---
+# The coordinators ask Kubernetes which pod an agent's token belongs to.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: cairn:cairn:coordinator
+  labels:
+    app: cairn-coordinator
+    app.kubernetes.io/name: cairn
+    app.kubernetes.io/instance: cairn
+    app.kubernetes.io/component: coordinator
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:auth-delegator"}
+subjects: [{kind: ServiceAccount, name: coordinator, namespace: "cairn"}]
+---
 apiVersion: v1
 kind: Service
-metadata: {name: coordinator}
+metadata:
+  name: coordinator
+  labels:
+    app: cairn-coordinator
+    app.kubernetes.io/name: cairn
+    app.kubernetes.io/instance: cairn
+    app.kubernetes.io/component: coordinator
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # they must find each other before any is ready
+  publishNotReadyAddresses: true # They must find each other before any is ready.
   selector: {app: cairn-coordinator}
   ports:
     - {name: raft, port: 7101}
     - {name: session, port: 7201}
     - {name: admin, port: 7301}
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata: {name: coordinator}
+# The dashboard and the API, on any coordinator that is ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: admin
+  labels:
+    app: cairn-coordinator
+    app.kubernetes.io/name: cairn
+    app.kubernetes.io/instance: cairn
+    app.kubernetes.io/component: coordinator
 spec:
-  maxUnavailable: 1
-  selector: {matchLabels: {app: cairn-coordinator}}
+  selector: {app: cairn-coordinator}
+  ports: [{name: admin, port: 7301, appProtocol: https}]
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: coordinator}
+metadata:
+  name: coordinator
+  labels:
+    app: cairn-coordinator
+    app.kubernetes.io/name: cairn
+    app.kubernetes.io/instance: cairn
+    app.kubernetes.io/component: coordinator
 spec:
   serviceName: coordinator
   replicas: 3
@@ -27,71 +172,101 @@ spec:
   # them one by one, and waits until each is ready.
   podManagementPolicy: Parallel
   updateStrategy: {type: RollingUpdate}
+  minReadySeconds: 30
   selector: {matchLabels: {app: cairn-coordinator}}
   template:
-    metadata: {labels: {app: cairn-coordinator}}
+    metadata:
+      labels:
+        app: cairn-coordinator
+        app.kubernetes.io/name: cairn
+        app.kubernetes.io/instance: cairn
+        app.kubernetes.io/component: coordinator
     spec:
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
+      serviceAccountName: coordinator
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: cairn-coordinator}}
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: cairn-coordinator}}
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector: {matchLabels: {app: cairn-coordinator}}
               topologyKey: kubernetes.io/hostname
       containers:
-        - name: cairn
-          image: cairn
-          args: [coordinator, --config, /etc/cairn/coordinator.yaml]
-          env:
-            - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: CAIRN_CONFIG, value: /etc/cairn/client.yaml}
-          envFrom: [{secretRef: {name: store, optional: true}}]
-          resources: {requests: {cpu: "1", memory: 2Gi}, limits: {memory: 2Gi}}
-          ports:
-            - {name: raft, containerPort: 7101}
-            - {name: session, containerPort: 7201}
-            - {name: admin, containerPort: 7301}
-          # This probe checks only that the process responds. A restart would not bring back a
-          # missing leader.
-          startupProbe:
-            httpGet: {scheme: HTTPS, path: /, port: admin}
-            periodSeconds: 5
-            failureThreshold: 120
-          livenessProbe:
-            httpGet: {scheme: HTTPS, path: /, port: admin}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
-          # A coordinator is ready once it has caught up with a leader. Only then may the next one
-          # be restarted.
-          readinessProbe:
-            exec: {command: [bash, -c, 'cairn leader show --coordinators "$POD.coordinator:7301"']}
-            periodSeconds: 30
-            timeoutSeconds: 15
-            failureThreshold: 2
-          # A leader transfers leadership first. The process is stopped even if the transfer fails.
-          lifecycle:
-            preStop:
-              exec:
-                command: [bash, -c, 'if cairn leader show | grep -q "^$POD "; then cairn leader transfer --yes; fi']
+        - args: [coordinator, --config, /etc/cairn/coordinator.yaml]
+          name: cairn
+          image: cairn:latest
+          imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
+          terminationMessagePolicy: FallbackToLogsOnError
+          envFrom: [{secretRef: {name: store}}]
+          env:
+            - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: CAIRN_CONFIG, value: /client/client.yaml}
+            - {name: CAIRN_JAVA_OPTS, value: ""}
+          resources: {"limits":{"memory":"2Gi"},"requests":{"cpu":"1","memory":"2Gi"}}
+          ports:
+            - {name: raft, containerPort: 7101}
+            - {name: session, containerPort: 7201}
+            - {name: admin, containerPort: 7301}
+          startupProbe:
+            httpGet: {scheme: HTTPS, path: /live, port: admin}
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 300
+          livenessProbe:
+            httpGet: {scheme: HTTPS, path: /live, port: admin}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {scheme: HTTPS, path: /ready, port: admin}
+            periodSeconds: 3
+            timeoutSeconds: 5
+            failureThreshold: 3
           volumeMounts:
             - {name: data, mountPath: /var/lib/cairn}
-            - {name: config, mountPath: /etc/cairn}
-            - {name: keys, mountPath: /keys}
+            - {name: config, mountPath: /etc/cairn, readOnly: true}
+            - {name: identity, mountPath: /identity}
+            - {name: authority, mountPath: /authority, readOnly: true}
+            - {name: tokens, mountPath: /tokens, readOnly: true}
+            - {name: client, mountPath: /client, readOnly: true}
+            - {name: trust, mountPath: /trust, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: config, configMap: {name: coordinator}}
-        - {name: keys, secret: {secretName: coordinator-keys, defaultMode: 0440}}
+        # The pod's own key stays in its memory.
+        - {name: identity, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+        - {name: authority, secret: {secretName: authority, defaultMode: 0440}}
+        - name: tokens
+          secret:
+            secretName: tokens
+            defaultMode: 0440
+            items: [{key: tokens, path: tokens}]
+        # Whoever can run a command in this pod has the authority's key, and so is an admin anyway.
+        - name: client
+          projected:
+            defaultMode: 0440
+            sources:
+              - configMap: {name: client}
+              - secret: {name: tokens, items: [{key: admin, path: token}]}
+        - {name: trust, configMap: {name: trust}}
         - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
     - metadata: {name: data}

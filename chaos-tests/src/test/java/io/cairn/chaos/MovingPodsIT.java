@@ -22,12 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The configuration files of {@code deploy/kubernetes} in real processes, whose names stay while
- * each start gives them another address, as pods have it. All addresses are of the loopback device.
+ * The configuration files of the manifests of release 0.3.0 still work in real processes, whose
+ * names stay while each start gives them another address, as pods have it. All addresses are of the
+ * loopback device.
  */
 @Tag("full")
 class MovingPodsIT {
-  private static final Path FILES = Path.of("../deploy/kubernetes/config");
+  private static final Path FILES = Path.of("src/test/resources/kubernetes-0.3.0");
   private static final List<String> COORDINATORS =
       List.of("coordinator-0", "coordinator-1", "coordinator-2");
   private static final List<String> AGENTS = List.of("agent-0", "agent-1");
@@ -85,7 +86,7 @@ class MovingPodsIT {
     return Stream.concat(COORDINATORS.stream(), AGENTS.stream()).toList();
   }
 
-  /** With the commands that the manifests name. */
+  /** With the commands that those manifests name. */
   private void makeKeys() throws IOException {
     String keys = directory.resolve("keys").toString();
     make("tls", "init", keys);

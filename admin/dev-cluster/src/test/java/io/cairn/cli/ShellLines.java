@@ -35,7 +35,8 @@ final class ShellLines {
         }
         at++;
       }
-      if (at < words.size()) {
+      // For Helm, the word is the name of a release.
+      if (at < words.size() && !words.get(0).equals("helm")) {
         found.add(words.subList(at + 1, words.size()));
       }
     }

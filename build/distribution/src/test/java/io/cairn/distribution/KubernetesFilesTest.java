@@ -2,6 +2,7 @@ package io.cairn.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -13,13 +14,15 @@ import io.cairn.coordinator.app.CoordinatorConfig;
 import io.cairn.process.tls.CertificateAuthority;
 import io.cairn.process.tls.CertificateAuthority.Issued;
 import io.cairn.process.tls.CertificateAuthority.Validity;
-import io.cairn.process.tls.PeerName;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
@@ -39,6 +43,9 @@ class KubernetesFilesTest {
       Map.of(
           "v1 ConfigMap", ConfigMap.class,
           "v1 Service", Service.class,
+          "v1 ServiceAccount", ServiceAccount.class,
+          "rbac.authorization.k8s.io/v1 ClusterRoleBinding", ClusterRoleBinding.class,
+          "networking.k8s.io/v1 NetworkPolicy", NetworkPolicy.class,
           "policy/v1 PodDisruptionBudget", PodDisruptionBudget.class,
           "apps/v1 StatefulSet", StatefulSet.class);
 
@@ -81,7 +88,7 @@ class KubernetesFilesTest {
   void kubectlBuildsWhatTheApiKnows() throws Exception {
     String built = Tool.named("kubectl").run(FILES, "kustomize", ".");
     List<Object> objects = read(built);
-    assertEquals(8, objects.size(), built);
+    assertEquals(15, objects.size(), built);
     assertTrue(built.contains("image: registry.example/cairn:"), built);
   }
 
@@ -113,22 +120,38 @@ class KubernetesFilesTest {
     assertEquals("POD", container.getEnv().get(0).getName());
   }
 
-  /** As the pod has it, with a certificate for the names that the manifest's header tells. */
+  @Test
+  void noAgentMountsASecret() throws IOException {
+    for (var volume : set("agents.yaml").getSpec().getTemplate().getSpec().getVolumes()) {
+      assertNull(volume.getSecret(), volume::getName);
+      if (volume.getProjected() != null) {
+        volume.getProjected().getSources().forEach(source -> assertNull(source.getSecret()));
+      }
+    }
+  }
+
+  /** Returns the configuration file as the pod has it, with the files that it names. */
   private Path fileIn(String kind, String pod) throws IOException {
     Instant now = Instant.now();
     Validity validity = new Validity(now.minusSeconds(60), now.plusSeconds(3600));
-    CertificateAuthority authority = CertificateAuthority.create("test", validity);
-    Issued issued = authority.issue(new PeerName(kind, pod), List.of(pod + "." + kind), validity);
-    Files.writeString(scratch.resolve("authorities.pem"), authority.self().certificatePem());
-    Files.writeString(scratch.resolve(pod + ".pem"), issued.certificatePem());
-    Files.writeString(scratch.resolve(pod + ".key"), issued.keyPem());
+    Issued authority = CertificateAuthority.create("test", validity).self();
+    Files.writeString(scratch.resolve("ca.crt"), authority.certificatePem());
+    Files.writeString(scratch.resolve("tls.crt"), authority.certificatePem());
+    Files.writeString(scratch.resolve("tls.key"), authority.keyPem());
     Files.writeString(scratch.resolve("tokens"), "");
-    Files.writeString(scratch.resolve("agent.secret"), "0123456789abcdef".repeat(2));
-    String text = Files.readString(FILES.resolve("config/" + kind + ".yaml"), UTF_8);
+    String text =
+        read(Files.readString(FILES.resolve(kind + "s.yaml"), UTF_8)).stream()
+            .filter(ConfigMap.class::isInstance)
+            .map(map -> ((ConfigMap) map).getData().get(kind + ".yaml"))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElseThrow();
     assertTrue(text.contains("id: ${POD}\n"), text);
     return Files.writeString(
         scratch.resolve(kind + ".yaml"),
-        text.replace("${POD}", pod).replace("/keys/", scratch + "/"),
+        text.replace("${POD}", pod)
+            .replace("${ZONE}", "node-1")
+            .replaceAll(" /(authority|trust|tokens)/", " " + scratch + "/"),
         UTF_8);
   }
 }

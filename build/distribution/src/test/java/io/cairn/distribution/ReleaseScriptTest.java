@@ -22,6 +22,7 @@ class ReleaseScriptTest {
   private static final Path ROOT = Path.of("../..").toAbsolutePath();
   private static final String LIST = "build/releases/releases.txt";
   private static final String MANIFESTS = "deploy/kubernetes/kustomization.yaml";
+  private static final String CHART = "deploy/helm/Chart.yaml";
   private static final List<String> POMS =
       List.of("pom.xml", "build/bom/pom.xml", "job-api/pom.xml");
 
@@ -45,7 +46,7 @@ class ReleaseScriptTest {
       write(pom, original(pom).replaceFirst("<version>[^<]*", "<version>7.9.0-SNAPSHOT"));
     }
     String levels = "libraries/protocol/src/main/java/io/cairn/protocol/FormatLevel.java";
-    for (String file : List.of("bin/release", ".gitignore", MANIFESTS, levels)) {
+    for (String file : List.of("bin/release", ".gitignore", MANIFESTS, CHART, levels)) {
       write(file, original(file));
     }
     write("CHANGELOG.md", "# Changelog\n\n## 7.9.0 (unreleased)\n\nNew.\n\n## 7.8.0\n\nOld.\n");
@@ -74,7 +75,10 @@ class ReleaseScriptTest {
       assertTrue(shell("git show v7.9.0:" + pom).contains("<version>7.9.0</version>"), pom);
       assertTrue(shell("cat " + pom).contains("<version>7.10.0-SNAPSHOT</version>"), pom);
     }
-    assertTrue(shell("git show v7.9.0:" + MANIFESTS).contains("newTag: 7.9.0"));
+    assertTrue(shell("git show v7.9.0:" + MANIFESTS).contains("newTag: 7.9.0}"));
+    assertEquals(
+        "version: 7.9.0\nappVersion: 7.9.0", shell("git show v7.9.0:" + CHART + " | grep 7.9"));
+    assertTrue(shell("cat " + CHART).contains("appVersion: 7.10.0-SNAPSHOT"));
     String day = shell("sed -n 's,.*outputTimestamp>\\(.*\\)T00.*,\\1,p' pom.xml");
     assertEquals(
         "## 7.10.0 (unreleased)\n## 7.9.0 (" + day + ")\n## 7.8.0",

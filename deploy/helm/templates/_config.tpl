@@ -1,0 +1,66 @@
+{{/* The keys that the configuration files of both processes have. POD is the pod's name. */}}
+{{- define "cairn.commonConfig" -}}
+id: ${POD}
+dataDir: /var/lib/cairn/data
+blobStore: {{ include "cairn.store" . | quote }}
+{{- with .Values.hadoop }}
+hadoop: {{ toJson . }}
+{{- end }}
+tls: {certificate: /identity/tls.crt, key: /identity/tls.key, authorities: /trust/ca.crt}
+log: {format: json}
+{{- end -}}
+
+{{- define "cairn.coordinatorDefaults" -}}
+{{- $prefix := include "cairn.prefix" . -}}
+{{- $name := printf "%scoordinator" $prefix -}}
+{{ include "cairn.commonConfig" . }}
+# This can stay, because a cluster is founded only if all members report an empty log.
+bootstrap: true
+members:
+{{- range until (int .Values.coordinator.replicas) }}
+{{- $host := printf "%s-%d.%s" $name . $name }}
+  - {id: {{ $name }}-{{ . }}, raft: "{{ $host }}:7101", session: "{{ $host }}:7201", admin: "{{ $host }}:7301"}
+{{- end }}
+bind: {raft: "0.0.0.0:7101", session: "0.0.0.0:7201", admin: "0.0.0.0:7301"}
+security: {tokens: /tokens/tokens}
+certificates:
+  authorityCertificate: /authority/tls.crt
+  authorityKey: /authority/tls.key
+  hosts:
+    - localhost
+    - 127.0.0.1
+    {{- range include "cairn.domains" (list . $name) | fromYamlArray }}
+    - {{ . }}
+    - ${POD}.{{ . }}
+    {{- end }}
+    {{- range concat (include "cairn.domains" (list . (printf "%sadmin" $prefix)) | fromYamlArray) .Values.authority.hosts }}
+    - {{ quote . }}
+    {{- end }}
+  agents:
+    namespace: {{ quote .Release.Namespace }}
+    serviceAccount: {{ $prefix }}agent
+    audience: {{ $name }}.{{ .Release.Namespace }}
+    domains: {{ include "cairn.domains" (list . (printf "%sagent" $prefix)) | fromYamlArray | toJson }}
+{{- end -}}
+
+{{- define "cairn.agentDefaults" -}}
+{{ include "cairn.commonConfig" . }}
+data: {bind: "0.0.0.0:7401", advertisedHost: "${POD}.{{ include "cairn.prefix" . }}agent"}
+coordinators: {{ include "cairn.coordinators" (list . 7201) | fromYamlArray | toJson }}
+slots: {{ int .Values.agent.slots }}
+zone: ${ZONE}
+stopTimeoutSeconds: {{ int .Values.agent.stopTimeoutSeconds }}
+metrics: {bind: "0.0.0.0:7501"}
+# The metrics need no token, because a job could read any token that is sent to its agent.
+security: {openMetrics: true}
+certificates:
+  from: {{ include "cairn.coordinators" (list . 7301) | fromYamlArray | toJson }}
+  tokenFile: /join/token
+{{- end -}}
+
+{{/* A configuration file with the user's keys. The argument is a list of the root and a component. */}}
+{{- define "cairn.config" -}}
+{{- $root := first . -}}
+{{- $defaults := include (printf "cairn.%sDefaults" (last .)) $root | fromYaml -}}
+{{ mergeOverwrite $defaults (get $root.Values (last .)).config | toYaml }}
+{{- end -}}

@@ -1,0 +1,111 @@
+{{- $prefix := include "cairn.prefix" . }}
+{{- $name := printf "%sagent" $prefix }}
+{{- $own := .Values.agent }}
+{{- $labels := include "cairn.labels" (list . "agent") }}
+{{- $config := include "cairn.config" (list . "agent") -}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
+data:
+  agent.yaml: | {{- $config | nindent 4 }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
+  {{- with $own.serviceAccountAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
+automountServiceAccountToken: false
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true # An agent that is stopping still exchanges records.
+  selector: {app: {{ .Release.Name }}-agent}
+  ports:
+    - {name: data, port: 7401}
+    - {name: metrics, port: 7501}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow # An agent that cannot register must not block a node.
+  selector: {matchLabels: {app: {{ .Release.Name }}-agent}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
+spec:
+  serviceName: {{ $name }}
+  {{- if not $own.autoscaled }}
+  replicas: {{ int $own.replicas }}
+  {{- end }}
+  podManagementPolicy: Parallel
+  updateStrategy: {type: RollingUpdate}
+  minReadySeconds: {{ int .Values.minReadySeconds }}
+  selector: {matchLabels: {app: {{ .Release.Name }}-agent}}
+  template:
+    metadata:
+      labels: {{- $labels | nindent 8 }}
+      annotations: {{- merge (dict "checksum/config" (sha256sum $config)) $own.podAnnotations | toYaml | nindent 8 }}
+    spec:
+      serviceAccountName: {{ $name }}
+      automountServiceAccountToken: false # Jobs run here.
+      terminationGracePeriodSeconds: {{ int $own.stopTimeoutSeconds }}
+      {{- include "cairn.pod" . | nindent 6 }}
+      {{- include "cairn.placement" (list . "agent") | nindent 6 }}
+      containers:
+        - args: [agent, --config, /etc/cairn/agent.yaml]
+          {{- include "cairn.container" . | nindent 10 }}
+          {{- with include "cairn.storeEnvironment" . }}
+          {{ . }}
+          {{- end }}
+          env:
+            - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - name: ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: {{ eq $own.zoneFrom "node" | ternary "spec.nodeName" "metadata.labels['topology.kubernetes.io/zone']" }}
+            - {name: CAIRN_JAVA_OPTS, value: {{ quote $own.javaOptions }}}
+            {{- with $own.env }}{{ toYaml . | nindent 12 }}{{ end }}
+          resources: {{ toJson $own.resources }}
+          ports:
+            - {name: data, containerPort: 7401}
+            - {name: metrics, containerPort: 7501}
+          {{- include "cairn.probes" "metrics" | nindent 10 }}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/cairn}
+            - {name: config, mountPath: /etc/cairn, readOnly: true}
+            - {name: identity, mountPath: /identity}
+            - {name: join, mountPath: /join, readOnly: true}
+            {{- include "cairn.mounts" . | nindent 12 }}
+            {{- with $own.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+      volumes:
+        - {name: config, configMap: {name: {{ $name }}}}
+        # The pod's own key stays in its memory.
+        - {name: identity, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+        # Only these coordinators accept this token, only for this pod, and only while it exists.
+        - name: join
+          projected:
+            sources:
+              - serviceAccountToken:
+                  path: token
+                  audience: {{ $prefix }}coordinator.{{ .Release.Namespace }}
+                  expirationSeconds: 600
+        {{- include "cairn.volumes" . | nindent 8 }}
+        {{- with $own.volumes }}{{ toYaml . | nindent 8 }}{{ end }}
+  {{- include "cairn.claim" $own | nindent 2 }}

@@ -1,0 +1,40 @@
+{{- if .Values.networkPolicy.enabled }}
+{{- $prefix := include "cairn.prefix" . }}
+{{- $coordinators := printf "{podSelector: {matchLabels: {app: %s-coordinator}}}" .Release.Name }}
+{{- $agents := printf "{podSelector: {matchLabels: {app: %s-agent}}}" .Release.Name -}}
+# Outgoing traffic is not limited, because the store and the servers of jobs can be anywhere.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ $prefix }}coordinator
+  labels: {{- include "cairn.labels" (list . "coordinator") | nindent 4 }}
+spec:
+  podSelector: {matchLabels: {app: {{ .Release.Name }}-coordinator}}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: 7101}, {port: 7201}, {port: 7301}]
+      from: [{{ $coordinators }}]
+    - ports: [{port: 7201}, {port: 7301}]
+      from: [{{ $agents }}]
+    - ports: [{port: 7301}]
+      from:
+        - {podSelector: {matchLabels: {app: {{ .Release.Name }}-command}}}
+        {{- with .Values.networkPolicy.clients }}{{ toYaml . | nindent 8 }}{{ end }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ $prefix }}agent
+  labels: {{- include "cairn.labels" (list . "agent") | nindent 4 }}
+spec:
+  podSelector: {matchLabels: {app: {{ .Release.Name }}-agent}}
+  policyTypes: [Ingress]
+  ingress:
+    # The leader connects to this port to find out whether an agent has died.
+    - ports: [{port: 7401}]
+      from: [{{ $agents }}, {{ $coordinators }}]
+    {{- with .Values.networkPolicy.clients }}
+    - ports: [{port: 7501}]
+      from: {{- toYaml . | nindent 8 }}
+    {{- end }}
+{{- end }}

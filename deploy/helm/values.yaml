@@ -1,0 +1,134 @@
+# The values of Cairn's chart. docs/kubernetes.md explains how they work together.
+
+# The store for checkpoints, such as s3a://bucket/cairn or hdfs://namenode:8020/cairn. Required.
+store: ""
+# A Secret whose keys become environment variables of all pods that use the store, such as
+# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+storeSecret: ""
+# Hadoop properties for the store, such as fs.s3a.endpoint. Write numbers in quotes.
+hadoop: {}
+
+# A volume that all pods mount at /shared. It serves a store like file:///shared/store on one node,
+# or on several nodes if its class supports ReadWriteMany.
+sharedVolume:
+  enabled: false
+  size: 10Gi
+  storageClass: ""
+  accessMode: ReadWriteOnce
+
+image:
+  repository: cairn
+  # The default is the chart's version, which is the tag that deploy/docker/build gives.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# All names begin with this. The default is the release's name and a hyphen. It cannot be changed
+# later, because the coordinators' addresses are in their log.
+namePrefix: null
+clusterDomain: cluster.local
+# How long a new pod must be ready before the next one is replaced. It should be at least the time
+# for which your DNS caches the old address of a pod.
+minReadySeconds: 30
+
+coordinator:
+  # 3 or 5. To change it later, see "Change the coordinators" in docs/operations.md.
+  replicas: 3
+  # If true, no two coordinators share a node, so the cluster needs three nodes.
+  onePerNode: true
+  resources:
+    requests: {cpu: "1", memory: 2Gi}
+    limits: {memory: 2Gi}
+  # Kubernetes does not let these two change after the install.
+  storage: 10Gi
+  storageClass: ""
+  javaOptions: ""
+  # More keys for the configuration file; see docs/configuration.md.
+  config: {}
+  env: []
+  volumes: []
+  volumeMounts: []
+  podAnnotations: {}
+  serviceAccountAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+
+agent:
+  # A job moves without a restart only if it fits on the other agents, so keep one agent spare.
+  replicas: 2
+  # If true, the chart does not set the number of agents, which belongs to an autoscaler.
+  autoscaled: false
+  slots: 8
+  # The time that an agent has to move its tasks away when its pod is deleted.
+  stopTimeoutSeconds: 60
+  # What an agent names as its zone, in which no standby of its tasks is placed: "node", or "zone"
+  # for the label topology.kubernetes.io/zone of its pod, which Kubernetes sets from 1.35 on.
+  zoneFrom: node
+  resources:
+    requests: {cpu: "2", memory: 4Gi}
+    limits: {memory: 4Gi}
+  storage: 50Gi
+  storageClass: ""
+  javaOptions: ""
+  config: {}
+  # Jobs can read these variables and volumes.
+  env: []
+  volumes: []
+  volumeMounts: []
+  podAnnotations: {}
+  serviceAccountAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+
+authority:
+  # By default the chart creates a certificate authority, and keeps it. To bring your own, name a
+  # Secret with tls.crt and tls.key, and a ConfigMap whose key ca.crt has the trusted authorities.
+  existingSecret: ""
+  existingConfigMap: ""
+  # More names for the coordinators' certificates, such as that of an ingress.
+  hosts: []
+
+tokens:
+  # By default the chart creates three tokens, and keeps them. To bring your own, name a Secret with
+  # the token file under the key "tokens", and tokens under "admin", "operator" and "prometheus".
+  existingSecret: ""
+  # More lines for the token file, as "cairn token create" writes them. They hold only hashes.
+  extra: []
+
+networkPolicy:
+  enabled: true
+  # Who may reach the dashboard, the API and the metrics, as the peers of a NetworkPolicy. By
+  # default these are all pods of the Kubernetes cluster.
+  clients:
+    - namespaceSelector: {}
+
+# PodMonitors and a PrometheusRule, which need the Prometheus Operator.
+monitoring:
+  enabled: false
+  # Labels by which your Prometheus selects them.
+  labels: {}
+
+backup:
+  # Where a CronJob copies a savepoint of each running job. Without a target there is no backup.
+  target: ""
+  schedule: "17 3 * * *"
+  keep: 7
+
+# The jobs to run, by name. Each has the keys of a job file (docs/upgrading-jobs.md). Its jar is a
+# URL, a path in Cairn's image, or a path in the job's own image:
+#
+#   jobs:
+#     revenue:
+#       image: registry.example/revenue:1.4
+#       jar: /app/revenue.jar
+#       class: com.example.Revenue
+#       settings: {intervalMillis: 10000, maxParallelism: 16}
+jobs: {}
+
+# The resources of the pods that apply the jobs and make backups.
+commands:
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 1Gi}
