@@ -52,6 +52,8 @@ class ManualIT {
       Map.ofEntries(
           Map.entry("mvn ", "a build within a build"),
           Map.entry("docker", "no daemon: deploy/walkthrough runs these"),
+          Map.entry("kubectl ", "needs Kubernetes: KubernetesIT"),
+          Map.entry("helm ", "needs Kubernetes: KubernetesIT"),
           Map.entry("station-totals", "needs Kafka and PostgreSQL: KafkaNewcomerIT"),
           Map.entry("bin/cairn demo", "DemoIT"),
           Map.entry("cairn flink ", "needs Flink: FlinkArchiveIT, FlinkCommandsIT"),

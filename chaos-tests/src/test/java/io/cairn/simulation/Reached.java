@@ -132,7 +132,11 @@ final class Reached {
     add("member change beside a checkpoint ", "REQUESTING", "EXECUTING", "COMMITTING");
     add("push-back: ", "reads no more", "reads again");
     for (Setting setting : Setting.values()) {
-      if (setting != Setting.MAX_RESTARTS
+      // The settings after the standbys are read only by the autoscaler, which LoadCurvesTest
+      // steps,
+      // and by the CLI.
+      if (setting.code() <= Setting.STANDBY_COPIES.code()
+          && setting != Setting.MAX_RESTARTS
           && setting != Setting.RESTART_DELAY_MILLIS
           && setting != Setting.RESTART_DOUBLINGS) {
         add("person changes ", setting.shown());
