@@ -9,3 +9,4 @@ tls:
   certificate: /var/lib/cairn/keys/a2.pem
   key: /var/lib/cairn/keys/a2.key
   authorities: /var/lib/cairn/keys/authorities.pem
+stopTimeoutSeconds: 30 # the stop_grace_period of compose.yaml
