@@ -105,9 +105,10 @@ final class LoadMeasurement {
   private boolean mayWaitForInput(int task) {
     TaskCounters.Input then = before.get(task).input();
     TaskCounters.Input now = after.get(task).input();
-    return then == null || now == null
-        ? graph.isSource(task) && perMilli(task, TaskCounters::emitted) == 0
-        : now.left() <= SMALL_LAG * (now.read() - then.read());
+    if (then == null || now == null) {
+      return graph.isSource(task) && perMilli(task, TaskCounters::emitted) == 0;
+    }
+    return now.left() <= SMALL_LAG * (now.read() - then.read());
   }
 
   private int pressure(int first, int parallelism) {

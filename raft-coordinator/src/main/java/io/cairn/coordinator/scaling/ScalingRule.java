@@ -221,7 +221,7 @@ final class ScalingRule {
     if (onlyAdvises(job)) {
       return base.withReason("advises " + sizes.describe(wanted, bottleneck) + ": " + why);
     }
-    Scaling asking = base;
+    int wantedSlots = 0;
     for (int part = FRACTIONS; part > 0; part--) {
       double share = (double) part / FRACTIONS;
       List<Integer> step =
@@ -230,16 +230,16 @@ final class ScalingRule {
         continue;
       }
       JobGraph next = graph.withParallelism(step);
-      if (asking == base) {
-        asking = base.withWantedSlots(Slots.needed(state, next));
-      }
+      wantedSlots = wantedSlots == 0 ? Slots.needed(state, next) : wantedSlots;
       boolean useful = part == FRACTIONS || step.get(bottleneck) > now.get(bottleneck);
       if (useful && Slots.lack(state, job, next) == null) {
-        return asking.withStep(step).withReason(sizes.describe(step, bottleneck) + ": " + why);
+        String reason = sizes.describe(step, bottleneck) + ": " + why;
+        return base.with().wantedSlots(wantedSlots).step(step).reason(reason).done();
       }
     }
     return troubled(
-        asking, ScalingTexts.noSlots(sizes.describe(wanted, bottleneck), asking.wantedSlots()));
+        base.withWantedSlots(wantedSlots),
+        ScalingTexts.noSlots(sizes.describe(wanted, bottleneck), wantedSlots));
   }
 
   private Scaling troubled(Scaling base, Scaling.Trouble trouble) {

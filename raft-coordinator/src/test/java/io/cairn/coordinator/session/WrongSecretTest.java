@@ -23,6 +23,7 @@ import io.cairn.protocol.channel.FramedPreamble;
 import io.cairn.protocol.channel.ProofKeys;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.CoordinatorMessage;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,9 @@ class WrongSecretTest {
             new FramedClient(
                 FramedPreamble.SESSION.provenBy(secret("b")),
                 TlsCast.engines(theirs, Peers.COORDINATORS))) {
-      server.start(new InetSocketAddress("127.0.0.1", 0), TlsCast.engines(ours, Peers.AGENTS));
+      server.start(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+          TlsCast.engines(ours, Peers.AGENTS));
 
       var unused =
           client.connect(
