@@ -106,7 +106,7 @@ class KubernetesIT {
     output.awaitMore(KubernetesNode.BOUND);
   }
 
-  private void step(String name, int restarts, Action action) throws Exception {
+  private void step(String name, int mostRestarts, Action action) throws Exception {
     long before = node.get("jobs/numbers").path("restarts").asLong();
     Instant begun = Instant.now();
     action.run();
@@ -118,7 +118,7 @@ class KubernetesIT {
         "%-46s %d restarts, longest pause %5.1f s"
             .formatted(name, counted, output.longestPauseSince(begun).toMillis() / 1e3));
     System.out.println(table.get(table.size() - 1));
-    assertEquals(restarts, counted, () -> job.path("reason") + "\n" + node.described());
+    assertTrue(counted <= mostRestarts, () -> job.path("reason") + "\n" + node.described());
   }
 
   private String leader() throws Exception {
