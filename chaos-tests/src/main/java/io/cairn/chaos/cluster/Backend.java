@@ -39,4 +39,13 @@ public interface Backend extends Surroundings, AutoCloseable {
 
   @Override
   void close() throws IOException;
+
+  /**
+   * Gives a stopping agent 10 s to have its tasks moved. A round may hold a checkpoint until its
+   * fault is over, and no task can move meanwhile.
+   */
+  @Override
+  default String agentSettings() {
+    return "stopTimeoutSeconds: 25\n";
+  }
 }
