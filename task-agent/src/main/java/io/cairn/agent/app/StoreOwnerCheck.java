@@ -22,10 +22,13 @@ final class StoreOwnerCheck implements AutoCloseable {
 
   private static final long PATIENCE_MILLIS = 1_000;
 
+  /** This gives about one warning a minute. */
+  private static final int FAILURES_PER_WARNING = 30;
+
   private static final Logger log = LoggerFactory.getLogger(StoreOwnerCheck.class);
 
   private final BlobStore store;
-  private String logged = "";
+  private int failures;
   private Repeated.@Nullable Running looking;
   private volatile Optional<String> owner = Optional.empty();
 
@@ -65,10 +68,8 @@ final class StoreOwnerCheck implements AutoCloseable {
       } catch (IOException | RuntimeException unknown) {
         // store clients throw both checked and unchecked exceptions
         owner = Optional.empty();
-        String why = OneLine.of(unknown);
-        if (!why.equals(logged)) {
-          logged = why;
-          log.warn("cannot read the blob store: {}", why);
+        if (failures++ % FAILURES_PER_WARNING == 0) {
+          log.warn("cannot read the blob store: {}", OneLine.of(unknown));
         }
       }
       looked.countDown();
