@@ -17,7 +17,8 @@ RUN groupadd --gid 10001 cairn \
     && chmod 0755 /opt/cairn/bin/healthcheck \
     && /opt/cairn/bin/cairn prepare
 
-ENV PATH=/opt/cairn/bin:$PATH
+# Without a locale, Java would print question marks for all characters beyond ASCII.
+ENV PATH=/opt/cairn/bin:$PATH LANG=C.UTF-8
 USER 10001:10001
 WORKDIR /var/lib/cairn
 VOLUME /var/lib/cairn
