@@ -1,6 +1,7 @@
 package io.cairn.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -93,6 +94,7 @@ final class EveryOutputTest {
     err = new StringWriter();
     line.setOut(new Screen(out, true));
     line.setErr(new Screen(err, true));
+    api.beginRescale();
     String[] typed = words.toArray(new String[0]);
     Executable command = () -> line.execute(typed);
     Assertions.assertTimeoutPreemptively(Duration.ofSeconds(60), command, words::toString);
@@ -155,6 +157,7 @@ final class EveryOutputTest {
       for (String format : List.of("table", "wide")) {
         words.set(words.size() - 1, "--output=" + format);
         run(words);
+        assertFalse(err.toString().contains("is not JSON"), () -> words + " says: " + err);
         told |= out.toString().contains(BEGIN);
       }
       words.set(words.size() - 1, "--output=json");
@@ -173,6 +176,7 @@ final class EveryOutputTest {
     }
     assertTrue(commands.size() > 25, commands.size() + " commands");
     assertTrue(tell.size() > 10, "these show texts: " + tell);
+    assertTrue(tell.contains("cairn job show"), "these show texts: " + tell);
   }
 
   private static boolean holds(Object json) {

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.yaml.snakeyaml.Yaml;
 
 /**
@@ -31,6 +32,9 @@ public final class DescribedApi implements AutoCloseable {
   /** Of an enumeration the first of these, as they tell most; else its last. */
   private static final List<String> TELLING = List.of("DONE", "ABORTED", "FAILED");
 
+  private static final int POLLS_OF_A_RESCALE = 3;
+
+  private final AtomicInteger polls = new AtomicInteger();
   private final JsonNode document;
   private final String text;
   private final HttpServer server;
@@ -53,6 +57,11 @@ public final class DescribedApi implements AutoCloseable {
     return "127.0.0.1:" + server.getAddress().getPort();
   }
 
+  /** Lets the job's rescale begin again. It ends when a command has polled the job a few times. */
+  public void beginRescale() {
+    polls.set(0);
+  }
+
   private void answer(HttpExchange exchange) throws IOException {
     exchange.getRequestBody().readAllBytes();
     String path = exchange.getRequestURI().getPath().replaceFirst("^/api/v1", "");
@@ -60,7 +69,11 @@ public final class DescribedApi implements AutoCloseable {
     JsonNode schema =
         resolved(operation(path, method).path("responses").path("200"))
             .at("/content/application~1json/schema");
-    byte[] body = VisibleText.json(value(schema).toString()).getBytes(StandardCharsets.UTF_8);
+    JsonNode answer = value(schema);
+    if (answer.has("rescale") && polls.incrementAndGet() > POLLS_OF_A_RESCALE) {
+      ((ObjectNode) answer).remove("rescale");
+    }
+    byte[] body = VisibleText.json(answer.toString()).getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(schema.isMissingNode() ? 404 : 200, body.length);
     try (OutputStream out = exchange.getResponseBody()) {
       out.write(body);
@@ -99,7 +112,8 @@ public final class DescribedApi implements AutoCloseable {
             .properties()
             .forEach(field -> object.set(field.getKey(), value(field.getValue())));
         if (schema.path("additionalProperties").isObject()) {
-          object.set(text, value(schema.path("additionalProperties")));
+          // Jackson refuses half a character in a field's name, so no coordinator can hold one.
+          object.set(text.replace("\ud800", ""), value(schema.path("additionalProperties")));
         }
         yield object;
       }
