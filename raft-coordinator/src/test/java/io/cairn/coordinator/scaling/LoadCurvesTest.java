@@ -29,7 +29,7 @@ class LoadCurvesTest {
   }
 
   @Test
-  @Tag("simulator")
+  @Tag("full")
   void aThousandCurvesAreFollowedInThreeStepsEachWay() throws Exception {
     follow(1, 1_000);
   }
