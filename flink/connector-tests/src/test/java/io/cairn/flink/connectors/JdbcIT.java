@@ -7,19 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Properties;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.postgresql.Driver;
 
 /** Runs the table sink of Flink's JDBC connector with a real PostgreSQL. */
 @Tag("full")
@@ -30,8 +31,9 @@ class JdbcIT {
       throws Exception {
     assumeTrue(PostgresServer.possible(), "PostgreSQL is not installed");
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+    // DriverManager looks for drivers only once, and may have done so with another job's libraries.
     try (PostgresServer postgres = PostgresServer.start(directory);
-        Connection connection = DriverManager.getConnection(postgres.url());
+        Connection connection = new Driver().connect(postgres.url(), new Properties());
         Statement sql = connection.createStatement()) {
       var input = new org.apache.flink.core.fs.Path(directory.resolve("input").toUri());
       new SinkTrial(input, new Tables(postgres.url(), sql), List.of("postgresql")).check(place);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.configuration.Configuration;
@@ -26,6 +27,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 final class OnFlink {
   private static final String LOOPBACK = "localhost";
   private static final int SLOTS = 8;
+  private static final int FINAL_CHECKPOINT_SECONDS = 30;
 
   private final MiniCluster cluster;
 
@@ -57,7 +59,7 @@ final class OnFlink {
   /** Runs the last leg of a trip, and returns the output of all legs. */
   List<String> finish(Trip.Leg leg) throws Exception {
     leg.trip().gate().allow(leg.trip().end());
-    start(leg).awaitEnd();
+    start(leg).awaitFinalCheckpoint().awaitEnd();
     return leg.trip().output();
   }
 
@@ -152,6 +154,25 @@ final class OnFlink {
     void cancel() throws Exception {
       cluster.cancelJob(id).get();
       result.get();
+    }
+
+    /**
+     * Waits until the job has ended after its final checkpoint. Flink requests that checkpoint only
+     * once, and a job has been seen to wait for it in vain. The periodic checkpoint that would help
+     * is 1,000 days away in these tests, so this method takes its place.
+     */
+    private Job awaitFinalCheckpoint() throws Exception {
+      Gate.await(
+          "the job has ended",
+          () -> {
+            try {
+              return result.get(FINAL_CHECKPOINT_SECONDS, TimeUnit.SECONDS) != null;
+            } catch (TimeoutException e) {
+              var unused = cluster.triggerCheckpoint(id);
+              return false;
+            }
+          });
+      return this;
     }
 
     private void awaitEnd() throws Exception {
