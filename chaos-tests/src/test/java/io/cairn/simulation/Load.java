@@ -19,7 +19,7 @@ record Load(long work, int burst, long pause, boolean slowSinks, int hot) {
    * So many records are under way to a sink at most: 8 buffers of 35 in each of three channels, two
    * into the operator before it and one out of that.
    */
-  static final int UNDER_WAY = 1_000;
+  private static final int UNDER_WAY = 1_000;
 
   /** Threads wake up, and buffers and credits travel. */
   private static final long SLACK = 1_000 * World.MILLI;

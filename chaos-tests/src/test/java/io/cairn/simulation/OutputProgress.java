@@ -80,23 +80,4 @@ final class OutputProgress {
     }
     return "";
   }
-
-  /**
-   * How many more records wait than channels hold. A task that waits for a barrier takes in what
-   * stands before it, up to 8 MiB if the sender has not heard of the checkpoint. Its sources then
-   * rest until it has read all that.
-   */
-  long piledUp(JobId job) {
-    long piled = 0;
-    for (List<SimAttempt> region : regions(job)) {
-      List<SimTask> tasks = region.stream().flatMap(attempt -> attempt.tasks().stream()).toList();
-      for (SimTask reader : tasks) {
-        for (SimTask sender : tasks) {
-          boolean feeds = region.get(0).graph().outputs(sender.task).contains(reader.task);
-          piled += feeds ? Math.max(0, reader.behind(sender) - Load.UNDER_WAY) : 0;
-        }
-      }
-    }
-    return piled;
-  }
 }

@@ -228,7 +228,7 @@ final class Reached {
         "read refused",
         "states compared in full",
         "savepoint's files deleted",
-        "sender pauses after a barrier",
+        "sender pauses after extra credit",
         "sender without credit",
         "segment deleted",
         "session lost",

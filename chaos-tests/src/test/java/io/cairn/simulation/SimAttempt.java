@@ -18,7 +18,6 @@ import io.cairn.protocol.v1.TaskPlace;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -358,10 +357,6 @@ final class SimAttempt implements HostedJobs.Host {
         .filter(task -> readAt.getOrDefault(task, 0L) <= sinceMicros)
         .findFirst()
         .orElse(-1);
-  }
-
-  Collection<SimTask> tasks() {
-    return tasks.values();
   }
 
   /** A source has got there. */

@@ -34,12 +34,12 @@ final class SimChannel implements OutputChannel {
   }
 
   @Override
-  public boolean runsLow() throws ChannelException {
-    boolean low = credits.runLow();
-    if (low) {
-      attempt.world().count("sender pauses after a barrier");
+  public boolean isOverdrawn() throws ChannelException {
+    boolean overdrawn = credits.isOverdrawn();
+    if (overdrawn) {
+      attempt.world().count("sender pauses after extra credit");
     }
-    return low;
+    return overdrawn;
   }
 
   @Override

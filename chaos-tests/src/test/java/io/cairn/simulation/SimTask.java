@@ -129,11 +129,6 @@ final class SimTask implements TaskSnapshots {
     position = position.later(record.position());
   }
 
-  /** How many records of that task it has not read yet. */
-  long behind(SimTask sender) {
-    return sender.emitted - seen.getOrDefault(sender.task, 0L);
-  }
-
   private int lane() {
     return attempt.graph().instance(task);
   }

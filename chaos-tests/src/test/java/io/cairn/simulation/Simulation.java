@@ -118,14 +118,9 @@ public final class Simulation {
     }
   }
 
-  /**
-   * Its time limit starts again as long as records that have piled up become fewer. They may pile
-   * up only within the first such time, so that the waiting has an end.
-   */
+  /** Runs until nothing is missing any more, for a bounded time. */
   void until(Supplier<String> missing) {
-    long piled = piledUp();
     long deadline = world.micros() + MILLIS_TO_RECOVER * World.MILLI;
-    long pilesUntil = deadline;
     for (String what = missing.get(); !what.isEmpty(); what = missing.get()) {
       Violation.unless(
           world.micros() < deadline,
@@ -133,18 +128,6 @@ public final class Simulation {
           MILLIS_TO_RECOVER / 1_000,
           what);
       advance(world.micros() + 100 * World.MILLI);
-      if (piled > 0 && piledUp() < piled) {
-        piled = piledUp();
-        deadline = world.micros() + MILLIS_TO_RECOVER * World.MILLI;
-      } else if (world.micros() < pilesUntil) {
-        piled = piledUp();
-      }
     }
-  }
-
-  private long piledUp() {
-    return cluster.ledger().state().jobs().entries().keySet().stream()
-        .mapToLong(progress::piledUp)
-        .sum();
   }
 }

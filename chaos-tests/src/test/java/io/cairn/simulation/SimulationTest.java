@@ -39,8 +39,8 @@ class SimulationTest {
   }
 
   @Test
-  void aJobThatWorksOffWhatPiledUpBeforeABarrierDoesNotStandStill() {
-    assertNull(Simulation.run(7942, false).violation());
+  void aSourceThatMissesItsTriggerDoesNotMakeTheNextSavepointTimeOut() {
+    assertNull(Simulation.run(2679, false).violation());
   }
 
   private static Simulate.Summary holding(long seeds) throws InterruptedException {

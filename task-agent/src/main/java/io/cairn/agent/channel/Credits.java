@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe, and no method waits for credit.
  *
  * <p>A sender that has found too few credits is notified once there are enough. Later calls of
- * {@link #isReady} or {@link #runLow} never cancel that pending notification.
+ * {@link #isReady} or {@link #isOverdrawn} never cancel that pending notification.
  */
 public final class Credits {
   private int available;
@@ -20,6 +20,7 @@ public final class Credits {
 
   private @Nullable String failure;
   private boolean wanted;
+  private boolean overdrawn;
   private Runnable listener = () -> {};
 
   /**
@@ -39,14 +40,13 @@ public final class Credits {
   }
 
   /**
-   * Returns whether fewer than half of the credits are available. If so, the listener will be
-   * notified later.
+   * Returns whether the receiver has granted extra credit, and has not worked off as many buffers
+   * yet. If so, the listener will be notified later.
    */
-  public synchronized boolean runLow() throws ChannelException {
+  public synchronized boolean isOverdrawn() throws ChannelException {
     check();
-    boolean few = 2 * available < most;
-    wanted |= few;
-    return few;
+    wanted |= overdrawn;
+    return overdrawn;
   }
 
   /** Uses up one credit, which must be available. */
@@ -73,6 +73,9 @@ public final class Credits {
     synchronized (this) {
       available += count;
       most = Math.max(most, available);
+      // A receiver returns the credit of each buffer by itself. It grants several at once as extra
+      // credit, and when it opens or closes the channel. The latter two leave no credit out.
+      overdrawn = count > 1 && available < most;
       if (wanted && 2 * available >= most) {
         wanted = false;
         toNotify = listener;

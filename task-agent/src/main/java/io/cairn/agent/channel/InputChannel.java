@@ -104,8 +104,7 @@ public final class InputChannel {
   /**
    * Grants extra credit if the sender has none left. An unaligned checkpoint needs this to receive
    * a barrier that waits at the sender behind other buffers. The method grants just enough credit
-   * to wake the sender, because the sender may also spend the credit on records that follow the
-   * barrier.
+   * to wake the sender. The sender then emits nothing new until a credit is returned as usual.
    */
   public void hurry() {
     CreditReturn to;

@@ -29,8 +29,8 @@ final class LocalOutputChannel implements OutputChannel {
   }
 
   @Override
-  public boolean runsLow() throws ChannelException {
-    return credits.runLow();
+  public boolean isOverdrawn() throws ChannelException {
+    return credits.isOverdrawn();
   }
 
   @Override

@@ -32,12 +32,12 @@ public interface OutputChannel {
   boolean isReady() throws ChannelException;
 
   /**
-   * Returns whether less than half of the usual credit is available. If so, the {@link #onCredit}
-   * listener is called when more arrives.
+   * Returns whether the receiver has granted extra credit to get a barrier, and is still behind by
+   * it. If so, the {@link #onCredit} listener is called when more credit arrives.
    *
    * @throws ChannelException if the channel is broken, refused or closed
    */
-  boolean runsLow() throws ChannelException;
+  boolean isOverdrawn() throws ChannelException;
 
   /**
    * Sends a buffer. The caller must have checked with {@link #isReady} that there is credit.
@@ -49,7 +49,7 @@ public interface OutputChannel {
   /**
    * Sets the listener that is called when awaited credit has arrived, or when the channel has
    * failed. The listener may run on any thread and must not block. It must be set before the first
-   * call of {@link #isReady} or {@link #runsLow}.
+   * call of {@link #isReady} or {@link #isOverdrawn}.
    */
   void onCredit(Runnable listener);
 

@@ -99,8 +99,8 @@ final class RemoteOutputChannel implements OutputChannel {
   }
 
   @Override
-  public boolean runsLow() throws ChannelException {
-    return credits.runLow();
+  public boolean isOverdrawn() throws ChannelException {
+    return credits.isOverdrawn();
   }
 
   @Override

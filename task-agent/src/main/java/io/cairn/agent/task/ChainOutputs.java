@@ -168,9 +168,7 @@ public final class ChainOutputs {
     return waiting > 0 || pausing > 0;
   }
 
-  /**
-   * Pauses the chain because one of its ports has sent all its buffers and has little credit left.
-   */
+  /** Pauses the chain because the receiver of one of its ports has had to grant extra credit. */
   void pauses() {
     pausing++;
   }

@@ -49,9 +49,6 @@ public final class OutputPort {
   /** Whether a flush could not send the current buffer for lack of credit. */
   private boolean late;
 
-  /** Whether the unsent data includes a barrier. */
-  private boolean holdsBarrier;
-
   /**
    * Whether this port has paused the chain although no buffer is waiting for credit. See {@link
    * #credited}.
@@ -135,7 +132,7 @@ public final class OutputPort {
     writeWatermark();
     makeRoom(Elements.BARRIER_BYTES);
     mark(barrier.checkpointId(), (byte) (barrier.last() ? 1 : 0));
-    holdsBarrier = true;
+
     note();
   }
 
@@ -223,7 +220,6 @@ public final class OutputPort {
     late = length > 0 && !(isFirst() && channel.isReady());
     if (length > 0 && !late) {
       channel.send(take());
-      holdsBarrier = false;
     }
   }
 
@@ -247,10 +243,11 @@ public final class OutputPort {
   /**
    * Sends the waiting buffers after the channel has received credit.
    *
-   * <p>If a barrier is among the sent data and little credit is left afterwards, the port pauses
-   * the chain until more credit arrives. The receiver may have granted extra credit only to get the
-   * barrier. If new records used that credit, each checkpoint would add to the data that is waiting
-   * for a slow receiver.
+   * <p>A receiver that waits for a barrier grants extra credit until it has that barrier. Such
+   * credit is only for what has been emitted already, so the port pauses the chain until the
+   * receiver has caught up. Otherwise each checkpoint would add to the records that wait for a slow
+   * receiver. A source whose trigger is late, because the leader has died, would even send
+   * megabytes, and the next savepoint would have to wait for all of them.
    */
   void credited() throws ChannelException {
     if (pausing) {
@@ -262,16 +259,13 @@ public final class OutputPort {
       channel.send(next);
       outputs.sent(next.length());
     }
-    boolean barrier = holdsBarrier;
+
     if (late) {
       flush();
     }
-    if (barrier && length == 0 && isFirst()) {
-      holdsBarrier = false;
-      if (channel.runsLow()) {
-        pausing = true;
-        outputs.pauses();
-      }
+    if (channel.isOverdrawn()) {
+      pausing = true;
+      outputs.pauses();
     }
   }
 

@@ -25,18 +25,28 @@ final class CreditsTest {
 
   @Test
   void aSenderThatPausesIsWokenThoughItAskedAgainWhetherThereIsAny() throws ChannelException {
-    take(3);
-    assertTrue(credits.runLow());
+    take(4);
+    credits.grant(2);
+    take(1);
+    assertTrue(credits.isOverdrawn());
     assertTrue(credits.isReady(), "one is left");
-    credits.grant(3);
+    credits.grant(1);
     assertEquals(1, told);
+    assertFalse(credits.isOverdrawn());
+  }
+
+  @Test
+  void theCreditsOfAClosedChannelAreNoExtraCredit() throws ChannelException {
+    take(3);
+    credits.grant(3);
+    assertFalse(credits.isOverdrawn());
   }
 
   @Test
   void whoDoesNotWaitIsNotDisturbed() throws ChannelException {
     take(2);
     assertTrue(credits.isReady());
-    assertFalse(credits.runLow());
+    assertFalse(credits.isOverdrawn());
     credits.grant(2);
     assertEquals(0, told);
   }
@@ -54,7 +64,7 @@ final class CreditsTest {
       for (int step = 0; step < 100; step++) {
         switch (random.nextInt(4)) {
           case 0 -> waits[0] |= !each.isReady();
-          case 1 -> waits[0] |= each.runLow();
+          case 1 -> waits[0] |= each.isOverdrawn();
           case 2 -> {
             if (each.isReady()) {
               each.take();

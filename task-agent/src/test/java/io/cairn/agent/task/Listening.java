@@ -25,8 +25,8 @@ final class Listening implements OutputChannel {
   }
 
   @Override
-  public boolean runsLow() {
-    return credits < 2;
+  public boolean isOverdrawn() {
+    return false;
   }
 
   @Override

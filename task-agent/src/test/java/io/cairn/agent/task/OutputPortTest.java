@@ -187,6 +187,40 @@ class OutputPortTest {
     assertEquals(first, emitted);
   }
 
+  /** A sender learns of a checkpoint late if its agent is still looking for the new leader. */
+  @Test
+  void aSenderWhoseBarrierIsLateDoesNotFloodItsReceiver() throws Exception {
+    Receiver receiver = new Receiver();
+    ChainOutputs all = new ChainOutputs(new EndlessRoom(), 1);
+    OutputPort to = all.open(receiver.output);
+    boolean[] credit = {false};
+    receiver.output.onCredit(() -> credit[0] = true);
+    for (int step = 0; step < 1_000; step++) {
+      while (!all.isBlocked()) {
+        to.record(new byte[30], 30);
+      }
+      if (step == 900) {
+        to.barrier(new Barrier(1, false));
+        all.flush();
+      }
+      if (!receiver.hasBarrier(1)) {
+        receiver.input.hurry();
+      }
+      if (credit[0]) {
+        credit[0] = false;
+        all.credited(0, 0);
+      }
+    }
+    assertTrue(receiver.hasBarrier(1));
+    int buffers = receiver.come.size();
+    assertTrue(buffers <= 2 * ChannelLimits.BUFFERS_PER_CHANNEL, buffers + " buffers");
+
+    receiver.come.forEach(buffer -> receiver.input.release());
+    assertTrue(credit[0], "the sender is woken when the receiver has caught up");
+    all.credited(0, 0);
+    assertFalse(all.isBlocked());
+  }
+
   /** The shipped channel within a process, with its credits. */
   private static final class Receiver implements InputChannel.Listener {
     private final InputChannel input = new InputChannel(new ChannelKey(1, 1, 0, 0, 1), this);
