@@ -147,7 +147,7 @@ final class TopCommand implements Callable<Integer> {
         skew.path("largest").asText(),
         size(skew, "largestBytes"),
         skew.path("ratio").asDouble(),
-        size(skew, "meanBytes"));
+        skew.path("meanBytes").asLong() == 0 ? "less than 1 B" : size(skew, "meanBytes"));
   }
 
   private static String size(JsonNode object, String field) {
