@@ -6,9 +6,11 @@ import io.cairn.chaos.NightFaults.Takes;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.Partition;
 import io.cairn.cli.cluster.ClusterTls;
+import io.cairn.process.history.HistoryReader;
 import io.cairn.process.security.Role;
 import io.cairn.process.security.TokenList;
 import io.cairn.process.tls.PeerName;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,15 +40,29 @@ final class GuardFaults {
 
   /** That alone harms nobody: what is connected stays so, until the network fails for a moment. */
   private Injected endCertificate() throws Exception {
-    Instant end = Instant.now().plus(LASTS);
-    certify(end);
-    Await.until(FlightDelaysRun.BOUND, () -> Instant.now().isAfter(end), () -> "its end");
+    // If a3 connects while the short certificate is valid, it can resume that TLS session for five
+    // minutes. Another certificate makes it forget the session.
+    Await.until(FlightDelaysRun.BOUND, this::expireWithoutNewSession, () -> "a steady session");
     List<String> all = new ArrayList<>(run.cluster().coordinators());
     all.add("a3");
     var unused = network.reset(Partition.isolate("a3", all));
     return new Injected(
         "agent-lost a3: .*; its certificate expired at .*; give it a new one.*",
         () -> certify(Instant.now().plus(A_MONTH)));
+  }
+
+  private boolean expireWithoutNewSession() throws Exception {
+    long sessions = sessionEvents();
+    Instant end = Instant.now().plus(LASTS);
+    certify(end);
+    Await.until(FlightDelaysRun.BOUND, () -> Instant.now().isAfter(end), () -> "its end");
+    return sessionEvents() == sessions;
+  }
+
+  private long sessionEvents() throws IOException {
+    return HistoryReader.read(run.cluster().history("a3")).stream()
+        .filter(event -> event.kind().equals("session"))
+        .count();
   }
 
   private void certify(Instant end) throws Exception {
