@@ -1224,6 +1224,7 @@
         <cairn.full>true</cairn.full>
         <cairn.test.jvm/>
         <cairn.test.compiler/>
+        <cairn.test.classes>${project.build.directory}/classes.jsa</cairn.test.classes>
         <cairn.excluded.tags>containers | containers-full | upgrade | kubernetes</cairn.excluded.tags>
         <cairn.test.timeout>40 m</cairn.test.timeout>
         <cairn.module.timeout.seconds>7200</cairn.module.timeout.seconds>
