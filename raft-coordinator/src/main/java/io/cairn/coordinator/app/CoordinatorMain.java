@@ -7,6 +7,7 @@ import io.cairn.process.LastLine;
 import io.cairn.process.NameCache;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
+import io.cairn.process.logging.LogSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -34,6 +35,7 @@ public final class CoordinatorMain {
       LastLine.print(String.valueOf(e.getMessage()));
       return ExitCode.USAGE;
     } catch (ReplicaStartException e) {
+      LogSetup.silence(); // The other coordinators may still be calling the Raft port.
       LastLine.print("the coordinator cannot start: " + e.getMessage());
       return switch (e.reason()) {
         case DAMAGED -> ExitCode.DATA_DAMAGED;

@@ -11,6 +11,7 @@ import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.util.OptionHelper;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /**
  * The default Logback configuration of every process. Logs go to standard error, because standard
@@ -60,6 +61,16 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     connections.addAppender(stderr(context, "brief", false));
     context.getLogger("com.alipay.sofa.jraft.rpc.impl.AbstractClientService").setLevel(Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  /**
+   * Drops all later lines of the log. A process that is about to end calls this method, so that its
+   * last line is the reason and not a complaint of some thread that is still running.
+   */
+  public static void silence() {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      context.getLoggerList().forEach(Logger::detachAndStopAllAppenders);
+    }
   }
 
   /** Returns the level set by a system property or, failing that, by an environment variable. */
