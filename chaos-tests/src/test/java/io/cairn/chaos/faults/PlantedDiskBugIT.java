@@ -81,6 +81,7 @@ class PlantedDiskBugIT {
         cluster.place(cluster.coordinators().get(i), disks.get(i).path().resolve("data"));
       }
       cluster.startAll();
+      var unused = cluster.leader(); // Without agents, the start does not wait for a leader.
       long job = submit(cluster);
       for (SmallDisk disk : disks) {
         disk.sync(); // so that there is a job of which to read
