@@ -133,6 +133,6 @@ class PlantedDiskBugIT {
             "registers",
             arguments,
             new JobSubmission.Policy(0, RegisterClients.REGISTERS.get("timeoutMillis"), 3, 200));
-    return submission.send(cluster.admin()).path("jobId").asLong();
+    return submission.send(cluster.admin().within(FaultyCluster.BOUND)).path("jobId").asLong();
   }
 }
