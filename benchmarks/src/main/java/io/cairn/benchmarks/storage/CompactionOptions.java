@@ -22,10 +22,10 @@ final class CompactionOptions {
   @Option(
       names = "--fill-mb-per-second",
       paramLabel = "N",
-      defaultValue = "100",
+      defaultValue = "20",
       description =
-          "COMPACTION: the highest rate at which the state is filled before the measurement"
-              + " (default ${DEFAULT-VALUE}).")
+          "COMPACTION: the highest rate at which the state is filled. If compactions cannot keep"
+              + " up, the measurement includes their backlog (default ${DEFAULT-VALUE}).")
   double fillMbPerSecond;
 
   @Option(
