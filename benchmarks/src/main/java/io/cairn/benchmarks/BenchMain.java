@@ -6,6 +6,7 @@ import io.cairn.benchmarks.kafka.KafkaCommand;
 import io.cairn.benchmarks.nexmark.NexmarkCommand;
 import io.cairn.benchmarks.release.FormsCommand;
 import io.cairn.benchmarks.release.ReleaseCommand;
+import io.cairn.benchmarks.runtime.BusyMachineCommand;
 import io.cairn.benchmarks.runtime.RuntimeCommand;
 import io.cairn.benchmarks.storage.StorageCommand;
 import io.cairn.process.CommonPool;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
       RuntimeCommand.class,
       NexmarkCommand.class,
       ReleaseCommand.class,
+      BusyMachineCommand.class,
       FormsCommand.class,
       FormatsCommand.class,
       KafkaCommand.class

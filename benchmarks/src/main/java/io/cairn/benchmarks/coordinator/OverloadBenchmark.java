@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.BusyLoops;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.admin.AdminException;
@@ -23,12 +24,10 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Measures how a cluster starts and runs on an overloaded machine. The benchmark runs {@code cairn
- * dev} while fifty busy loops use the processors. Linux divides processor time equally among
- * process sessions. Each loop therefore runs in its own session, where it gets as much time as a
- * coordinator. If etcd is installed, an etcd cluster runs at the same time for comparison.
+ * dev} while {@link BusyLoops} use the processors. If etcd is installed, an etcd cluster runs at
+ * the same time for comparison.
  */
 final class OverloadBenchmark {
-  private static final int BUSY = 50;
   private static final Duration START_BOUND = Duration.ofMinutes(10);
   private static final Duration WATCHED = Duration.ofMinutes(5);
   private static final long INTERVAL_MILLIS = 10_000;
@@ -44,11 +43,10 @@ final class OverloadBenchmark {
       throws IOException, InterruptedException, TimeoutException {
     Path directory = Files.createDirectories(plan.directory().resolve("pressure"));
     List<ChildProcess> all = new ArrayList<>();
-    try (EtcdCluster etcd = EtcdCluster.in(directory)) {
-      String bound = String.valueOf(START_BOUND.plus(WATCHED).plusMinutes(1).toSeconds());
-      for (int i = 0; i < BUSY; i++) {
-        all.add(start(directory, "timeout", bound, "sh", "-c", "while :; do :; done"));
-      }
+    Duration bound = START_BOUND.plus(WATCHED).plusMinutes(1);
+    BusyLoops busy = BusyLoops.start(bound, directory.resolve("output"));
+    try (EtcdCluster etcd = EtcdCluster.in(directory);
+        busy) {
       etcd.start();
       measure(directory, all, report);
       etcd.report(report);
@@ -66,7 +64,7 @@ final class OverloadBenchmark {
     String cairn = Path.of(System.getProperty("cairn.home"), "bin", "cairn").toString();
     long begun = System.nanoTime();
     ChildProcess dev = start(directory, cairn, "dev", "--store", "file", "--file", card.toString());
-    all.add(0, dev);
+    all.add(dev);
     await(begun, () -> Files.exists(card) || !dev.alive(), "a cluster");
     if (!dev.alive()) {
       throw new IOException("cairn dev has ended; see " + directory.resolve("output"));

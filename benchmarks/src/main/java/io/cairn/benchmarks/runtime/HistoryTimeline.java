@@ -55,8 +55,8 @@ final class HistoryTimeline {
         .toList();
   }
 
-  private static List<JsonNode> read(Path history, long fromMillis, long toMillis)
-      throws IOException {
+  /** Returns the events of one process within a period. */
+  static List<JsonNode> read(Path history, long fromMillis, long toMillis) throws IOException {
     List<JsonNode> events = new ArrayList<>();
     String text = new String(Files.readAllBytes(history), StandardCharsets.UTF_8);
     // The last line is incomplete if the process is writing it, or was killed while it did.

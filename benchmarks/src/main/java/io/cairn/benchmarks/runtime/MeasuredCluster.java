@@ -89,6 +89,12 @@ final class MeasuredCluster implements Closeable {
     List<String> ids = IntStream.rangeClosed(1, agents).mapToObj(i -> "a" + i).toList();
     ClusterPlan plan =
         ClusterPlan.small("cairn-bench", store, false).withAgents(ids, slots, settings.agentJvm());
+    return start(plan, surroundings);
+  }
+
+  /** Starts the cluster that the plan describes. */
+  static MeasuredCluster start(ClusterPlan plan, Surroundings surroundings)
+      throws IOException, InterruptedException {
     LocalCluster cluster = start(plan, surroundings, LocalCluster::start);
     return new MeasuredCluster(cluster, cluster.admin());
   }
