@@ -37,6 +37,7 @@ final class Handover {
     }
     long begun = System.nanoTime();
     long ledUntil = begun;
+    boolean requested = false;
     while (System.nanoTime() - begun < BOUND.toNanos()
         && System.nanoTime() - ledUntil < ELECTION.toNanos()) {
       Leadership now = replica.leadership();
@@ -47,7 +48,10 @@ final class Handover {
       }
       if (now.isReady()) {
         ledUntil = System.nanoTime();
-        if (!replica.transferLeadership()) {
+        // This replica learns a moment late that it has stepped down. Meanwhile jraft refuses
+        // further requests, because the first transfer is in progress.
+        requested |= replica.transferLeadership();
+        if (!requested) {
           break;
         }
       }
