@@ -73,8 +73,8 @@ public final class Credits {
     synchronized (this) {
       available += count;
       most = Math.max(most, available);
-      // A receiver returns the credit of each buffer by itself. It grants several at once as extra
-      // credit, and when it opens or closes the channel. The latter two leave no credit out.
+      // A receiver returns ordinary credits one at a time, so several at once are extra credit.
+      // Opening or closing a channel also grants several, but the sender then has all its credits.
       overdrawn = count > 1 && available < most;
       if (wanted && 2 * available >= most) {
         wanted = false;

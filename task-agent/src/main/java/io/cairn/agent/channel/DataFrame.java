@@ -24,8 +24,8 @@ import java.nio.charset.StandardCharsets;
  * 7 PING     no fields, channel 0; sent on an idle connection          both directions
  * </pre>
  *
- * <p>CREDIT frames must not be combined. A frame with one credit returns that of a processed
- * buffer, and the sender takes one with more for {@link InputChannel#hurry extra credit}.
+ * <p>CREDIT frames must not be combined, because their count has a meaning. A count of 1 says that
+ * a buffer has been processed. A higher count is {@link InputChannel#hurry extra credit}.
  *
  * <p>Each side sends a {@link Preamble} before its first frame. A malformed frame closes the
  * connection.
