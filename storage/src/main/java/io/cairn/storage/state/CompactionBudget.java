@@ -42,6 +42,14 @@ record CompactionBudget(long fileBytes) {
   /** That growth ends at 128 MiB. */
   private static final int MAX_FILES_BY_TIME = 8;
 
+  /**
+   * The number of snapshots within which a compaction of level 0 should end. Each snapshot adds a
+   * sorted run to that level meanwhile. After a burst of writes the level holds hundreds of
+   * megabytes, and the budget of a task that now writes little would not remove them before {@link
+   * #UNLIMITED_AT_RUNS} is reached.
+   */
+  private static final int SNAPSHOTS_PER_DRAIN = 40;
+
   /** The number of sorted runs beyond which compactions count as falling behind. */
   private static final int BEHIND_AT_RUNS = 56;
 
@@ -61,12 +69,19 @@ record CompactionBudget(long fileBytes) {
    * Returns the budget, or {@link Long#MAX_VALUE} if there is no limit.
    *
    * @param families the levels of each column family
+   * @param compactions the number of running compactions, which share the budget equally
    * @param flushedBytes the bytes that the task has flushed since the last checkpoint barrier
    * @param elapsed the time since the last snapshot
    * @param clipping whether leftovers of a rescale are being removed
    */
-  long bytes(List<List<Level>> families, long flushedBytes, Duration elapsed, boolean clipping) {
+  long bytes(
+      List<List<Level>> families,
+      int compactions,
+      long flushedBytes,
+      Duration elapsed,
+      boolean clipping) {
     long size = 0;
+    long draining = 0;
     int behind = 0;
     for (List<Level> levels : families) {
       int runs = Level.runs(levels);
@@ -78,6 +93,8 @@ record CompactionBudget(long fileBytes) {
       for (Level level : levels) {
         if (level.number() > 0) {
           behind = Math.max(behind, BEHIND_AT_LEVELS - level.number());
+        } else if (level.busy()) {
+          draining = Math.max(draining, level.bytes());
         }
       }
     }
@@ -86,6 +103,7 @@ record CompactionBudget(long fileBytes) {
     double rate = clipping ? CLIPPING_FILES_PER_SECOND : FILES_PER_SECOND;
     double files = Math.min(MAX_FILES_BY_TIME, elapsed.toMillis() / 1e3 * rate);
     double bytes = Math.max(byWrites, Math.max(clipping ? 1 : 0, files) * fileBytes);
-    return (long) (bytes * Math.pow(2, behind / DOUBLES_EVERY));
+    long byDrain = draining * compactions / SNAPSHOTS_PER_DRAIN;
+    return Math.max(byDrain, (long) (bytes * Math.pow(2, behind / DOUBLES_EVERY)));
   }
 }

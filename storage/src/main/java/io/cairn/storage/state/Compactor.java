@@ -323,7 +323,8 @@ final class Compactor {
     Duration elapsed = Duration.ofNanos(System.nanoTime() - snapshotNanos);
     boolean clipping = jobs.stream().anyMatch(job -> job.compaction().isEmpty());
     long flushed = output.flushedBytes(cutting.get());
-    long budget = new CompactionBudget(fileBytes).bytes(levels, flushed, elapsed, clipping);
+    long budget =
+        new CompactionBudget(fileBytes).bytes(levels, jobs.size(), flushed, elapsed, clipping);
     // The files that the last snapshot left out go into the next one too. They may take only half
     // of the budget beyond its first two files, because otherwise they might never be completed.
     budget -= Math.min(Math.max(0, budget / 2 - fileBytes), output.unfinishedBytes());

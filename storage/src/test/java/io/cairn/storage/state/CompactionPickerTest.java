@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the picker and the budget on a model of a task that overwrites 50 MB a checkpoint. */
+/** Runs the picker and the budget on a model of a task. Most tests write 50 MB a checkpoint. */
 class CompactionPickerTest {
 
   private static final long MB = 1_000_000;
@@ -49,6 +51,28 @@ class CompactionPickerTest {
     assertFalse(files.stream().anyMatch(file -> file.name().equals("0")), "never merged fully");
   }
 
+  /** The task catches up with a backlog, and then writes 1 MB for a checkpoint each second. */
+  @ParameterizedTest
+  @ValueSource(ints = {16, 32, 36, 40, 60, 138})
+  void whatABurstOfWritesLeavesBehindIsSpreadOverTheQuietCheckpoints(int burstFlushes) {
+    stateBytes = 100_000 * MB;
+    for (int flush = 0; flush < burstFlushes; flush++) {
+      compact(budget(32 * MB, Duration.ZERO));
+      add(0, 32 * MB);
+    }
+    for (int checkpoint = 0; checkpoint < 600; checkpoint++) {
+      long written = compact(budget(MB, Duration.ofSeconds(1)));
+      assertTrue(written <= 2 * FILE_BYTES, written + " bytes for checkpoint " + checkpoint);
+      add(0, MB);
+    }
+  }
+
+  private long budget(long flushed, Duration elapsed) {
+    begin();
+    return new CompactionBudget(FILE_BYTES)
+        .bytes(List.of(levels()), running.size(), flushed, elapsed, false);
+  }
+
   @Test
   void thereIsNoLimitWhenWritesWouldSoonStall() {
     stateBytes = 4_000 * MB;
@@ -57,7 +81,7 @@ class CompactionPickerTest {
     }
     assertEquals(
         Long.MAX_VALUE,
-        new CompactionBudget(FILE_BYTES).bytes(List.of(levels()), 0, Duration.ZERO, false));
+        new CompactionBudget(FILE_BYTES).bytes(List.of(levels()), 1, 0, Duration.ZERO, false));
   }
 
   private void run(long size, int checkpoints) {
@@ -68,7 +92,7 @@ class CompactionPickerTest {
       for (long flush : FLUSHES) {
         long budget =
             new CompactionBudget(FILE_BYTES)
-                .bytes(List.of(levels()), WRITTEN, Duration.ZERO, false);
+                .bytes(List.of(levels()), running.size(), WRITTEN, Duration.ZERO, false);
         // The compactor keeps back what the last snapshot left in incomplete files.
         written += compact(budget - running.size() * FILE_BYTES / 2 - written);
         add(0, flush);
