@@ -23,7 +23,7 @@ import java.util.Set;
 final class CompactionOutput {
 
   /** The last eight bytes of a complete SST file in RocksDB's block-based format. */
-  private static final long SST_MAGIC = 0x88e241b785f4cff7L;
+  static final long SST_MAGIC = 0x88e241b785f4cff7L;
 
   /**
    * The most files that one call deletes. Deleting a file takes milliseconds, and the task's next
@@ -42,6 +42,9 @@ final class CompactionOutput {
 
   /** The size of each file at the last snapshot. */
   private Map<String, Long> atSnapshot = new HashMap<>();
+
+  /** The files that the last snapshot uploaded ahead. */
+  private Set<String> ahead = Set.of();
 
   private long unfinishedBytes;
   private long flushedBeforeBarrier;
@@ -103,7 +106,7 @@ final class CompactionOutput {
     return flushedBeforeBarrier + (cutting ? 0 : flushedSinceBarrier);
   }
 
-  /** Returns the size of the files that the last snapshot left out because they were incomplete. */
+  /** Returns the size of the files that the last snapshot left to a later one. */
   long unfinishedBytes() {
     return unfinishedBytes;
   }
@@ -127,9 +130,15 @@ final class CompactionOutput {
    * Adds hard links to a snapshot for the complete compaction output files that the snapshot lacks.
    * Returns the names of these files. The counts of bytes start anew from this snapshot.
    *
+   * <p>Slow compactions complete a file only every few snapshots, but several of them can do so at
+   * the same time. If they have written no more than one file's size since the last snapshot, this
+   * snapshot takes only about that much, and leaves the other new files to the next ones.
+   *
    * @param linked the names of the files that the snapshot has already
+   * @param fileBytes the size of a compaction's output files
    */
-  Set<String> linkInto(Path target, Set<String> linked) throws IOException {
+  Set<String> linkInto(Path target, Set<String> linked, long fileBytes) throws IOException {
+    long allowedBytes = writtenBytes() <= fileBytes ? fileBytes : Long.MAX_VALUE;
     Set<String> added = new HashSet<>();
     atSnapshot = sizes();
     flushedBeforeBarrier = 0;
@@ -140,9 +149,11 @@ final class CompactionOutput {
         continue;
       }
       try {
-        if (isComplete(directory.resolve(name))) {
+        boolean known = ahead.contains(name);
+        if (known || (allowedBytes > 0 && isComplete(directory.resolve(name)))) {
           Files.createLink(target.resolve(name), directory.resolve(name));
           added.add(name);
+          allowedBytes -= known ? 0 : file.getValue();
         } else {
           unfinishedBytes += file.getValue();
         }
@@ -150,6 +161,7 @@ final class CompactionOutput {
         // RocksDB has deleted the file, so no later snapshot will need it.
       }
     }
+    ahead = Set.copyOf(added);
     return added;
   }
 

@@ -207,7 +207,7 @@ final class Compactor {
    */
   synchronized Set<String> linkAhead(Path target, Set<String> linked) throws IOException {
     output.observe(SstFile.live(db));
-    Set<String> added = output.linkInto(target, linked);
+    Set<String> added = output.linkInto(target, linked, fileBytes);
     snapshotNanos = System.nanoTime();
     writtenBytes = 0;
     readBytes = throttle.readBytes();

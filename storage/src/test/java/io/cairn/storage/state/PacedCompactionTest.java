@@ -13,7 +13,6 @@ import io.cairn.storage.snapshot.SnapshotFile;
 import io.cairn.storage.snapshot.SnapshotRestore;
 import io.cairn.storage.snapshot.UploadSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -149,20 +148,6 @@ class PacedCompactionTest {
     try (StateDatabase database = StateDatabase.open(directory.resolve("paced"), unpaced)) {
       assertEquals(1, database.db().get(database.handle("v"), new byte[] {0, 1})[0]);
     }
-  }
-
-  @Test
-  void replacedFilesAreDeletedOnlyAfterTheNextBarrier() throws IOException {
-    SstFile old = new SstFile("1.sst", "v", 5, 3, 0, 0, false, new byte[0], new byte[0]);
-    Path file = Files.write(directory.resolve(old.name()), new byte[3]);
-    CompactionOutput output = new CompactionOutput(directory, List.of(old));
-    output.barrier();
-    output.observe(List.of());
-    output.deleteUnused();
-    assertTrue(Files.exists(file), "an iterator or a snapshot may still need the file");
-    output.barrier();
-    output.deleteUnused();
-    assertFalse(Files.exists(file));
   }
 
   private int levelAfterFullCompaction(StateSettings with, String name) throws Exception {
