@@ -98,6 +98,7 @@ final class LeaderViewBuilder {
       attentiveNanos = nanoClock.getAsLong();
     }
     lastLookNanos = nanoClock.getAsLong();
+    long lease = leaseMillis();
     Map<AgentId, Seen> agents = new HashMap<>();
     Set<AgentId> dead = new HashSet<>();
     for (AgentState agent : latest.state().agents().values()) {
@@ -105,13 +106,12 @@ final class LeaderViewBuilder {
         dead.add(agent.id());
       }
       if (agent.status() == AgentStatus.REGISTERED) {
-        agents.put(agent.id(), seen(agent));
+        agents.put(agent.id(), seen(agent, lease));
       }
     }
     registered.keySet().retainAll(agents.keySet());
     hasLooked = true;
     long sinceBatch = millisSince(later(latest.nanos(), readyNanos));
-    long lease = leaseMillis();
     longestWaitMillis =
         lease < settings.leaseMillis()
             ? Math.min(Plan.MAX_WAKE_MILLIS, lease / 3)
@@ -170,10 +170,13 @@ final class LeaderViewBuilder {
     return Math.max(least, Math.min(settings.longestLeaseMillis(), measured));
   }
 
-  private Seen seen(AgentState agent) {
+  private Seen seen(AgentState agent, long leaseMillis) {
     Optional<AgentLiveness.Contact> heard = liveness.of(agent.id(), agent.incarnation());
     long since = later(heard.map(row -> row.nanos()).orElse(attentiveNanos), attentiveNanos);
-    since = later(since, registeredNanos(agent));
+    // A new process loads classes when its first session begins, which can take as long as a short
+    // lease. An agent therefore has at least the normal lease from its registration on.
+    long shortenedMillis = Math.max(0, settings.leaseMillis() - leaseMillis);
+    since = later(since, registeredNanos(agent) + TimeUnit.MILLISECONDS.toNanos(shortenedMillis));
     if (firstContactNanos.isEmpty() && heard.isPresent() && heard.get().nanos() - readyNanos >= 0) {
       firstContactNanos = OptionalLong.of(heard.get().nanos());
     }

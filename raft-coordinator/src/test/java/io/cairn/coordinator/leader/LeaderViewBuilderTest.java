@@ -139,6 +139,22 @@ final class LeaderViewBuilderTest {
   }
 
   @Test
+  void anAgentThatHasJustRegisteredHasTheNormalLeaseInsteadOfTheShortOne() {
+    LeaderViewBuilder builder = withShortLease();
+    assertEquals(1_200, afterHeartbeats(builder, 6_000).leaseMillis());
+    AgentId late = new AgentId("a2");
+    Event registration = new Event.RegisterAgent(late, "nonce", "host", 2, 4, SalvageWait.NONE, "");
+    ClusterState after = StateMachine.apply(state, new Batch(0, 1, List.of(registration))).next();
+    for (long silent = 0; silent <= LEASE_MILLIS; silent += 200) {
+      liveness.heard(AGENT, new Incarnation(1));
+      LeaderView view = builder.look(new LeaderLoop.Latest(after, nanos()), true);
+      assertEquals(1_200, view.leaseMillis());
+      assertEquals(silent < LEASE_MILLIS, view.isHeard(after.agent(late)), silent + " ms");
+      millis += 200;
+    }
+  }
+
+  @Test
   void aPauseOfTheLeaderThatOutlastsTheShortLeaseLosesNoAgent() {
     LeaderViewBuilder builder = withShortLease();
     assertEquals(1_200, afterHeartbeats(builder, 6_000).leaseMillis());
