@@ -60,6 +60,12 @@ final class CompactionPicker {
   /** A drain also takes older runs along while it stays within this many output files. */
   private static final int SMALL_DRAIN_FILES = 4;
 
+  /** A smaller state has output files of this fraction of its size, instead of the full size. */
+  private static final int FILES_OF_SMALLER_STATE = 128;
+
+  /** Those files are at most this many times smaller than the full size. */
+  private static final int SMALLEST_FILE_DIVISOR = 4;
+
   private final List<Level> levels;
   private final long fileBytes;
 
@@ -89,6 +95,18 @@ final class CompactionPicker {
   static Optional<Compaction> pick(List<Level> levels, long fileBytes) {
     CompactionPicker picker = new CompactionPicker(levels, fileBytes);
     return picker.mergeAll().or(picker::closeGap).or(picker::mergeSimilar).or(picker::drain);
+  }
+
+  /**
+   * Returns the size of the output files for a column family of the given size. A checkpoint
+   * uploads whole files, and those of many tasks at once, so smaller files make its duration more
+   * even. But each snapshot links and lists every file, so a large state needs large files.
+   *
+   * @param fileBytes the full size, which applies from 2 GiB on by default
+   */
+  static long outputBytes(long familyBytes, long fileBytes) {
+    long share = familyBytes / FILES_OF_SMALLER_STATE;
+    return Math.min(fileBytes, Math.max(fileBytes / SMALLEST_FILE_DIVISOR, share));
   }
 
   /** Returns how many sorted runs may wait for a compaction. */
@@ -182,7 +200,8 @@ final class CompactionPicker {
   private Optional<Compaction> merge(List<Level> inputs) {
     List<String> files = inputs.stream().flatMap(level -> level.files().stream()).toList();
     int output = deepestLevelFor(inputs.get(inputs.size() - 1));
-    return Optional.of(new Compaction(files, output, fileBytes));
+    return Optional.of(
+        new Compaction(files, output, outputBytes(Level.totalBytes(levels), fileBytes)));
   }
 
   /** Returns the deepest level that a run can move to without passing an older run. */

@@ -75,6 +75,12 @@ final class Compactor {
   private static final Duration IDLE_POLL = Duration.ofSeconds(1);
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
 
+  /**
+   * The longest wait for the first snapshot of a restored state. Until that snapshot, no compaction
+   * begins, because it would slow down the restart and enlarge the checkpoint that resumes output.
+   */
+  private static final Duration FIRST_SNAPSHOT_WAIT = Duration.ofSeconds(3);
+
   /** The directory is measured at most this often for each output file's size that is read. */
   private static final int MEASUREMENTS_PER_FILE = 16;
 
@@ -109,6 +115,7 @@ final class Compactor {
    */
   private boolean awaited;
 
+  private boolean awaitsFirstSnapshot;
   private boolean closed;
 
   /** The work of one thread. A job without a compaction clips its column family. */
@@ -129,8 +136,13 @@ final class Compactor {
     return settings.isPaced() && databaseBytes >= LARGE_FILES * settings.pacedFileBytes();
   }
 
-  /** Starts the control thread. */
-  void start() {
+  /**
+   * Starts the control thread.
+   *
+   * @param restored whether the database has just been opened with its present files
+   */
+  synchronized void start(boolean restored) {
+    awaitsFirstSnapshot = restored;
     control.setDaemon(true);
     control.start();
   }
@@ -208,6 +220,7 @@ final class Compactor {
   synchronized Set<String> linkAhead(Path target, Set<String> linked) throws IOException {
     output.observe(SstFile.live(db));
     Set<String> added = output.linkInto(target, linked, fileBytes);
+    awaitsFirstSnapshot = false;
     snapshotNanos = System.nanoTime();
     writtenBytes = 0;
     readBytes = throttle.readBytes();
@@ -283,7 +296,9 @@ final class Compactor {
     levels = byFamily.values().stream().map(files -> Level.of(files, busy)).toList();
     // A compaction that RocksDB has started must end first. Pacing it would block a shared thread.
     boolean automatic = running.isEmpty() && live.stream().anyMatch(SstFile::compacting);
-    if (automatic || System.nanoTime() - retryNanos < 0) {
+    boolean starting =
+        awaitsFirstSnapshot && System.nanoTime() - snapshotNanos < FIRST_SNAPSHOT_WAIT.toNanos();
+    if (automatic || starting || System.nanoTime() - retryNanos < 0) {
       return List.of();
     }
     version = now;
@@ -352,7 +367,9 @@ final class Compactor {
       if (job.compaction().isPresent()) {
         var unused = job.compaction().get().run(db, family);
       } else {
-        new FamilyClip(db, job.family(), family, fileBytes).clip(range);
+        long size = SstFile.live(db, job.family()).stream().mapToLong(SstFile::bytes).sum();
+        long outputBytes = CompactionPicker.outputBytes(size, fileBytes);
+        new FamilyClip(db, job.family(), family, outputBytes).clip(range);
       }
     } catch (RocksDBException | RuntimeException e) {
       failure = Optional.of(e);

@@ -122,7 +122,7 @@ final class StateDatabase implements AutoCloseable {
     StateDatabase database = open(directory, settings, options, rows);
     try {
       if (large) {
-        database.startCompactor();
+        database.startCompactor(/* restored= */ true);
       }
       database.memtables.onFlush(database::beforeFlush);
       return database;
@@ -194,7 +194,7 @@ final class StateDatabase implements AutoCloseable {
           Compactor.takeOver(db, handle);
         }
         Compactor.takeOver(options.family());
-        startCompactor();
+        startCompactor(/* restored= */ false);
       }
     } catch (RocksDBException e) {
       // RocksDB could not write its options file. The next flush tries again.
@@ -205,12 +205,12 @@ final class StateDatabase implements AutoCloseable {
     }
   }
 
-  private void startCompactor() throws RocksDBException {
+  private void startCompactor(boolean restored) throws RocksDBException {
     Compactor created = new Compactor(db, directory, settings, options.throttle());
     for (ColumnFamilyHandle handle : handles) {
       created.add(handle);
     }
-    created.start();
+    created.start(restored);
     compactor = created;
   }
 

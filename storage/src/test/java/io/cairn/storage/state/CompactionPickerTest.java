@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the picker and the budget on a model of a task. Most tests write 50 MB a checkpoint. */
@@ -71,6 +73,16 @@ class CompactionPickerTest {
     begin();
     return new CompactionBudget(FILE_BYTES)
         .bytes(List.of(levels()), running.size(), flushed, elapsed, false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 4", "1024, 8", "2048, 16", "100000, 16"})
+  void aSmallerStateIsCompactedIntoSmallerFiles(long stateMebibytes, long fileMebibytes) {
+    List<String> names = IntStream.range(0, 30).mapToObj(Integer::toString).toList();
+    long bytes = stateMebibytes << 20;
+    List<Level> flushed = List.of(new Level(0, names, bytes, bytes, false));
+    Compaction drain = CompactionPicker.pick(flushed, FILE_BYTES).orElseThrow();
+    assertEquals(fileMebibytes << 20, drain.fileBytes());
   }
 
   @Test
