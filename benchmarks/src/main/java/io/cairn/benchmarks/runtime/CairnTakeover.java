@@ -32,11 +32,8 @@ final class CairnTakeover implements TakeoverCluster {
   private static final int SLOTS = 8;
   private static final int POLL_MILLIS = 200;
 
-  /**
-   * The wait until a new leader applies the short lease, which is a timeout for agents' heartbeats.
-   * A new leader uses the short lease only after it has led for two default leases of 3 s.
-   */
-  private static final long STABLE_LEADER_MILLIS = 6_000;
+  /** The short lease counts as in force when the leader's lease is at most this much longer. */
+  private static final double LEASE_TOLERANCE = 1.1;
 
   private static final String SPARE = "a" + WORKERS;
 
@@ -144,8 +141,14 @@ final class CairnTakeover implements TakeoverCluster {
             processes.coordinators().stream().allMatch(processes::ready)
                 && !cluster.leader().isEmpty());
     if (on) {
-      Thread.sleep(STABLE_LEADER_MILLIS);
+      // The simultaneous start of all coordinators delays messages, which lengthens the lease.
+      await("the lease to shrink", this::hasShortLease);
     }
+  }
+
+  private boolean hasShortLease() throws IOException, InterruptedException {
+    double millis = 1e3 * cluster.leaderGauge("cairn_sessions_lease_seconds");
+    return millis > 0 && millis <= LEASE_TOLERANCE * SHORT_LEASE_MILLIS;
   }
 
   void drain(String agent) throws InterruptedException {

@@ -13,6 +13,10 @@ import io.cairn.cli.cluster.Surroundings;
 import io.cairn.cli.demo.JobJar;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +48,8 @@ final class MeasuredCluster implements Closeable {
    */
   private final AdminClient admin;
 
+  private final HttpClient http = HttpClient.newHttpClient();
+
   private final List<ProgressFile> progress = new ArrayList<>();
   private long jobId;
 
@@ -55,7 +61,7 @@ final class MeasuredCluster implements Closeable {
   /** A condition to poll. */
   @FunctionalInterface
   interface Condition {
-    boolean holds() throws InterruptedException;
+    boolean holds() throws IOException, InterruptedException;
   }
 
   /** A way to start the processes of a cluster. */
@@ -238,6 +244,23 @@ final class MeasuredCluster implements Closeable {
     return admin.get("cluster").path("leader").path("id").asText("");
   }
 
+  /** Returns the value of a gauge without labels on the leader, or 0 if there is no leader. */
+  double leaderGauge(String name) throws IOException, InterruptedException {
+    String leader = leader();
+    if (leader.isEmpty()) {
+      return 0;
+    }
+    URI page = URI.create("http://" + cluster.adminAddress(leader) + "/metrics");
+    HttpRequest request = HttpRequest.newBuilder(page).timeout(BOUND).build();
+    return http.send(request, HttpResponse.BodyHandlers.ofString())
+        .body()
+        .lines()
+        .filter(line -> line.startsWith(name + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+        .findFirst()
+        .orElseThrow(() -> new IOException(page + " has no gauge " + name));
+  }
+
   AdminClient admin() {
     return admin;
   }
@@ -285,7 +308,7 @@ final class MeasuredCluster implements Closeable {
     }
   }
 
-  private static boolean holds(Condition condition) throws InterruptedException {
+  private static boolean holds(Condition condition) throws IOException, InterruptedException {
     try {
       return condition.holds();
     } catch (AdminException noLeader) {

@@ -28,7 +28,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class TakeoverRun implements Closeable {
   /** The time that any wait may take, besides the time for transferring state. */
-  private static final Duration BASE_BOUND = Duration.ofMinutes(2);
+  private static final Duration BASE_BOUND = Duration.ofMinutes(4);
 
   /** A wait may last as long as it takes to transfer the whole state this many times. */
   private static final int BOUND_TRANSFERS = 6;

@@ -198,7 +198,7 @@ final class Coordinator implements AutoCloseable {
                     .claimed(claim::isSettled)
                     .provenBy(config.security().agentSecret().map(file -> file::keys)),
                 faults));
-    SessionMeters.register(components.metrics(), sessions::load);
+    SessionMeters.register(components.metrics(), sessions::load, loop::leaseMillis);
     startSessions(config, sessions, engines(components.tls(), Peers.AGENTS));
   }
 

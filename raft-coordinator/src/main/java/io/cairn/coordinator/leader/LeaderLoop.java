@@ -34,6 +34,7 @@ public final class LeaderLoop implements AutoCloseable {
   private volatile Latest latest;
   private volatile @Nullable Thread thread;
   private volatile boolean closed;
+  private volatile long leaseMillis;
   private @Nullable LeaderTerm leading;
   private AgentTroubles troubles = AgentTroubles.NONE;
   private CopyBoard board = new CopyBoard();
@@ -146,7 +147,17 @@ public final class LeaderLoop implements AutoCloseable {
    */
   public long turn(long waitMillis) throws InterruptedException {
     mailbox.take(TimeUnit.MILLISECONDS.toNanos(waitMillis)).forEach(Runnable::run);
-    return leading == null ? Plan.MAX_WAKE_MILLIS : leading.step(latest);
+    long dueMillis = leading == null ? Plan.MAX_WAKE_MILLIS : leading.step(latest);
+    leaseMillis = leading == null ? 0 : leading.leaseMillis();
+    return dueMillis;
+  }
+
+  /**
+   * Returns how long an agent may currently stay silent, or 0 if this coordinator does not lead.
+   * Any thread may call this method.
+   */
+  public long leaseMillis() {
+    return leaseMillis;
   }
 
   /** Returns whether a turn would begin without waiting. */

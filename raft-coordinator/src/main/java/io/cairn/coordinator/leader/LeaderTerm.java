@@ -33,6 +33,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   private final LeadershipTransfers transfers;
   private final Mailbox mailbox;
   private LeaderMemory memory = LeaderMemory.EMPTY;
+  private long leaseMillis;
   private ClusterState planned = ClusterState.empty();
   private long lastHousekeepingMillis;
   private volatile boolean stopped;
@@ -65,6 +66,11 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
     stopped = true;
   }
 
+  /** Returns the length of the agents' lease at the last step. */
+  long leaseMillis() {
+    return leaseMillis;
+  }
+
   /**
    * Begins all actions that are due. Returns the maximum number of milliseconds that the caller may
    * wait before the next step.
@@ -72,6 +78,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   long step(LeaderLoop.Latest latest) {
     keepHouse(latest.state());
     LeaderView seen = views.look(latest, transfers.mayTry());
+    leaseMillis = seen.leaseMillis();
     LeaderView view = seen.with(preparer.update(seen));
     Plan plan = Reconciler.plan(view, memory);
     planned = view.state();

@@ -3,6 +3,7 @@ package io.cairn.coordinator.metrics;
 import io.cairn.coordinator.session.SessionLoad;
 import io.cairn.process.metrics.Metrics;
 import io.micrometer.core.instrument.FunctionCounter;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The metrics of this coordinator's sessions with agents, including backpressure. */
@@ -10,8 +11,14 @@ public final class SessionMeters {
   private SessionMeters() {}
 
   /** Registers the metrics. */
-  public static void register(Metrics metrics, Supplier<SessionLoad> load) {
+  public static void register(
+      Metrics metrics, Supplier<SessionLoad> load, LongSupplier leaseMillis) {
     metrics.gauge("sessions", "Sessions with agents", () -> load.get().sessions());
+    metrics.gauge(
+        "sessions.lease",
+        "seconds",
+        "How long an agent may currently stay silent before it is declared lost",
+        () -> leaseMillis.getAsLong() / 1e3);
     metrics.gauge(
         "sessions.held",
         "Agent connections whose reading is paused for backpressure",

@@ -41,7 +41,7 @@ class MetricNamesTest {
     ReplicaMeters.register(
         admin.metrics, timed, new SilentGroup(admin.replica), directory, Ages::first);
     JobMeters.register(admin.metrics, timed::state);
-    SessionMeters.register(admin.metrics, () -> new SessionLoad(3, 1, 77, 5));
+    SessionMeters.register(admin.metrics, () -> new SessionLoad(3, 1, 77, 5), () -> 1_200);
     timed.readLinearizable().join();
   }
 
@@ -97,6 +97,7 @@ class MetricNamesTest {
     assertShows(page, "cairn_raft_snapshot_size_bytes 100.0");
     assertShows(page, "cairn_raft_log_size_bytes 1000.0");
     assertShows(page, "cairn_sessions_waiting_bytes 77.0");
+    assertShows(page, "cairn_sessions_lease_seconds 1.2");
     assertShows(page, "cairn_raft_read_seconds_count 1");
   }
 
