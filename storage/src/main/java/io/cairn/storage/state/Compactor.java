@@ -79,7 +79,7 @@ final class Compactor {
    * The longest wait for the first snapshot of a restored state. Until that snapshot, no compaction
    * begins, because it would slow down the restart and enlarge the checkpoint that resumes output.
    */
-  private static final Duration FIRST_SNAPSHOT_WAIT = Duration.ofSeconds(3);
+  static final Duration FIRST_SNAPSHOT_WAIT = Duration.ofSeconds(3);
 
   /** The directory is measured at most this often for each output file's size that is read. */
   private static final int MEASUREMENTS_PER_FILE = 16;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,29 @@ class PacedCompactionTest {
       assertEquals(Set.of(), database.stateHandles().keySet());
       database.db().put(database.handle("w"), database.writeOptions(), new byte[2], new byte[1]);
       database.flush();
+    }
+  }
+
+  @Test
+  void aRestoredStateThatGetsNoSnapshotBeginsToCompactAfterAWait() throws Exception {
+    Path restored = directory.resolve("db");
+    try (StateDatabase database = StateDatabase.openWithoutCompaction(restored, settings)) {
+      ColumnFamilyHandle family = database.handle("v");
+      for (int flush = 0; flush < StateResources.MAX_SORTED_RUNS * 2; flush++) {
+        byte[] value = new byte[FILE_BYTES];
+        random.nextBytes(value);
+        database.db().put(family, database.writeOptions(), new byte[] {0, 1, (byte) flush}, value);
+        database.flush();
+      }
+    }
+    long opened = System.nanoTime();
+    try (StateDatabase database = StateDatabase.open(restored, settings)) {
+      while (SstFile.live(database.db(), "v").stream().allMatch(PacedCompactionTest::isFlushed)) {
+        assertTrue(System.nanoTime() - opened < 60e9, "no compaction has begun");
+        LockSupport.parkNanos(1_000_000);
+      }
+      Duration waited = Duration.ofNanos(System.nanoTime() - opened);
+      assertTrue(waited.compareTo(Compactor.FIRST_SNAPSHOT_WAIT) >= 0, "began after " + waited);
     }
   }
 
