@@ -100,10 +100,14 @@ record CompactionBudget(long fileBytes) {
     }
     double fourfolds = Math.log(Math.max(1, (double) size / fileBytes / BASIC_DATABASE_FILES));
     double byWrites = flushedBytes * PER_FLUSHED_BYTE * (1 + fourfolds / Math.log(4));
-    double rate = clipping ? CLIPPING_FILES_PER_SECOND : FILES_PER_SECOND;
-    double files = Math.min(MAX_FILES_BY_TIME, elapsed.toMillis() / 1e3 * rate);
-    double bytes = Math.max(byWrites, Math.max(clipping ? 1 : 0, files) * fileBytes);
-    long byDrain = draining * compactions / SNAPSHOTS_PER_DRAIN;
-    return Math.max(byDrain, (long) (bytes * Math.pow(2, behind / DOUBLES_EVERY)));
+    double usual = Math.max(byWrites, files(FILES_PER_SECOND, elapsed) * fileBytes);
+    double byBacklog = usual * Math.pow(2, behind / DOUBLES_EVERY);
+    double byDrain = (double) draining * compactions / SNAPSHOTS_PER_DRAIN;
+    double clipped = clipping ? Math.max(1, files(CLIPPING_FILES_PER_SECOND, elapsed)) : 0;
+    return (long) Math.max(byBacklog, Math.max(byDrain, clipped * fileBytes));
+  }
+
+  private static double files(double perSecond, Duration elapsed) {
+    return Math.min(MAX_FILES_BY_TIME, elapsed.toMillis() / 1e3 * perSecond);
   }
 }

@@ -86,6 +86,16 @@ class CompactionPickerTest {
   }
 
   @Test
+  void aBacklogDoesNotMultiplyTheBudgetForTheLeftoversOfARescale() {
+    stateBytes = 4_000 * MB;
+    add(8, 100 * MB); // So few empty levels double the usual budget of 4 MiB.
+    CompactionBudget budget = new CompactionBudget(FILE_BYTES);
+    Duration second = Duration.ofSeconds(1);
+    assertEquals(8 << 20, budget.bytes(List.of(levels()), 1, 0, second, false));
+    assertEquals(FILE_BYTES, budget.bytes(List.of(levels()), 1, 0, second, true));
+  }
+
+  @Test
   void thereIsNoLimitWhenWritesWouldSoonStall() {
     stateBytes = 4_000 * MB;
     for (int i = 0; i < CompactionBudget.UNLIMITED_AT_RUNS; i++) {
