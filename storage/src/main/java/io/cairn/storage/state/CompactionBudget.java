@@ -7,8 +7,8 @@ import java.util.List;
  * Computes how many bytes the compactions of a database may write between two snapshots. The next
  * checkpoint has to upload these bytes, in addition to those that the task has flushed.
  *
- * @param fileBytes the size of a compaction's output files. It is the unit of all limits here, and
- *     the comments give them for the default of 16 MiB.
+ * @param fileBytes the full size of a compaction's output files. It is the unit of all limits here,
+ *     and the comments give them for the default of 16 MiB.
  */
 record CompactionBudget(long fileBytes) {
 

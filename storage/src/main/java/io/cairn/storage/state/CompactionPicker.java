@@ -60,10 +60,10 @@ final class CompactionPicker {
   /** A drain also takes older runs along while it stays within this many output files. */
   private static final int SMALL_DRAIN_FILES = 4;
 
-  /** A smaller state has output files of this fraction of its size, instead of the full size. */
+  /** A state is divided into about this many output files, until they reach their full size. */
   private static final int FILES_OF_SMALLER_STATE = 128;
 
-  /** Those files are at most this many times smaller than the full size. */
+  /** The smallest output files have the full size divided by this number. */
   private static final int SMALLEST_FILE_DIVISOR = 4;
 
   private final List<Level> levels;
