@@ -82,7 +82,7 @@ public final class ChaosRun {
       try {
         return execute(cluster, work, runHistory);
       } finally {
-        KeptFiles.copy(cluster, keep); // The logs are kept even if a checker throws.
+        KeptFiles.copy(cluster, keep, progress); // The logs are kept even if a checker throws.
       }
     } finally {
       KeptFiles.delete(work);

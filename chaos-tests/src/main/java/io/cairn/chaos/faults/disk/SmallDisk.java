@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
@@ -112,7 +113,21 @@ public final class SmallDisk implements AutoCloseable {
    */
   public void recover() throws IOException, InterruptedException {
     unmount();
+    if (!Shell.run("losetup", "--associated", image.toString()).isBlank()) {
+      replaceImageWithCopy();
+    }
     mount();
+  }
+
+  /**
+   * Detaches this disk from a failed file system that is still mounted elsewhere. A mount namespace
+   * that any program has created in the meantime holds its own copy of the mount. Mounting the same
+   * image again would return that file system, which still fails.
+   */
+  private void replaceImageWithCopy() throws IOException, InterruptedException {
+    Path copy = image.resolveSibling("image.copy");
+    Shell.run("cp", "--sparse=always", image.toString(), copy.toString());
+    Files.move(copy, image, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private void unmount() throws IOException, InterruptedException {

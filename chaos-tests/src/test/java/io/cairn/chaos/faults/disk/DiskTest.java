@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.cairn.chaos.faults.Shell;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -55,6 +56,25 @@ class DiskTest {
       disk.recover();
       assertArrayEquals(BLOCK, Files.readAllBytes(synced));
       assertFalse(Files.exists(late) && Files.size(late) > 0, "what was not synced is lost");
+    }
+  }
+
+  @Test
+  void aDiskRecoversWhileItsFailedFileSystemIsStillMountedElsewhere() throws Exception {
+    needSmallDisk();
+    Path elsewhere = Files.createDirectory(root.resolve("elsewhere"));
+    try (SmallDisk disk = SmallDisk.create(root, 16)) {
+      Path synced = Files.write(disk.path().resolve("synced"), BLOCK);
+      disk.sync();
+      Shell.run("mount", "--bind", disk.path().toString(), elsewhere.toString());
+      try {
+        disk.fail();
+        disk.recover();
+        assertArrayEquals(BLOCK, Files.readAllBytes(synced));
+        assertEquals(BLOCK.length, Files.size(Files.write(disk.path().resolve("new"), BLOCK)));
+      } finally {
+        Shell.run("umount", elsewhere.toString());
+      }
     }
   }
 
