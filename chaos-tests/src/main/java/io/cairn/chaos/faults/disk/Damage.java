@@ -2,11 +2,16 @@ package io.cairn.chaos.faults.disk;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /** The kinds of damage to a file of a stopped process. The position of the damage is random. */
 public enum Damage {
@@ -47,16 +52,36 @@ public enum Damage {
       this.glob = glob;
     }
 
-    /** Returns the matching files that are not empty, sorted by path. */
+    /**
+     * Returns the matching files that are not empty, sorted by path. The process may still be
+     * running; files that it deletes during the search are skipped.
+     */
     public List<Path> files(Path directory) throws IOException {
-      try (Stream<Path> all = Files.walk(directory)) {
-        var matcher = directory.getFileSystem().getPathMatcher("glob:" + glob);
-        return all.filter(Files::isRegularFile)
-            .filter(file -> file.toFile().length() > 0)
-            .filter(file -> matcher.matches(directory.relativize(file)))
-            .sorted()
-            .toList();
-      }
+      var matcher = directory.getFileSystem().getPathMatcher("glob:" + glob);
+      List<Path> found = new ArrayList<>();
+      Files.walkFileTree(
+          directory,
+          new SimpleFileVisitor<Path>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+              if (attributes.isRegularFile()
+                  && attributes.size() > 0
+                  && matcher.matches(directory.relativize(file))) {
+                found.add(file);
+              }
+              return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+              if (e instanceof NoSuchFileException && !file.equals(directory)) {
+                return FileVisitResult.CONTINUE;
+              }
+              throw e;
+            }
+          });
+      Collections.sort(found);
+      return found;
     }
   }
 
