@@ -77,7 +77,7 @@ class UpgradeIT {
 
       run.awaitFinished();
       assertTrue(run.verdict().exact(), run.verdict().summary() + " " + run.verdict().first());
-      assertEquals(List.of(), aborted(run), "no checkpoint is lost");
+      assertEquals(List.of(), lost(run), "no checkpoint is lost");
       long attempts = run.job().path("attempt").asLong();
       assertTrue(
           attempts <= 1 + restarted.size(),
@@ -131,12 +131,18 @@ class UpgradeIT {
     return FormatLevel.told(cluster.path("formatLevel").asInt());
   }
 
-  private static List<String> aborted(FlightDelaysRun run) throws Exception {
+  /**
+   * Returns the aborted checkpoints, except those that a later checkpoint has replaced by
+   * completing first. The job allows concurrent checkpoints, so that can happen without any
+   * upgrade.
+   */
+  private static List<String> lost(FlightDelaysRun run) throws Exception {
     return run
         .events(
             run.cluster().coordinators(),
             event -> event.kind().equals("checkpoint") && event.text("state").equals("ABORTED"))
         .stream()
+        .filter(event -> !event.text("reason").equals("NEWER_COMPLETION"))
         .map(HistoryEvent::toString)
         .toList();
   }
