@@ -51,7 +51,11 @@ class UpgradeIT {
         FlightDelaysRun.start(
             plan, releases, releases.examples(), REPEAT, FlightDelaysRun.PERIODIC)) {
       run.warmUp();
-      assertEquals(older, level(run), "the format level of " + release.getFileName());
+      // A new cluster begins at level 1, and its leader raises the level in the background.
+      Await.until(
+          FlightDelaysRun.BOUND,
+          () -> level(run) == older,
+          () -> "the format level " + older + " of " + release.getFileName());
       List<String> restarted = new ArrayList<>();
       upgrade(releases, run, "c1");
       upgrade(releases, run, "a1", restarted);
