@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,13 @@ class KubernetesIT {
     String page = Files.readString(Path.of("../docs/kubernetes.md"));
     int begin = page.indexOf("```sh\n", page.indexOf("# " + heading + "\n")) + "```sh\n".length();
     return page.substring(begin, page.indexOf("```", begin));
+  }
+
+  @AfterEach
+  void collectLogs() throws IOException, InterruptedException {
+    if (node != null) {
+      node.collectLogs();
+    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.cairn.chaos;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.process.launch.Finished;
 import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.LogLinks;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -100,6 +104,24 @@ final class KubernetesNode {
   Path volume(String claim) throws IOException, InterruptedException {
     String name = type("kubectl get pvc " + claim + " -o 'jsonpath={.spec.volumeName}'");
     return node.resolve("volumes").resolve(name);
+  }
+
+  /**
+   * Collects the logs of all containers in the namespace {@code default}, so that they are kept if
+   * the running test fails. These include the log of a container from before its last restart.
+   */
+  void collectLogs() throws IOException, InterruptedException {
+    // The kubelet writes them to NAMESPACE_POD_UID/CONTAINER/RESTARTS.log.
+    Path pods = node.resolve("log/pods");
+    String found = attempt("cd '" + pods + "'; find . -path './default_*.log'").output();
+    for (String file : found.lines().sorted().toList()) {
+      String name = file.replaceFirst("^\\./default_([^_]+)_[^/]+/(.+)/(\\d+)\\.log$", "$1.$2.$3");
+      try {
+        LogLinks.addText(name, new String(Files.readAllBytes(pods.resolve(file)), UTF_8));
+      } catch (NoSuchFileException removed) {
+        System.out.println("The kubelet has removed the log " + name + " of a deleted pod.");
+      }
+    }
   }
 
   /** Describes the pods, for the message of a failure. */

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.Network.Ipam;
 import io.cairn.chaos.Await;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.process.HostPort;
+import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.LogLinks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -120,6 +121,10 @@ final class ContainerCluster implements AutoCloseable {
             .withCreateContainerCmdModifier(
                 create -> create.withIpv4Address(host(name)).withHostName(name))
             .withImagePullPolicy(image -> false);
+    String ofTests = System.getProperty(Jvm.TEST_OPTIONS, "").strip();
+    if (!ofTests.isEmpty()) {
+      container.addEnv("JAVA_TOOL_OPTIONS", ofTests);
+    }
     if (name.endsWith("node")) {
       return container
           .withCopyToContainer(file("hdfs", 0755), "/etc/cairn/hdfs")
@@ -245,14 +250,19 @@ final class ContainerCluster implements AutoCloseable {
     return (running(name) ? "runs\n" : "has ended\n") + end;
   }
 
+  /** Collects the logs of all containers, so that they are kept if the running test fails. */
+  void collectLogs() throws IOException {
+    for (Map.Entry<String, GenericContainer<?>> each : containers.entrySet()) {
+      if (each.getValue().getContainerId() != null) {
+        LogLinks.addText(each.getKey(), each.getValue().getLogs());
+      }
+    }
+  }
+
   @Override
   public void close() {
     try {
-      for (Map.Entry<String, GenericContainer<?>> each : containers.entrySet()) {
-        if (each.getValue().getContainerId() != null) {
-          LogLinks.addText(each.getKey(), each.getValue().getLogs());
-        }
-      }
+      collectLogs();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

@@ -16,6 +16,7 @@ import io.cairn.cli.hdfs.HadoopFiles;
 import io.cairn.examples.flights.verdict.CommittedOutput;
 import io.cairn.examples.flights.verdict.ExpectedResults;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -58,6 +60,11 @@ class ContainersIT {
     cluster = ContainerCluster.start();
     submit(JobSubmission.Restore.FRESH, FLIGHTS_PER_SECOND);
     awaitProgress(ContainerCluster.coordinators());
+  }
+
+  @AfterEach
+  void collectLogs() throws IOException {
+    running().collectLogs();
   }
 
   @AfterAll
