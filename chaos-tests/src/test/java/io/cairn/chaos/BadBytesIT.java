@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * ends its connection with one log line, and nothing else happens. Three processes, since the Raft
  * port is in use then.
  */
-@Tag("slow")
+@Tag("full")
 class BadBytesIT {
   private static final long SEED = 20_261_123;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a supervisor does to a cluster: it applies a list of jobs, probes, and sends SIGTERM. */
-@Tag("slow")
+@Tag("full")
 class SupervisorIT {
   private static final Duration BOUND = FlightDelaysRun.BOUND;
 

@@ -18,10 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
  * point of each. Every checkpoint completes and restores byte for byte, or is aborted with its
  * reason; afterwards nothing is left but what is retained.
  */
-@Tag("slow")
+@Tag("full")
 class HdfsFaultsIT {
-  private static final int SHORT_RUN = 4;
-  private static final int FULL_RUN = 50;
+  private static final int UPLOADS = 50;
 
   static final UploadSettings RETRYING =
       new UploadSettings(16 << 20, 2, 2 << 20, Duration.ofMillis(100), Duration.ofSeconds(2));
@@ -29,17 +28,7 @@ class HdfsFaultsIT {
   @TempDir Path dir;
 
   @Test
-  void someUploads() throws Exception {
-    run(SHORT_RUN);
-  }
-
-  @Test
-  @Tag("full")
-  void fiftyUploads() throws Exception {
-    run(FULL_RUN);
-  }
-
-  private void run(int uploads) throws Exception {
+  void everyUploadCompletesOrIsAborted() throws Exception {
     long seed = Long.getLong("cairn.test.seed", System.nanoTime());
     System.out.println("seed " + seed + " (replay: -Dcairn.test.args=-Dcairn.test.seed=" + seed);
     Random random = new Random(seed);
@@ -49,7 +38,7 @@ class HdfsFaultsIT {
         SegmentUploader uploader = new SegmentUploader(store, RETRYING)) {
       uploader.start();
       new UploadsUnderFault(dir, store, uploader)
-          .run(uploads, random, () -> HdfsFault.draw(random, servers), servers::awaitWritable);
+          .run(UPLOADS, random, () -> HdfsFault.draw(random, servers), servers::awaitWritable);
     }
   }
 }

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the sink does when a real broker refuses messages, lacks topics or denies rights. */
-@Tag("slow")
+@Tag("full")
 class KafkaSinkIT {
   private static final Map<String, String> STRICT =
       Map.of("cleanup.policy", "compact", "max.message.bytes", "20000");
@@ -379,7 +379,6 @@ class KafkaSinkIT {
   }
 
   @Test
-  @Tag("full")
   void aSinkWhoseMarksAreDeletedWhileItRunsSaysSo() throws Exception {
     broker.make("running", Map.of());
     try (DrivenSink sink = new DrivenSink(spoiled(broker.kafka(), "running"))) {
@@ -429,7 +428,6 @@ class KafkaSinkIT {
   }
 
   @Test
-  @Tag("full")
   void readingMarksTakesAsLongAsItMakesProgress() throws Exception {
     DrivenSink.write(spoiled(broker.kafka(), "any"), List.of());
     try (Producer<byte[], byte[]> others = Producers.plain(broker.kafka())) {
@@ -451,7 +449,6 @@ class KafkaSinkIT {
   }
 
   @Test
-  @Tag("full")
   void aQuotaTooSmallForOneBlockInOneTransactionOnlySlowsTheSink() throws Exception {
     broker.make("quota", Map.of());
     Kafka slow = broker.throttled("slow-writer", "producer_byte_rate", 9_000);

@@ -54,6 +54,7 @@ final class ExportImportPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("full")
   void exportFollowedByImportGivesAJobThatBehavesTheSame(long seed) throws Exception {
     System.out.println("seed " + seed);
     List<String> imported =
@@ -91,6 +92,7 @@ final class ExportImportPropertyTest {
   }
 
   @Test
+  @Tag("full")
   void aStateThatIsLostInTheFileChangesTheOutput() throws Exception {
     List<String> imported =
         output(
