@@ -18,6 +18,7 @@ import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import org.junit.jupiter.api.Test;
 
 /** A stop with a savepoint that cannot be taken. */
@@ -66,6 +67,25 @@ class StopTest {
     scenario.passing(600_000).then(request(1, CheckpointKind.FINAL_SAVEPOINT, ""));
     assertEquals(JobStatus.STOPPING, scenario.job().status());
     scenario.allAcked(2, 3).then(durable(1, 3)).then(Samples.committed(1, 2, 2, 3));
+    assertEquals(JobStatus.FINISHED, scenario.job().status());
+  }
+
+  /** The leader waits for the pause to end, but the state machine does not depend on that. */
+  @Test
+  void aSavepointThatCompletedDuringThePauseEndsTheJobAfterARestart() {
+    Scenario scenario =
+        timedOut()
+            .then(SECOND)
+            .allRunning(2)
+            .sourcesEnd(2)
+            .then(request(1, CheckpointKind.FINAL_SAVEPOINT, ""))
+            .allAcked(2, 3)
+            .then(durable(1, 3))
+            .then(Samples.status(1, 2, 1, TaskPhase.FAILED, 0))
+            .then(Samples.start(1, 2, 3, 3, Scenario.PLACE))
+            .allRunning(3);
+    assertEquals(JobStatus.STOPPING, scenario.job().status());
+    scenario.then(Samples.committed(1, 3, 2, 3));
     assertEquals(JobStatus.FINISHED, scenario.job().status());
   }
 

@@ -106,7 +106,7 @@ final class TaskRules {
               .withScale(job.scale().proven());
     }
     boolean allAtEnd = attempt.sourcesAtEnd() == graph.countOf(OperatorNode.Kind.SOURCE);
-    boolean stops = StopRules.isDue(job, elapsedMillis);
+    boolean stops = StopRules.isDue(job, elapsedMillis) || !attempt.finalCompleted().isNone();
     return next.status() == JobStatus.RUNNING && (allAtEnd || stops)
         ? next.withStatus(JobStatus.STOPPING).withScale(next.scale().withWish(null))
         : next;
