@@ -16,7 +16,7 @@ final class JraftNodeOptions {
       ReplicaOptions options) {
     options.setFsm(fsm);
     options.setServiceFactory(storages);
-    options.setRaftOptions(raftOptions(settings));
+    options.setRaftOptions(raftOptions(settings, options));
     options.setElectionTimeoutMs(Math.toIntExact(settings.electionTimeout().toMillis()));
     options.setSnapshotIntervalSecs(Math.toIntExact(settings.snapshotInterval().toSeconds()));
     options.setLogUri(storages.files().log().toString());
@@ -33,8 +33,17 @@ final class JraftNodeOptions {
     return options;
   }
 
-  private static RaftOptions raftOptions(ReplicationSettings settings) {
-    RaftOptions options = new RaftOptions();
+  private static RaftOptions raftOptions(ReplicationSettings settings, ReplicaOptions replica) {
+    RaftOptions options =
+        new RaftOptions() {
+          // The only voter of a cluster elects itself while jraft opens it. If it stepped down in
+          // the middle of that election, jraft would throw and the replica would not open. Until
+          // the replica is open, an election that times out is therefore just repeated.
+          @Override
+          public boolean isStepDownWhenVoteTimedout() {
+            return replica.isOpen();
+          }
+        };
     options.setSync(true); // Sync every append to disk.
     options.setSyncMeta(true); // Sync the term and the vote to disk.
     options.setMaxElectionDelayMs(Math.toIntExact(settings.maxElectionDelay().toMillis()));

@@ -339,9 +339,9 @@ public final class JraftReplicatedState implements ReplicatedState {
     }
     Node current = node;
     if (current != null) {
+      node = null;
       current.shutdown();
       join(current);
-      node = null;
     }
     lookout.close();
     proposer.stop();
@@ -365,8 +365,13 @@ public final class JraftReplicatedState implements ReplicatedState {
     }
     try {
       current.apply(new Task(data, entry, entry.term().value()));
-    } catch (IllegalStateException stopping) {
-      entry.run(new Status(-1, "%s", stopping.getMessage()));
+    } catch (RuntimeException e) {
+      // jraft throws an IllegalStateException while it shuts down, and a NullPointerException if
+      // it has just finished doing so. Neither is a fault of a replica that is being closed.
+      if (!(e instanceof IllegalStateException) && node != null) {
+        throw e;
+      }
+      entry.run(new Status(-1, "%s", e.getMessage()));
     }
   }
 

@@ -65,6 +65,11 @@ final class ReplicaOptions extends NodeOptions {
     node = opened;
   }
 
+  /** Returns whether the node has been opened. */
+  boolean isOpen() {
+    return node != null;
+  }
+
   /** Returns the current election timeout, which is 0 if the leader has been proved dead. */
   @Override
   public int getElectionTimeoutMs() {
