@@ -26,7 +26,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.full) && 300 || 60 }}
+    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.full) && 360 || 60 }}
     steps:
       - uses: actions/checkout@v6
         with:
