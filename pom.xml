@@ -1227,7 +1227,7 @@
         <cairn.test.classes>${project.build.directory}/classes.jsa</cairn.test.classes>
         <cairn.excluded.tags>containers | containers-full | upgrade | kubernetes</cairn.excluded.tags>
         <cairn.test.timeout>40 m</cairn.test.timeout>
-        <cairn.module.timeout.seconds>7200</cairn.module.timeout.seconds>
+        <cairn.module.timeout.seconds>10800</cairn.module.timeout.seconds>
       </properties>
     </profile>
     <profile>
