@@ -21,7 +21,8 @@
     <maven.source.skip>true</maven.source.skip>
     <enforcer.skip>true</enforcer.skip>
     <cairn.test.forks>1</cairn.test.forks>
-    <cairn.test.heap>1g</cairn.test.heap>
+    <!-- With 1 GB, garbage collection takes a seventh of the time. -->
+    <cairn.test.heap>3g</cairn.test.heap>
     <cairn.test.timeout>40 m</cairn.test.timeout>
     <!-- The optimising compiler costs the analysis as much as it saves. -->
     <cairn.test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC</cairn.test.compiler>
