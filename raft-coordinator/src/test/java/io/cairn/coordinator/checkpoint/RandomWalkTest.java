@@ -14,14 +14,23 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Replays one seed with {@code -Dcairn.seed=N}. */
+/** In the profile {@code simulator}, {@code -Dcairn.seed=N} replays one seed. */
 class RandomWalkTest {
   private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 3_000 : 300;
   private static final int EVENTS = 2_000;
 
   @Test
+  void everyInvariantHoldsForTheFirstSeeds() {
+    for (long seed = -5; seed <= 15; seed++) {
+      Walk.run(StateMachine::apply, seed, EVENTS, new TransitionLog());
+    }
+  }
+
+  @Test
+  @Tag("simulator")
   void everyInvariantHoldsAfterEveryEventAndEveryTransitionIsReached() {
     TransitionLog log = new TransitionLog();
     Long only = Long.getLong("cairn.seed");
