@@ -173,4 +173,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <!-- DamagedReplicaTest starts hundreds of replicas in one JVM, and outgrows the usual heap. -->
+        <cairn.test.heap>2g</cairn.test.heap>
+      </properties>
+    </profile>
+  </profiles>
 </project>
