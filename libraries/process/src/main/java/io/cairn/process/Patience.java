@@ -33,6 +33,7 @@ public final class Patience {
 
   private static final int DELAY_FACTOR = 3;
   private static final int MOMENTS = 3;
+  private static final int MOST_DOUBLINGS = 16;
   private static final int SLICES = 24;
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
   private static final long CALM_NANOS = SLICES * SLICE_NANOS;
@@ -79,18 +80,38 @@ public final class Patience {
 
   /** Doubles the timeout, because a live peer was declared dead or an election had no winner. */
   public synchronized void wasTooShort(long now) {
-    doublings = Math.min(doublingsAt(now) + 1, Long.SIZE / 4);
+    doublings = Math.min(doublingsAt(now) + 1, MOST_DOUBLINGS);
     doubledAtNanos = now;
+  }
+
+  /**
+   * Doubles the timeout until it allows for the given delay. Unlike {@link #waited}, this has an
+   * effect at once, so call it only for a delay that is known not to be a single pause.
+   */
+  public synchronized void allowFor(long delayNanos, long now) {
+    long needed = Math.min(longestNanos, DELAY_FACTOR * Math.min(longestNanos, delayNanos));
+    while (doubled(now) < needed && doublingsAt(now) < MOST_DOUBLINGS) {
+      wasTooShort(now);
+    }
+  }
+
+  /** Returns a multiple of the current timeout, but no more than the upper bound. */
+  public synchronized long multipleNanos(int factor, long now) {
+    return Math.min(longestNanos, factor * nanos(now));
   }
 
   /** Returns the current timeout. */
   public synchronized long nanos(long now) {
+    long measured = DELAY_FACTOR * Math.min(longestNanos, latest(now, MOMENTS));
+    return Math.min(longestNanos, Math.max(doubled(now), measured));
+  }
+
+  private long doubled(long now) {
     long raised = shortestNanos;
     for (int i = doublingsAt(now); i > 0 && raised < longestNanos; i--) {
       raised *= 2;
     }
-    long measured = DELAY_FACTOR * Math.min(longestNanos, latest(now, MOMENTS));
-    return Math.min(longestNanos, Math.max(raised, measured));
+    return raised;
   }
 
   /** Returns the longest delay of the last minute. */

@@ -78,6 +78,17 @@ class PatienceTest {
   }
 
   @Test
+  void aDelayThatMustBeAllowedForHasAnEffectAtOnceThatFadesByTheMinute() {
+    patience.allowFor(TimeUnit.MILLISECONDS.toNanos(100), at(0));
+    assertEquals(300, millis(0));
+    patience.allowFor(TimeUnit.MILLISECONDS.toNanos(700), at(1));
+    assertEquals(2_400, millis(1));
+    assertEquals(1_200, millis(62));
+    patience.allowFor(Long.MAX_VALUE, at(63));
+    assertEquals(10_000, millis(63));
+  }
+
+  @Test
   void itStaysBetweenItsBoundsWhateverHappens() {
     long seed = new Random().nextLong();
     Random random = new Random(seed);

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when the election timers of one jraft node fire. A follower's timer fires when the node's
  * {@link LeaderWatch} says that an election is due. A candidate's timer, the vote timer, limits how
- * long the candidate waits for votes. This wait is random, and normally no longer than the current
- * election timeout, which {@link Patience} supplies. From the second failed election in a row, each
- * failure doubles the minimum wait. This class is thread-safe.
+ * long the candidate waits for votes. The candidate waits as long as its {@link OpenElection} says,
+ * and at least for a random time that is normally no longer than the current election timeout,
+ * which {@link Patience} supplies. From the second failed election in a row, each failure doubles
+ * that time. This class is thread-safe.
  */
 final class ElectionTimes {
   private static final int MAX_DOUBLINGS = 5;
@@ -22,6 +23,7 @@ final class ElectionTimes {
   private final IntSupplier rank;
   private final LongSupplier nanoClock;
   private volatile @Nullable SleepingTimer following;
+  private volatile @Nullable SleepingTimer standing;
 
   /**
    * The number of failed elections since the last message from a leader. Only the vote timer's
@@ -50,7 +52,18 @@ final class ElectionTimes {
   }
 
   Timer voteTimer(String name) {
-    return new SleepingTimer(name, new Standing());
+    SleepingTimer made = new SleepingTimer(name, new Standing());
+    standing = made;
+    return made;
+  }
+
+  /** Records a denied vote, and reschedules the vote timer, which may now be due sooner. */
+  void voteDenied(long askedNanos) {
+    watch.voteDenied(askedNanos, nanoClock.getAsLong());
+    SleepingTimer timer = standing;
+    if (timer != null) {
+      timer.paceChanged();
+    }
   }
 
   /** Reschedules the follower's timer, because an election may now be due sooner. */
@@ -85,7 +98,15 @@ final class ElectionTimes {
   private final class Standing implements SleepingTimer.Pace {
     @Override
     public long nanos(long askedNanos, Occasion occasion) {
-      long needed = watch.patience().nanos(nanoClock.getAsLong()) / 2;
+      long now = nanoClock.getAsLong();
+      if (occasion == Occasion.BEGINS) {
+        watch.votedForItself(now);
+      }
+      return Math.max(watch.awaitsResultNanos(now), randomWait(now));
+    }
+
+    private long randomWait(long now) {
+      long needed = watch.patience().nanos(now) / 2;
       int times = watch.heardNanos() - failedAtNanos > 0 ? 0 : failedElections;
       long longer = needed << Math.min(MAX_DOUBLINGS, Math.max(0, times - 1));
       long most = Math.max(needed, Patience.LONGEST.toNanos());

@@ -62,7 +62,7 @@ final class LeaderLookout implements AutoCloseable {
 
   /** Returns node options whose timeouts come from this lookout. */
   ReplicaOptions options(Optional<TlsEngines> tls) {
-    return new ReplicaOptions(tls, watch, deaths::leader);
+    return new ReplicaOptions(tls, watch, times, deaths::leader);
   }
 
   /** Returns the current message delays and election timeout. */
@@ -88,13 +88,16 @@ final class LeaderLookout implements AutoCloseable {
     deaths.connectionLost();
   }
 
-  /** Returns the pre-vote policy that keeps two replicas from being candidates at the same time. */
+  /** Returns the pre-vote policy, which keeps candidates from disrupting each other. */
   VoteRequests.Candidates candidates() {
     return new VoteRequests.Candidates() {
       @Override
       public boolean mustWait(PeerId candidate, boolean newer) {
         long now = System.nanoTime();
         watch.asked(now);
+        if (watch.wouldDisrupt(candidate.toString(), now)) {
+          return true;
+        }
         int own = rank();
         return !newer && own < rankOf(JraftAddresses.address(candidate)) && watch.insists(now);
       }
@@ -103,6 +106,11 @@ final class LeaderLookout implements AutoCloseable {
       public void granted() {
         watch.yielded(System.nanoTime());
         times.look();
+      }
+
+      @Override
+      public void voted(PeerId candidate, long term) {
+        watch.votedFor(candidate.toString(), term, System.nanoTime());
       }
     };
   }

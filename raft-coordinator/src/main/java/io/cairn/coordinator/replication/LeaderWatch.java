@@ -1,7 +1,9 @@
 package io.cairn.coordinator.replication;
 
 import io.cairn.process.Patience;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a follower should start an election. An election is due when the leader has sent
@@ -14,6 +16,10 @@ import java.util.concurrent.TimeUnit;
  * time to win. While a replica is a candidate itself, it denies pre-votes to replicas whose turn
  * comes later.
  *
+ * <p>After a replica has voted, it waits for the result of that {@link OpenElection}, and neither
+ * starts nor supports another one. The duration of an election that follows a timeout shows how
+ * slow the cluster is, so the election timeout grows to match it.
+ *
  * <p>This class is thread-safe and does not read a clock itself. All times are nanoseconds of one
  * monotonic clock.
  */
@@ -21,6 +27,9 @@ public final class LeaderWatch {
   private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final int AGAIN_PER_PATIENCE = 6;
+
+  /** How many election timeouts a replica waits at most for the result of an election. */
+  private static final int TIMEOUTS_PER_ELECTION = 16;
 
   /** The result of trying to connect to a replica's port. */
   public enum ProbeResult {
@@ -43,6 +52,7 @@ public final class LeaderWatch {
   private long deadNanos;
   private long yieldedNanos;
   private long stoodNanos;
+  private @Nullable OpenElection election;
 
   /** Creates the watch of a replica that knows no leader yet. */
   public LeaderWatch(Patience patience, long spreadNanos, long now) {
@@ -85,15 +95,82 @@ public final class LeaderWatch {
       patience.waited(silence, now);
       return false;
     }
-    boolean givenUp = term > 0 && term != deadTerm && silence >= patience.nanos(now);
+    boolean givenUp = isTimeout(silence, now) || (election != null && election.afterTimeout());
     for (long skipped = term + 2; term > 0 && skipped < Math.min(ofTerm, term + 6); skipped++) {
       patience.wasTooShort(
           // One term without a leader is a normal split vote. Several such terms indicate a busy
           // machine.
           now);
     }
+    electionAdvanced(now);
+    election = null;
     term = ofTerm;
     return givenUp;
+  }
+
+  private boolean isTimeout(long silenceNanos, long now) {
+    return term > 0 && term != deadTerm && silenceNanos >= patience.nanos(now);
+  }
+
+  /**
+   * Records a message that brings the open election closer to its end, such as a vote or a response
+   * to the winner. After a timeout, the election timeout grows with the time taken so far. A
+   * message that comes later than any timeout is ignored, because this replica was then paused or
+   * cut off.
+   */
+  synchronized void electionAdvanced(long now) {
+    if (election != null
+        && election.afterTimeout()
+        && now - election.votedNanos() < Patience.LONGEST.toNanos()) {
+      patience.allowFor(now - election.votedNanos(), now);
+    }
+  }
+
+  /** Records that this replica has become a candidate, and so has voted for itself. */
+  synchronized void votedForItself(long now) {
+    await(Optional.empty(), now);
+  }
+
+  /** Records that this replica has granted its vote in the given term to another replica. */
+  synchronized void votedFor(String candidate, long ofTerm, long now) {
+    if (ofTerm > term) { // Otherwise the winner was heard before its request was answered.
+      await(Optional.of(candidate), now);
+    }
+  }
+
+  private void await(Optional<String> candidate, long now) {
+    long deadline = now + patience.multipleNanos(TIMEOUTS_PER_ELECTION, now);
+    election = new OpenElection(candidate, isTimeout(now - heardNanos, now), now, deadline);
+  }
+
+  /** Records that a voter has denied the request that this replica sent at {@code askedNanos}. */
+  synchronized void voteDenied(long askedNanos, long now) {
+    if (election != null && askedNanos - election.votedNanos() >= 0) {
+      election = election.inDoubt(now);
+    }
+  }
+
+  /** Returns how much longer this replica waits for the result of an election, or 0. */
+  synchronized long awaitsResultNanos(long now) {
+    return election == null ? 0 : election.remainingNanos(now);
+  }
+
+  /** Returns whether a pre-vote for the candidate would disrupt the election that is open. */
+  synchronized boolean wouldDisrupt(String candidate, long now) {
+    return election != null && election.isDisruptedBy(candidate, now);
+  }
+
+  /**
+   * Returns whether the pre-vote that this replica requested at {@code askedNanos} is outdated,
+   * because the replica has heard a leader since then, or now waits for the result of an election.
+   */
+  synchronized boolean isPreVoteOutdated(long askedNanos, long now) {
+    return heardNanos - askedNanos > 0 || awaitsResultNanos(now) > 0;
+  }
+
+  /** Returns the election timeout, which is longer while an election is open. */
+  synchronized long timeoutNanos(long now) {
+    return patience.multipleNanos(awaitsResultNanos(now) > 0 ? TIMEOUTS_PER_ELECTION : 1, now);
   }
 
   /** Restarts the election timeout, because this replica has voted or has stepped down. */
@@ -101,9 +178,12 @@ public final class LeaderWatch {
     restartedNanos = now;
   }
 
-  /** Records that the connection of another replica has closed, possibly that of the leader. */
+  /** Records that the connection of another replica has closed. It may be a leader or candidate. */
   public synchronized void connectionLost(long now) {
     lostNanos = now;
+    if (election != null) {
+      election = election.inDoubt(now);
+    }
   }
 
   /**
@@ -187,7 +267,10 @@ public final class LeaderWatch {
    * @param rank the number of replicas whose turn comes before that of this replica
    */
   public synchronized long untilDueNanos(long now, int rank) {
-    return Math.max(dueNanos(now, rank) - now, yieldedForNanos(now));
+    // An open election can end at any time, and the usual timeout applies again from then on.
+    long awaited = Math.min(awaitsResultNanos(now), patience.nanos(now));
+    long due = Math.max(dueNanos(now, rank) - now, yieldedForNanos(now));
+    return awaited > 0 ? Math.max(due, awaited) : due;
   }
 
   private long dueNanos(long now, int rank) {

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.cairn.process.Patience;
@@ -123,8 +124,17 @@ final class RaftRpcClient extends BoltRpcClient {
       throw new RemotingException("there is no connection to " + endpoint + " yet");
     }
     ReplicaOptions replica = options;
-    Patience timed =
-        request instanceof AppendEntriesRequest && replica != null ? replica.patience() : null;
+    // A request for term 0 is an ElectionRehearsal.
+    if (request instanceof RequestVoteRequest vote && vote.getTerm() > 0 && replica != null) {
+      super.invokeAsync(
+          endpoint,
+          request,
+          context,
+          replica.voteAnswer(vote.getPreVote(), callback),
+          timeoutMillis);
+      return;
+    }
+    ReplicaOptions timed = request instanceof AppendEntriesRequest ? replica : null;
     super.invokeAsync(
         endpoint,
         request,
@@ -137,19 +147,19 @@ final class RaftRpcClient extends BoltRpcClient {
   /** Wraps a callback to measure the response time. */
   private final class Answer implements InvokeCallback {
     private final InvokeCallback callback;
-    private final @Nullable Patience patience;
+    private final @Nullable ReplicaOptions timed;
     private final long sentNanos = nanoClock.getAsLong();
 
-    private Answer(InvokeCallback callback, @Nullable Patience patience) {
+    private Answer(InvokeCallback callback, @Nullable ReplicaOptions timed) {
       this.callback = callback;
-      this.patience = patience;
+      this.timed = timed;
     }
 
     @Override
     public void complete(@Nullable Object result, @Nullable Throwable failure) {
-      if (patience != null && failure == null) {
+      if (timed != null && failure == null) {
         long now = nanoClock.getAsLong();
-        patience.waited(now - sentNanos, now);
+        timed.answered(now - sentNanos, now);
       }
       callback.complete(result, failure);
     }

@@ -3,6 +3,7 @@ package io.cairn.coordinator.replication;
 import com.alipay.sofa.jraft.core.NodeFacts;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.cairn.process.HostPort;
 import io.cairn.process.Patience;
@@ -29,6 +30,7 @@ final class ReplicaOptions extends NodeOptions {
 
   private final Optional<TlsEngines> tls;
   private final LeaderWatch watch;
+  private final ElectionTimes times;
   private final Supplier<Optional<HostPort>> leader;
   private volatile @Nullable NodeImpl node;
 
@@ -37,9 +39,14 @@ final class ReplicaOptions extends NodeOptions {
    *
    * @param leader supplies the most recent leader, unless that was this replica
    */
-  ReplicaOptions(Optional<TlsEngines> tls, LeaderWatch watch, Supplier<Optional<HostPort>> leader) {
+  ReplicaOptions(
+      Optional<TlsEngines> tls,
+      LeaderWatch watch,
+      ElectionTimes times,
+      Supplier<Optional<HostPort>> leader) {
     this.tls = tls;
     this.watch = watch;
+    this.times = times;
     this.leader = leader;
   }
 
@@ -47,8 +54,19 @@ final class ReplicaOptions extends NodeOptions {
     return tls;
   }
 
-  Patience patience() {
+  /** Records how long a follower took to answer an AppendEntries request. */
+  void answered(long delayNanos, long now) {
+    patience().waited(delayNanos, now);
+    watch.electionAdvanced(now);
+  }
+
+  private Patience patience() {
     return watch.patience();
+  }
+
+  /** Wraps the callback of a vote or pre-vote request that is about to be sent. */
+  InvokeCallback voteAnswer(boolean preVote, InvokeCallback callback) {
+    return new VoteAnswer(preVote, callback, watch, times, System::nanoTime);
   }
 
   /**
@@ -77,7 +95,7 @@ final class ReplicaOptions extends NodeOptions {
     if (opened == null) {
       return super.getElectionTimeoutMs();
     }
-    return watch.knowsOfDeath() && watch.isDead(NodeFacts.term(opened)) ? 0 : patienceMillis();
+    return watch.knowsOfDeath() && watch.isDead(NodeFacts.term(opened)) ? 0 : timeoutMillis();
   }
 
   /**
@@ -87,13 +105,17 @@ final class ReplicaOptions extends NodeOptions {
    */
   @Override
   public int getLeaderLeaseTimeoutMs() {
-    return patienceMillis() + patienceMillis() / 2;
+    return timeoutMillis() * 3 / 2;
   }
 
   @Override
   public int getRpcConnectTimeoutMs() {
     return Math.max(
         SHORTEST_CONNECT_MILLIS, Math.min(LONGEST_CONNECT_MILLIS, patienceMillis() / 3));
+  }
+
+  private int timeoutMillis() {
+    return (int) TimeUnit.NANOSECONDS.toMillis(watch.timeoutNanos(System.nanoTime()));
   }
 
   private int patienceMillis() {

@@ -46,6 +46,9 @@ final class VoteRequests extends RequestVoteRequestProcessor {
 
     /** Called when this replica has granted a pre-vote. */
     default void granted() {}
+
+    /** Called when this replica has granted its vote in the given term. */
+    default void voted(PeerId candidate, long term) {}
   }
 
   VoteRequests(Executor executor, Candidates candidates) {
@@ -57,10 +60,15 @@ final class VoteRequests extends RequestVoteRequestProcessor {
   public Message processRequest0(
       RaftServerService service, RequestVoteRequest request, RpcRequestClosure done) {
     PeerId candidate = new PeerId();
-    if (!request.getPreVote()
-        || !candidate.parse(request.getServerId())
-        || !(service instanceof NodeImpl node)) {
+    if (!candidate.parse(request.getServerId()) || !(service instanceof NodeImpl node)) {
       return super.processRequest0(service, request, done);
+    }
+    if (!request.getPreVote()) {
+      Message answer = super.processRequest0(service, request, done);
+      if (isGranted(answer)) {
+        candidates.voted(candidate, request.getTerm());
+      }
+      return answer;
     }
     if (candidates.mustWait(candidate, request.getLastLogIndex() > node.getLastLogIndex())) {
       return RequestVoteResponse.newBuilder()
@@ -76,9 +84,13 @@ final class VoteRequests extends RequestVoteRequestProcessor {
       asked = request.toBuilder().setServerId(request.getPeerId()).build();
     }
     Message answer = super.processRequest0(service, asked, done);
-    if (answer instanceof RequestVoteResponse response && response.getGranted()) {
+    if (isGranted(answer)) {
       candidates.granted();
     }
     return answer;
+  }
+
+  private static boolean isGranted(Message answer) {
+    return answer instanceof RequestVoteResponse response && response.getGranted();
   }
 }

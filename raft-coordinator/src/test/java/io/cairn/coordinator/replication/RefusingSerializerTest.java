@@ -88,7 +88,11 @@ class RefusingSerializerTest {
               cluster.settings("c1", false),
               null,
               new JraftStorages(new ReplicaFiles(root), new RebuildMark(new ReplicaFiles(root))),
-              new ReplicaOptions(Optional.empty(), watch, Optional::empty));
+              new ReplicaOptions(
+                  Optional.empty(),
+                  watch,
+                  new ElectionTimes(watch, () -> 0, System::nanoTime),
+                  Optional::empty));
       assertEquals(new Configuration(), options.getInitialConf());
       assertTrue(options.getRaftOptions().isSync() && options.getRaftOptions().isSyncMeta());
     }
