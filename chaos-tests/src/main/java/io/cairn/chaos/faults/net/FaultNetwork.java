@@ -42,6 +42,7 @@ public final class FaultNetwork implements AutoCloseable {
   public record Pair(String from, String to) {}
 
   private final long seed;
+  private final SocketOwners owners = new SocketOwners();
   private final Map<String, Long> pids = new ConcurrentHashMap<>();
   private final Map<String, String> hosts = new ConcurrentHashMap<>();
   private final Map<Pair, Link> links = new ConcurrentHashMap<>();
@@ -85,17 +86,7 @@ public final class FaultNetwork implements AutoCloseable {
     while (!listening.isClosed()) {
       try {
         Socket client = listening.accept();
-        // Identify the client right after accepting, because that is impossible once the client has
-        // closed its socket. If it has already done so, it counts as OUTSIDE, which does no harm.
-        String from = ownerOf(client);
-        Link there = link(from, to);
-        Link back = link(to, from);
-        Connection[] self = {null};
-        Connection connection =
-            new Connection(client, target, there, back, () -> connections.remove(self[0]));
-        self[0] = connection;
-        connections.put(connection, new Pair(from, to));
-        Thread thread = new Thread(() -> connect(connection), "connect-" + from + "-" + to);
+        Thread thread = new Thread(() -> serve(listening, client, to, target), "connect-" + to);
         thread.setDaemon(true);
         thread.start();
       } catch (IOException closed) {
@@ -106,7 +97,25 @@ public final class FaultNetwork implements AutoCloseable {
     }
   }
 
-  private static void connect(Connection connection) {
+  private void serve(ServerSocket listening, Socket client, String to, HostPort target) {
+    // A client that has already closed its socket cannot be identified. It counts as OUTSIDE, which
+    // does no harm.
+    String from;
+    try {
+      from = ownerOf(client);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Connection[] self = {null};
+    Connection connection =
+        new Connection(
+            client, target, link(from, to), link(to, from), () -> connections.remove(self[0]));
+    self[0] = connection;
+    connections.put(connection, new Pair(from, to));
+    if (listening.isClosed()) { // The network was closed while the client was being identified.
+      connection.reset();
+      return;
+    }
     try {
       connection.run();
     } catch (InterruptedException closed) {
@@ -123,7 +132,7 @@ public final class FaultNetwork implements AutoCloseable {
     if (host != null) {
       return host;
     }
-    OptionalLong pid = SocketOwners.of(client, pids.values());
+    OptionalLong pid = owners.of(client, pids.values());
     for (Map.Entry<String, Long> process : pids.entrySet()) {
       if (pid.isPresent() && process.getValue() == pid.getAsLong()) {
         return process.getKey();

@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,10 @@ import java.util.OptionalLong;
 /**
  * Finds the process at the other end of an accepted connection by reading the kernel's tables in
  * {@code /proc}. For processes of the same user, this does not need root.
+ *
+ * <p>Reading the tables takes the kernel longer than agents pause between two connection attempts
+ * on a busy machine. All connections that wait at the same time therefore share one reading. This
+ * class is thread-safe.
  */
 final class SocketOwners {
   private static final List<Path> TABLES =
@@ -23,18 +28,22 @@ final class SocketOwners {
   private static final int REMOTE = 2;
   private static final int INODE = 9;
 
-  private SocketOwners() {}
+  /** The inode of a socket that its process has closed. */
+  private static final String NO_INODE = "0";
+
+  private List<String> lines = List.of();
+  private long readNanos = System.nanoTime();
 
   /**
    * Returns which of these processes owns the other end of the socket. The result is empty if none
    * of them does, or if that end is already closed.
    */
-  static OptionalLong of(Socket accepted, Collection<Long> pids) throws IOException {
+  OptionalLong of(Socket accepted, Collection<Long> pids) throws IOException {
     Optional<String> inode =
         inode(
             (InetSocketAddress) accepted.getRemoteSocketAddress(),
             (InetSocketAddress) accepted.getLocalSocketAddress());
-    if (inode.isPresent()) {
+    if (inode.isPresent() && !inode.get().equals(NO_INODE)) {
       String link = "socket:[" + inode.get() + "]";
       for (long pid : pids) {
         if (holds(pid, link)) {
@@ -45,15 +54,12 @@ final class SocketOwners {
     return OptionalLong.empty();
   }
 
-  private static Optional<String> inode(InetSocketAddress local, InetSocketAddress remote)
+  private Optional<String> inode(InetSocketAddress local, InetSocketAddress remote)
       throws IOException {
     String wantedLocal = hex(local);
     String wantedRemote = hex(remote);
-    for (Path table : TABLES) {
-      if (!Files.exists(table)) {
-        continue;
-      }
-      for (String line : Files.readAllLines(table)) {
+    for (String line : linesReadAfter(System.nanoTime())) {
+      if (line.contains(wantedLocal)) {
         String[] columns = line.strip().split("\\s+", -1);
         if (columns.length > INODE
             && columns[LOCAL].endsWith(wantedLocal)
@@ -63,6 +69,22 @@ final class SocketOwners {
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the lines of all tables, from a reading that began after the given time. */
+  private synchronized List<String> linesReadAfter(long nanos) throws IOException {
+    if (readNanos - nanos <= 0) {
+      long began = System.nanoTime();
+      List<String> read = new ArrayList<>();
+      for (Path table : TABLES) {
+        if (Files.exists(table)) {
+          read.addAll(Files.readAllLines(table));
+        }
+      }
+      lines = read;
+      readNanos = began;
+    }
+    return lines;
   }
 
   /**
