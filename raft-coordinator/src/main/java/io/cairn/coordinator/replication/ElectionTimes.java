@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when the election timers of one jraft node fire. A follower's timer fires when the node's
  * {@link LeaderWatch} says that an election is due. A candidate's timer, the vote timer, limits how
- * long the candidate waits for votes. The candidate waits as long as its {@link OpenElection} says,
- * and at least for a random time that is normally no longer than the current election timeout,
- * which {@link Patience} supplies. From the second failed election in a row, each failure doubles
- * that time. This class is thread-safe.
+ * long the candidate waits for votes. It fires at the deadline of the {@link OpenElection}, but not
+ * before a minimum wait has passed. That minimum is random, and lies between half of the timeout
+ * from {@link Patience} and all of it. From the second failed election in a row, each failure
+ * doubles the lower bound. This class is thread-safe.
  */
 final class ElectionTimes {
   private static final int MAX_DOUBLINGS = 5;
