@@ -26,9 +26,10 @@ class SingleReplicaStartTest {
   void anElectionThatTimesOutDuringTheStartIsNotReportedAsDamage() throws IOException {
     ClusterMember self = new ClusterMember("c1", loopback(freePort()), loopback(1), loopback(1));
     for (int start = 1; start <= STARTS; start++) {
-      try (JraftReplicatedState replica = replica(self, Duration.ofMillis(1))) {
-        assertDoesNotThrow(replica::start, "start " + start);
-      }
+      assertDoesNotThrow(
+              () -> TestCluster.started(() -> replica(self, Duration.ofMillis(1))),
+              "start " + start)
+          .close();
     }
     assertEquals(List.of(), faults);
   }
