@@ -60,6 +60,11 @@ final class ElectionTimes {
   /** Records a denied vote, and reschedules the vote timer, which may now be due sooner. */
   void voteDenied(long askedNanos) {
     watch.voteDenied(askedNanos, nanoClock.getAsLong());
+    rescheduleVoteTimer();
+  }
+
+  /** Reschedules the vote timer, because the open election may now end sooner. */
+  void rescheduleVoteTimer() {
     SleepingTimer timer = standing;
     if (timer != null) {
       timer.paceChanged();
@@ -96,13 +101,22 @@ final class ElectionTimes {
   }
 
   private final class Standing implements SleepingTimer.Pace {
+    /** The time at which the timer is due. The timer's lock guards this field. */
+    private long dueNanos;
+
     @Override
     public long nanos(long askedNanos, Occasion occasion) {
       long now = nanoClock.getAsLong();
       if (occasion == Occasion.BEGINS) {
         watch.votedForItself(now);
       }
-      return Math.max(watch.awaitsResultNanos(now), randomWait(now));
+      long wait = Math.max(watch.awaitsResultNanos(now), randomWait(now));
+      if (occasion == Occasion.CHANGED) {
+        // Never postpone the timer, or connections that close often could keep it from firing.
+        wait = Math.min(wait, Math.max(0, dueNanos - now));
+      }
+      dueNanos = now + wait;
+      return wait;
     }
 
     private long randomWait(long now) {

@@ -86,6 +86,7 @@ final class LeaderLookout implements AutoCloseable {
   /** Records that the connection of another coordinator has closed. */
   void connectionLost() {
     deaths.connectionLost();
+    times.rescheduleVoteTimer();
   }
 
   /** Returns the pre-vote policy, which keeps candidates from disrupting each other. */
