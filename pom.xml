@@ -6,7 +6,7 @@
 
   <groupId>io.cairn</groupId>
   <artifactId>cairn</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cairn</name>
   <description>A highly available checkpoint coordinator for stateful stream tasks.</description>

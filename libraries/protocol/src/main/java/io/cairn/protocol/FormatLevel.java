@@ -2,7 +2,7 @@ package io.cairn.protocol;
 
 /**
  * The format levels. A format level is one version number that covers the Raft log, snapshots,
- * messages and the data channels between tasks. Each release may extend these formats and so add a
+ * messages and the data channels between tasks. A release that extends these formats adds one
  * level. A cluster has one current level, and writes nothing that needs a higher one. Coordinators
  * and agents can therefore be upgraded one at a time. They can also be downgraded, as long as the
  * cluster's level has not been raised.
@@ -16,34 +16,8 @@ public final class FormatLevel {
   /** The level of release 0.1.0 (commit 80786f0). */
   public static final int FIRST = 1;
 
-  /**
-   * The newest level that this release knows. The levels added these features:
-   *
-   * <ul>
-   *   <li>2: The cluster's level is itself recorded in the Raft log.
-   *   <li>3: Each job keeps the history of its most recently ended checkpoints. A FAILED job can be
-   *       cancelled.
-   *   <li>4: Snapshots may hold the in-flight records of unaligned checkpoints.
-   *   <li>5: A job may state goals from which its checkpoint interval is derived. An operator may
-   *       have a fixed parallelism. Failover regions restart independently.
-   *   <li>6: When a job is restored with new code, that code must declare every restored state,
-   *       except for the states that the user explicitly drops. Timers are stored as individual
-   *       entries, ordered by time. Streams have watermarks. A record may be sent in pieces.
-   *   <li>7: A user can override how an operator handles records that it fails to process. Sources
-   *       and sinks store which external input or output they use.
-   *   <li>8: A whole operator chain takes one slot. An edge of the job graph says whether it must
-   *       not be chained, and from which side output it starts.
-   *   <li>9: Agents copy the snapshots of other agents' tasks, as standbys or before a move. A job
-   *       keeps taking checkpoints while its rescale is prepared. Agents name their zones.
-   *   <li>10: A job may have libraries, which are jars beside its own. An operator may have a
-   *       maximum parallelism.
-   *   <li>11: A job can be upgraded to new code, and keeps the specifications of its former
-   *       versions.
-   *   <li>12: An agent that is told to stop has its tasks moved away first. A job may be scaled
-   *       automatically, and may belong to a list of job files.
-   * </ul>
-   */
-  public static final int NEWEST = 12;
+  /** The newest level that this release knows. docs/formats.md says what each level has added. */
+  public static final int NEWEST = 13;
 
   /** The level from which snapshots may hold the in-flight records of unaligned checkpoints. */
   public static final int UNALIGNED_CHECKPOINTS = 4;

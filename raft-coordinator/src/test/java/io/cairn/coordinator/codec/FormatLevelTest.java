@@ -39,12 +39,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class FormatLevelTest {
@@ -234,6 +237,17 @@ class FormatLevelTest {
     try (InputStream in = FormatLevelTest.class.getResourceAsStream("/golden/" + name)) {
       return HexFormat.of()
           .parseHex(new String(in.readAllBytes(), StandardCharsets.US_ASCII).strip());
+    }
+  }
+
+  /** With {@code -Dcairn.reference=write}, writes the golden file of the level in development. */
+  @BeforeAll
+  static void writeTheNewestSnapshotIfAsked() throws IOException {
+    if ("write".equals(System.getProperty("cairn.reference"))
+        && FormatLevel.NEWEST > ReleasedFieldsTest.RELEASED_LEVEL) {
+      Files.writeString(
+          Path.of("src/test/resources/golden/snapshot-level-" + FormatLevel.NEWEST + ".txt"),
+          HexFormat.of().formatHex(snapshot(at(FormatLevel.NEWEST))) + "\n");
     }
   }
 
