@@ -9,7 +9,7 @@
   <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cairn</name>
-  <description>A highly available checkpoint coordinator for stateful stream tasks.</description>
+  <description>A stream processor whose jobs keep running when a coordinator dies.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: cairn
-description: A highly available checkpoint coordinator for distributed stateful jobs, with its agents
+description: A stream processor whose jobs keep running when a coordinator dies
 type: application
 version: 0.5.0-SNAPSHOT
 appVersion: 0.5.0-SNAPSHOT

@@ -30,8 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cairn",
     description = {
-      "Coordinates the checkpoints of distributed stateful jobs. A checkpoint survives the"
-          + " loss of any one process.",
+      "A stream processor whose jobs keep running when a coordinator dies.",
       ""
     },
     mixinStandardHelpOptions = true,
