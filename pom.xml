@@ -114,7 +114,8 @@
     <!-- Longer suites; the profile "full" sets it. Tests read it as the system property. -->
     <cairn.full>false</cairn.full>
     <!--
-      JUnit tags that "mvn verify" leaves out. Each has a profile below; docs/testing.md says which
+      JUnit tags that "mvn verify" leaves out. Each has a profile below; docs/internals/testing.md
+      says which
       command runs it.
     -->
     <cairn.excluded.tags>slow | simulator | full | containers | containers-full | upgrade | kubernetes</cairn.excluded.tags>

@@ -7,7 +7,10 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 
-/** What the tables of docs/state-machines.md say on attempts and policies, counted and checked. */
+/**
+ * What the tables of docs/internals/state-machines.md say on attempts and policies, counted and
+ * checked.
+ */
 @SuppressWarnings("ReferenceEquality") // values never change: the same one is an equal one
 final class PolicyMoves {
   private PolicyMoves() {}

@@ -10,7 +10,9 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 
-/** What docs/state-machines.md says of savepoints, counted and checked, event by event. */
+/**
+ * What docs/internals/state-machines.md says of savepoints, counted and checked, event by event.
+ */
 final class SavepointMoves {
   private final World world;
   private Event event;

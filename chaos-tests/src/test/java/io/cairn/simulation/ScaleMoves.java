@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What docs/state-machines.md says of rescaling and draining, counted and checked. */
+/** What docs/internals/state-machines.md says of rescaling and draining, counted and checked. */
 @SuppressWarnings("ReferenceEquality") // values never change: the same one is an equal one
 final class ScaleMoves {
   private enum Phase {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whole clusters in one thread and virtual time; see docs/testing.md. */
+/** Whole clusters in one thread and virtual time; see docs/internals/testing.md. */
 class SimulationTest {
   private static final long FIRST_SEED = 1;
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Every transition in the log: counted, and checked against docs/state-machines.md. */
+/** Every transition in the log: counted, and checked against docs/internals/state-machines.md. */
 @SuppressWarnings("ReferenceEquality") // values never change: the same one is an equal one
 final class Transitions {
   private static final Map<CheckpointStatus, Set<CheckpointStatus>> ALLOWED =

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What docs/state-machines.md says of upgrades, counted and checked. */
+/** What docs/internals/state-machines.md says of upgrades, counted and checked. */
 final class UpgradeCheck {
   private static final String UPGRADE = "upgrade ";
 

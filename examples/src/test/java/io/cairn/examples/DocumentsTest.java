@@ -80,7 +80,7 @@ class DocumentsTest {
 
   @Test
   void everyFailpointIsDocumented() throws IOException {
-    String testing = Files.readString(ROOT.resolve("docs/testing.md"));
+    String testing = Files.readString(ROOT.resolve("docs/internals/testing.md"));
 
     assertEquals(
         List.of(),

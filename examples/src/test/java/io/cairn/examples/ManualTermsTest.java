@@ -43,8 +43,8 @@ class ManualTermsTest {
           Map.entry("delivery.md", "batch"),
           Map.entry("troubleshooting.md", "backpressure"),
           Map.entry("architecture.md", "heartbeat, report, unaligned checkpoint"),
-          Map.entry("formats.md", "bytes, in-flight records, operator state"),
-          Map.entry("chaos.md", "fault, kill"));
+          Map.entry("internals/formats.md", "bytes, in-flight records, operator state"),
+          Map.entry("internals/chaos.md", "fault, kill"));
 
   /** Words for which the field has a standard term. They may occur only in stored names. */
   private static final Pattern DIALECT =

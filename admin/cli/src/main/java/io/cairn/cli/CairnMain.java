@@ -29,10 +29,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "cairn",
-    description = {
-      "A stream processor whose jobs keep running when a coordinator dies.",
-      ""
-    },
+    description = {"A stream processor whose jobs keep running when a coordinator dies.", ""},
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     synopsisSubcommandLabel = "COMMAND",

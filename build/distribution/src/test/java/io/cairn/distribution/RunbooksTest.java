@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the manual tells step by step is done by a test, which docs/testing.md names. */
+/**
+ * Whatever the manual tells step by step is done by a test, which docs/internals/testing.md names.
+ */
 class RunbooksTest {
   private static final Path ROOT = Path.of("../..");
   private static final List<String> MANUAL =
@@ -29,9 +31,9 @@ class RunbooksTest {
   }
 
   private static String table() throws IOException {
-    String testing = text("testing.md");
+    String testing = text("internals/testing.md");
     int begin = testing.indexOf("## Which test follows which runbook");
-    assertTrue(begin >= 0, "docs/testing.md has the table of runbooks");
+    assertTrue(begin >= 0, "docs/internals/testing.md has the table of runbooks");
     return testing.substring(begin, testing.indexOf("\n## ", begin + 1));
   }
 
@@ -45,7 +47,7 @@ class RunbooksTest {
         if (section.contains("\n1. ")) {
           runbooks++;
           String place = file + "#" + anchor(section);
-          if (!table.contains("(" + place + ")")) {
+          if (!table.contains("(../" + place + ")")) {
             untested.add(place);
           }
         }

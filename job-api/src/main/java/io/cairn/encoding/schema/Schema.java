@@ -21,7 +21,7 @@ public sealed interface Schema {
   /** The maximum length of a schema's text. It is enough for a few thousand protobuf fields. */
   int MAX_CHARS = 64 << 10;
 
-  /** Returns the schema as text, in the syntax that docs/formats.md describes. */
+  /** Returns the schema as text, in the syntax that docs/internals/formats.md describes. */
   String text();
 
   /** A visitor with one method for each kind of schema. */

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * end. An enum may gain constants at its end. A protobuf message may gain and lose fields. All
  * other changes are refused. The same key must always have the same bytes, so a key may change only
  * in the ways that {@link #keyDifference} describes. The reasons are in
- * docs/decisions/0016-recorded-schemas.md.
+ * docs/decisions/recorded-schemas.md.
  */
 @Internal
 public final class SchemaEvolution {

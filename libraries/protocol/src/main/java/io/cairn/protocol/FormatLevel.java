@@ -16,7 +16,10 @@ public final class FormatLevel {
   /** The level of release 0.1.0 (commit 80786f0). */
   public static final int FIRST = 1;
 
-  /** The newest level that this release knows. docs/formats.md says what each level has added. */
+  /**
+   * The newest level that this release knows. docs/internals/formats.md says what each level has
+   * added.
+   */
   public static final int NEWEST = 13;
 
   /** The level from which snapshots may hold the in-flight records of unaligned checkpoints. */

@@ -23,7 +23,7 @@
  * rules       the effect of each event, with one class for each subject
  * </pre>
  *
- * <p>Begin with docs/state-machines.md. Then read {@link
+ * <p>Begin with docs/internals/state-machines.md. Then read {@link
  * io.cairn.coordinator.checkpoint.StateMachine}, {@link
  * io.cairn.coordinator.checkpoint.event.Event} and {@link
  * io.cairn.coordinator.checkpoint.state.ClusterState}.

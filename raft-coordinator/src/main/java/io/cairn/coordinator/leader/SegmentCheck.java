@@ -13,8 +13,8 @@ import java.util.zip.CRC32C;
 /**
  * Verifies a segment file against the checksums that it contains. A segment holds snapshot data of
  * tasks. It consists of a magic number, a series of entries that each have a checksum, and a
- * footer. See "Segments" in docs/formats.md. This class knows only the framing of a segment, and
- * not the meaning of its content.
+ * footer. See "Segments" in docs/internals/formats.md. This class knows only the framing of a
+ * segment, and not the meaning of its content.
  */
 final class SegmentCheck {
   private static final byte[] MAGIC = "CRNSEG01".getBytes(StandardCharsets.US_ASCII);

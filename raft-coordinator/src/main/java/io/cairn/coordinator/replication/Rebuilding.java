@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>The replica has caught up when a linearizable read succeeds. A majority has then confirmed the
  * leader, and this replica has every entry that it ever helped to commit. Its forgotten votes no
  * longer matter either, because no other candidate can still win the confirmed leader's term or an
- * earlier term. See docs/decisions/0024-votes-after-a-rebuild.md.
+ * earlier term. See docs/decisions/votes-after-a-rebuild.md.
  *
  * <p>This class is thread-safe and does its work on the given executor.
  */

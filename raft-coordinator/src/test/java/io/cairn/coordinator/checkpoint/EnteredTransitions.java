@@ -3,7 +3,7 @@ package io.cairn.coordinator.checkpoint;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The transitions of docs/state-machines.md that are entered; a dash is "not there". */
+/** The transitions of docs/internals/state-machines.md that are entered; a dash is "not there". */
 final class EnteredTransitions {
   static final Set<String> ALL = new TreeSet<>();
 

@@ -50,10 +50,12 @@ class RandomWalkTest {
     log.counts().forEach((transition, count) -> System.out.println(count + " " + transition));
     Set<String> missing = new TreeSet<>(EnteredTransitions.ALL);
     missing.removeAll(log.counts().keySet());
-    assertEquals(Set.of(), missing, "transitions of docs/state-machines.md never reached");
+    assertEquals(
+        Set.of(), missing, "transitions of docs/internals/state-machines.md never reached");
     Set<String> unknown = new TreeSet<>(log.counts().keySet());
     unknown.removeAll(EnteredTransitions.ALL);
-    assertEquals(Set.of(), unknown, "transitions that docs/state-machines.md does not have");
+    assertEquals(
+        Set.of(), unknown, "transitions that docs/internals/state-machines.md does not have");
   }
 
   @Test

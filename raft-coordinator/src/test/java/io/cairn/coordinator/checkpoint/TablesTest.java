@@ -37,7 +37,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Rows of docs/state-machines.md by example; job 1 has the tasks read 0, count 1, write 2. */
+/**
+ * Rows of docs/internals/state-machines.md by example; job 1 has the tasks read 0, count 1, write
+ * 2.
+ */
 class TablesTest {
   private static final JobSpec JOB = Samples.pipeline("job", 1);
 

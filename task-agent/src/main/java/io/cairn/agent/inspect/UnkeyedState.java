@@ -23,8 +23,8 @@ import java.util.Map;
  * operator state, watermarks, and the output that waits in an outbox.
  *
  * <p>A checkpoint has no schemas for such state. The formats of Cairn's own entries are known here,
- * as docs/formats.md describes them. A list of the job's own is decoded only if its serializer is
- * given.
+ * as docs/internals/formats.md describes them. A list of the job's own is decoded only if its
+ * serializer is given.
  */
 public final class UnkeyedState {
   /** The name under which the in-flight records of an unaligned checkpoint are shown. */

@@ -4,7 +4,8 @@
  * its own history.
  *
  * <p>This package knows the fields common to all events, but not the kinds of events, which are
- * listed in docs/formats.md. Begin reading at {@link io.cairn.process.history.HistoryEvent}.
+ * listed in docs/internals/formats.md. Begin reading at {@link
+ * io.cairn.process.history.HistoryEvent}.
  */
 @NullMarked
 package io.cairn.process.history;

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules that begin and end the upgrade of a job, and that say what else may happen meanwhile.
- * {@link UpgradeSteps} leads an upgrade from one status to the next. See decision 67.
+ * {@link UpgradeSteps} leads an upgrade from one status to the next. See
+ * docs/decisions/upgrade-in-the-log.md.
  *
  * <p>The <em>cut</em> is the last checkpoint of the old version. The new version starts from it.
  * Sinks commit only up to the newest completed checkpoint, so the new version has no effect outside

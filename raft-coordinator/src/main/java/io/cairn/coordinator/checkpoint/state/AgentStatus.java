@@ -5,7 +5,7 @@ import io.cairn.coordinator.checkpoint.value.Field;
 
 /**
  * The status of an agent, which is a worker process that runs tasks. Each run of that process is
- * called an incarnation. See docs/state-machines.md.
+ * called an incarnation. See docs/internals/state-machines.md.
  */
 public enum AgentStatus implements Coded {
   /** The agent is registered and may run tasks. */

@@ -4,7 +4,7 @@ import io.cairn.coordinator.checkpoint.value.Coded;
 
 /**
  * The status of a job's attempt. An attempt is one deployment of a job, and each restart begins a
- * new one. See docs/state-machines.md.
+ * new one. See docs/internals/state-machines.md.
  */
 public enum AttemptStatus implements Coded {
   /** The tasks are placed, but not all of them have reported RUNNING. */

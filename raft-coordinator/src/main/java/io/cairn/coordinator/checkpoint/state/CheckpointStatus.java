@@ -2,7 +2,7 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** The status of a checkpoint. See docs/state-machines.md. */
+/** The status of a checkpoint. See docs/internals/state-machines.md. */
 public enum CheckpointStatus implements Coded {
   /** The checkpoint is requested, and no task has reported yet. */
   REQUESTING,

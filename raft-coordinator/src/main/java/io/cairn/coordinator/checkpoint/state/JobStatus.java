@@ -4,7 +4,7 @@ import io.cairn.coordinator.checkpoint.value.Coded;
 
 /**
  * The status of a job. An attempt is one deployment of a job, and each restart begins a new one.
- * See docs/state-machines.md.
+ * See docs/internals/state-machines.md.
  */
 public enum JobStatus implements Coded {
   /** The job has been submitted, but never deployed. */

@@ -2,7 +2,7 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** How far the upgrade of a job has come. See docs/state-machines.md. */
+/** How far the upgrade of a job has come. See docs/internals/state-machines.md. */
 public enum UpgradeStatus implements Coded {
   /** The old version runs, while agents fetch the new jars and any state that must move. */
   PREPARING,

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads and writes the nodes of a window's pane tree, whose format docs/formats.md describes. */
+/**
+ * Reads and writes the nodes of a window's pane tree, whose format docs/internals/formats.md
+ * describes.
+ */
 public final class PaneNodes {
   /** The number of slots in a node. */
   public static final int SLOTS = 4;
