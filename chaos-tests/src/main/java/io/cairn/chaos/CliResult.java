@@ -1,7 +1,7 @@
 package io.cairn.chaos;
 
 import io.cairn.cli.CairnMain;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.HostPort;
 import io.cairn.process.security.Role;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.cairn.chaos;
 
-import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.localcluster.ClusterPlan;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.failpoint.FailpointPlan;
 import io.cairn.process.launch.Jvm;

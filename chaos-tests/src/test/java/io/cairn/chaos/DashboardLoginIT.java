@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.cli.cluster.ClusterAccess;
-import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.localcluster.ClusterAccess;
+import io.cairn.localcluster.ClusterPlan;
 import io.cairn.process.security.Role;
 import io.cairn.process.security.TokenList;
 import java.io.IOException;

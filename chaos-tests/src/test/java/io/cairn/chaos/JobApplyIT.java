@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.CairnMain;
-import io.cairn.cli.cluster.ClusterPlan;
-import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.jdbc.Database;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.servers.PostgresServer;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,8 +3,8 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.cli.cluster.ClusterPlan;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.launch.Finished;
 import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Launch;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.ClusterPlan;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.cluster.ClusterPlan;
-import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

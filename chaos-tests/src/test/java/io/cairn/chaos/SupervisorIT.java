@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.HostPort;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.ClusterPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.cluster.ClusterPlan;
-import io.cairn.cli.cluster.ClusterTls;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.ClusterTls;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.HostPort;
 import io.cairn.process.tls.CertificateAuthority.Issued;
 import io.cairn.process.tls.CertificateAuthority.Validity;

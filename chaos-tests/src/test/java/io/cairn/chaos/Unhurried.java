@@ -1,6 +1,6 @@
 package io.cairn.chaos;
 
-import io.cairn.cli.cluster.Loopback;
+import io.cairn.localcluster.Loopback;
 
 /**
  * Loopback, where nobody is replaced because the machine was busy for a moment: what a test does

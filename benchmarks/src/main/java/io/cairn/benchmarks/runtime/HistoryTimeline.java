@@ -2,7 +2,7 @@ package io.cairn.benchmarks.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

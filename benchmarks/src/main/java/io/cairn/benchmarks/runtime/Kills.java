@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.runtime;
 
-import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 

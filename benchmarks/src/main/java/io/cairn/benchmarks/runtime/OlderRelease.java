@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.runtime;
 
-import io.cairn.cli.cluster.Loopback;
+import io.cairn.localcluster.Loopback;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.runtime;
 
-import io.cairn.cli.cluster.ClusterPlan;
-import io.cairn.cli.cluster.Surroundings;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.Surroundings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.cairn.benchmarks.runtime;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

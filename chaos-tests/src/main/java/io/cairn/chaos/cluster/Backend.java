@@ -3,7 +3,7 @@ package io.cairn.chaos.cluster;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
-import io.cairn.cli.cluster.Surroundings;
+import io.cairn.localcluster.Surroundings;
 import java.io.IOException;
 import java.util.Optional;
 

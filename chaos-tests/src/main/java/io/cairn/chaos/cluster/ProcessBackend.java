@@ -5,7 +5,7 @@ import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.FrontedAddress;
 import io.cairn.chaos.nemesis.Need;
-import io.cairn.cli.cluster.Surroundings;
+import io.cairn.localcluster.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

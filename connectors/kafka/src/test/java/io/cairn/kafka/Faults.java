@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.servers.KafkaServer;
 import io.cairn.servers.PostgresServer;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.cli.cluster.ClusterPlan;
-import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.jdbc.Database;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.servers.KafkaServer;
 import io.cairn.servers.PostgresServer;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.VisibleText;
 import io.cairn.trial.Proof;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.cairn.cli.chaos;
 
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.launch.Signal;
 import java.io.IOException;
 import java.util.ArrayList;

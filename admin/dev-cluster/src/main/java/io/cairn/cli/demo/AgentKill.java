@@ -1,8 +1,8 @@
 package io.cairn.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.terminal.Words;
+import io.cairn.localcluster.LocalCluster;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;

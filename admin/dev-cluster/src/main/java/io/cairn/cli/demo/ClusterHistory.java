@@ -1,6 +1,6 @@
 package io.cairn.cli.demo;
 
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryTail;
 import java.io.IOException;

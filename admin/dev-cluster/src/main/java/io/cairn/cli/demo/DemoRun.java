@@ -1,7 +1,7 @@
 package io.cairn.cli.demo;
 
-import io.cairn.cli.cluster.ChildFailedException;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.ChildFailedException;
+import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.cairn.cli.demo;
 
-import io.cairn.cli.cluster.StoreChoice;
+import io.cairn.localcluster.StoreChoice;
 import java.nio.file.Path;
 
 /**

@@ -1,8 +1,8 @@
 package io.cairn.cli.demo;
 
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.examples.flights.FlightDelays;
+import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

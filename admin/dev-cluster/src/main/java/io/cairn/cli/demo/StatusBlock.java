@@ -1,8 +1,8 @@
 package io.cairn.cli.demo;
 
-import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.terminal.Colours;
 import io.cairn.cli.terminal.Words;
+import io.cairn.localcluster.LocalCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.cairn.cli.dev;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.cli.cluster.ClusterPlan;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.LocalCluster;
 import org.junit.jupiter.api.Test;
 
 class ClusterSummaryTest {

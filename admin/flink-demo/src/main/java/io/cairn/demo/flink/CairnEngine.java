@@ -2,7 +2,7 @@ package io.cairn.demo.flink;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.CairnMain;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.launch.Jvm;
 import java.io.IOException;
 import java.util.ArrayList;

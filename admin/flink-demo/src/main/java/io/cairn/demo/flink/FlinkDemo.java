@@ -1,7 +1,7 @@
 package io.cairn.demo.flink;
 
-import io.cairn.cli.cluster.ClusterPlan;
-import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;

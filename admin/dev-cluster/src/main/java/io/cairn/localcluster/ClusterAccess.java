@@ -1,4 +1,4 @@
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
 import io.cairn.process.security.Role;
 import io.cairn.process.security.SharedSecret;

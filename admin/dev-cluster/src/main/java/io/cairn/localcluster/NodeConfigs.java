@@ -1,6 +1,6 @@
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
-import io.cairn.cli.cluster.Surroundings.Address;
+import io.cairn.localcluster.Surroundings.Address;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

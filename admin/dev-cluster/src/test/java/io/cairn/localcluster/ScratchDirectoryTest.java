@@ -1,4 +1,4 @@
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

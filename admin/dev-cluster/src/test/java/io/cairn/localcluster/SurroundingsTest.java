@@ -1,10 +1,10 @@
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.cli.cluster.Surroundings.Address;
+import io.cairn.localcluster.Surroundings.Address;
 import io.cairn.process.HostPort;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.admin.AdminClient;

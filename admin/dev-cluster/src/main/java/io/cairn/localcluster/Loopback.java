@@ -1,6 +1,6 @@
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
-import io.cairn.cli.cluster.Surroundings.Address;
+import io.cairn.localcluster.Surroundings.Address;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
 import io.cairn.process.tls.CertificateAuthority;
 import io.cairn.process.tls.CertificateAuthority.Issued;

@@ -1,4 +1,4 @@
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
 import io.cairn.process.launch.ChildProcess;
 import java.io.IOException;

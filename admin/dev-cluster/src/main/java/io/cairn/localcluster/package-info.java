@@ -3,10 +3,10 @@
  * that share one temporary directory.
  *
  * <p>This package knows how to configure, start and kill the processes. It must not know what the
- * cluster is used for; that is up to the commands {@code dev}, {@code demo} and {@code chaos}.
- * Begin reading at {@link io.cairn.cli.cluster.LocalCluster}.
+ * cluster is used for; that is up to the tests, the benchmarks, and the commands {@code dev},
+ * {@code demo} and {@code chaos}. Begin reading at {@link io.cairn.localcluster.LocalCluster}.
  */
 @NullMarked
-package io.cairn.cli.cluster;
+package io.cairn.localcluster;
 
 import org.jspecify.annotations.NullMarked;
