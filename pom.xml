@@ -115,8 +115,7 @@
     <cairn.full>false</cairn.full>
     <!--
       JUnit tags that "mvn verify" leaves out. Each has a profile below; docs/internals/testing.md
-      says which
-      command runs it.
+      says which command runs it.
     -->
     <cairn.excluded.tags>slow | simulator | full | containers | containers-full | upgrade | kubernetes</cairn.excluded.tags>
     <!-- Side by side, as most tests wait most of the time. -->

@@ -36,11 +36,12 @@ final class CliReferenceTest {
   }
 
   @Test
-  void everyExitCodeIsInTheTable() throws Exception {
-    String page = Files.readString(PAGE);
+  void everyExitCodeIsInTheTableOfTheCommandsOrOfTheProcesses() throws Exception {
+    Path processes = PAGE.resolveSibling("troubleshooting.md");
+    String page = Files.readString(PAGE) + Files.readString(processes);
     for (Field field : ExitCode.class.getFields()) {
       String row = "\n| " + field.getInt(null) + " | ";
-      assertTrue(page.contains(row), field.getName() + " lacks a row in " + PAGE);
+      assertTrue(page.contains(row), field.getName() + " lacks a row in " + PAGE + " or " + processes);
     }
   }
 }
