@@ -41,7 +41,8 @@ final class CliReferenceTest {
     String page = Files.readString(PAGE) + Files.readString(processes);
     for (Field field : ExitCode.class.getFields()) {
       String row = "\n| " + field.getInt(null) + " | ";
-      assertTrue(page.contains(row), field.getName() + " lacks a row in " + PAGE + " or " + processes);
+      assertTrue(
+          page.contains(row), field.getName() + " lacks a row in " + PAGE + " or " + processes);
     }
   }
 }

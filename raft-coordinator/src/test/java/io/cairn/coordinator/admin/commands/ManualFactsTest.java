@@ -1,0 +1,159 @@
+package io.cairn.coordinator.admin.commands;
+
+import static io.cairn.coordinator.admin.commands.ManualFacts.ARCHITECTURE;
+import static io.cairn.coordinator.admin.commands.ManualFacts.CHANGELOG;
+import static io.cairn.coordinator.admin.commands.ManualFacts.CONFIGURATION;
+import static io.cairn.coordinator.admin.commands.ManualFacts.FORMATS;
+import static io.cairn.coordinator.admin.commands.ManualFacts.OPERATIONS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.member.MemberDirectory;
+import io.cairn.coordinator.checkpoint.rules.SavepointRules;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
+import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
+import io.cairn.coordinator.checkpoint.state.History;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.RequestLog;
+import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.state.SettingsHistory;
+import io.cairn.coordinator.http.Body;
+import io.cairn.process.security.Principal;
+import io.cairn.protocol.FormatLevel;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the manual gives the format levels, defaults and limits that the code has. */
+class ManualFactsTest {
+  private static final Path ROOT = Path.of("..");
+
+  @Test
+  void theManualAgreesWithTheCode() throws Exception {
+    assertEquals(List.of(), contradictions(manual()));
+  }
+
+  @Test
+  void aWrongFormatLevelIsFound() throws Exception {
+    assertFound(OPERATIONS, "has level \\d+", "has level 4", "the level of 0.");
+    assertFound(OPERATIONS, "of \\d+`", "of 11`", "the newest level in `format");
+    assertFound(CHANGELOG, "levels\\) 12\\.", "levels) 11.", "the level of 0.4.0 is 12");
+    assertFound(FORMATS, "\\| 7 \\| 0.4.0", "| 7 | 0.3.0", "the level of 0.3.0 is 6");
+    assertFound(FORMATS, "\n\\| " + FormatLevel.NEWEST + " \\| \\d+\\..*", "", "the newest level");
+    assertFound(FORMATS, "event `AgentRemoved`", "event `UpgradeJob`", "UpgradeJob is 11");
+    assertFound(CONFIGURATION, "format level 9", "format level 8", "standbyCopies is 9");
+    assertFound("docs/standbys.md", "format level 9", "format level 90", "no format level 90");
+  }
+
+  @Test
+  void aWrongDefaultOrLimitIsFound() throws Exception {
+    assertFound(CONFIGURATION, "`retained` \\| \\d+", "`retained` | 77", "default of retained");
+    assertFound(CONFIGURATION, "from 1 to 4\\.", "from 1 to 5.", "maximum of maxConcurrent");
+    assertFound(CONFIGURATION, "\\| `maxRestarts` \\|", "| |", "maxRestarts must stand once");
+    assertFound(ARCHITECTURE, "operators in a job \\| \\d+", "operators in a job | 7", "but 7");
+    assertFound(ARCHITECTURE, "tasks in a job \\|", "tasks |", "lacks the phrase");
+  }
+
+  /** Plants a mistake in a copy of a page, and expects a contradiction that has these words. */
+  private static void assertFound(String page, String pattern, String mistake, String words)
+      throws Exception {
+    Map<String, String> manual = manual();
+    String text = manual.getOrDefault(page, "");
+    String planted = text.replaceFirst(pattern, mistake);
+    assertNotEquals(text, planted, page + " has nothing that matches " + pattern);
+    manual.put(page, planted);
+
+    List<String> found = contradictions(manual);
+
+    assertTrue(found.stream().anyMatch(line -> line.contains(words)), mistake + ": " + found);
+  }
+
+  private static List<String> contradictions(Map<String, String> manual) throws Exception {
+    JobSpec plain = submittedWithoutOptions();
+    Map<Setting, Long> defaults = new EnumMap<>(plain.policy().all());
+    defaults.remove(Setting.JITTER_MILLIS); // Its default is the interval.
+    defaults.remove(Setting.PAUSED); // Commands set it, and a submission cannot.
+    return new ManualFacts(manual)
+        .levelsOfReleases(releases())
+        .levelsOfFeatures()
+        .defaults(defaults)
+        .limits(limits())
+        .number(ARCHITECTURE, "one of # groups by default", plain.graph().keyGroups())
+        .number(ARCHITECTURE, "refer to only # segments", SnapshotHandle.MAX_SEGMENTS)
+        .number(CONFIGURATION, "keeps the last # changes", SettingsHistory.MAX_CHANGES)
+        .number("docs/dead-letters.md", "more than # bad records", BadRecordOverride.DEFAULT_LIMIT)
+        .number("docs/internals/state-machines.md", "last # requests", RequestLog.MAX_REQUESTS)
+        .contradictions();
+  }
+
+  private static JobSpec submittedWithoutOptions() {
+    String request =
+        """
+        {"name": "plain", "entryClass": "Plain", "jarSha256": "%s", "graph":
+          {"operators": [{"id": "read", "kind": "SOURCE", "parallelism": 1}], "edges": []}}
+        """
+            .formatted("0".repeat(64));
+    return new Body(request, Principal.ANYBODY).as(Submission.class).spec();
+  }
+
+  private static Map<String, Long> limits() throws ReflectiveOperationException {
+    return Map.of(
+        "coordinators in a cluster", (long) MemberDirectory.MAX_MEMBERS,
+        "agents in a cluster", hidden("rules.AgentRules", "MAX_AGENTS"),
+        "jobs in a cluster, including ended ones", hidden("rules.SubmitRules", "MAX_JOBS"),
+        "summaries of ended checkpoints in a cluster", (long) History.MAX_OTHERS,
+        "tasks in a job", (long) JobGraph.MAX_TASKS,
+        "operators in a job", (long) JobGraph.MAX_OPERATORS,
+        "key groups of a job", hidden("graph.GraphRules", "MAX_KEY_GROUPS"),
+        "retained checkpoints of a job", Setting.RETAINED.most(),
+        "savepoints of a job", (long) SavepointRules.MAX_PER_JOB);
+  }
+
+  /** Reads a constant that the state machine keeps to itself. */
+  private static long hidden(String type, String name) throws ReflectiveOperationException {
+    Field field = Class.forName("io.cairn.coordinator.checkpoint." + type).getDeclaredField(name);
+    field.setAccessible(true);
+    return field.getLong(null);
+  }
+
+  /** Returns the highest format level of each release, and of the version that is being built. */
+  private static Map<String, Integer> releases() throws IOException {
+    Map<String, Integer> levels = new HashMap<>();
+    for (String line : Files.readAllLines(ROOT.resolve("build/releases/releases.txt"))) {
+      if (!line.startsWith("#")) {
+        String[] columns = line.split(" ", -1);
+        levels.put(columns[0], Integer.valueOf(columns[2]));
+      }
+    }
+    Pattern.compile("<version>([\\d.]+)")
+        .matcher(Files.readString(ROOT.resolve("pom.xml")))
+        .results()
+        .findFirst()
+        .ifPresent(version -> levels.put(version.group(1), FormatLevel.NEWEST));
+    return levels;
+  }
+
+  private static Map<String, String> manual() throws IOException {
+    Map<String, String> pages = new HashMap<>();
+    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+      Stream<Path> others =
+          Stream.of("README.md", CHANGELOG, "deploy/README.md").map(ROOT::resolve);
+      for (Path page : Stream.concat(docs, others).toList()) {
+        if (page.toString().endsWith(".md")) {
+          pages.put(ROOT.relativize(page).toString(), Files.readString(page));
+        }
+      }
+    }
+    return pages;
+  }
+}
