@@ -10,6 +10,7 @@ import io.cairn.api.Change;
 import io.cairn.jdbc.Database;
 import io.cairn.local.LocalJob;
 import io.cairn.servers.PostgresServer;
+import io.cairn.testing.FakeTaskState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -221,7 +222,7 @@ class ChangeDataCaptureIT {
         flattened()
             .set("heartbeat.interval.ms", "10")
             .set("transforms.row.delete.tombstone.handling.mode", "rewrite");
-    MemoryContext beforeDelete;
+    FakeTaskState beforeDelete;
     try (var run = new SourceRun<>(orders.source(Order.class))) {
       run.untilRead(1);
       insert(2);
@@ -254,8 +255,8 @@ class ChangeDataCaptureIT {
 
   @Test
   void aSlotThatHasMovedOnOrIsGoneIsRefused() throws Exception {
-    MemoryContext older;
-    MemoryContext newest;
+    FakeTaskState older;
+    FakeTaskState newest;
     try (var run = new SourceRun<>(orders().changes(Order.class))) {
       run.untilRead(1);
       older = run.checkpoint();
@@ -282,7 +283,7 @@ class ChangeDataCaptureIT {
   }
 
   /** Reads the first rows of a snapshot, and returns a checkpoint within it. */
-  private static MemoryContext interruptSnapshot(List<Change<Order>> read) throws Exception {
+  private static FakeTaskState interruptSnapshot(List<Change<Order>> read) throws Exception {
     sql("insert into orders select n, null, 'a' from generate_series(2, 20) n");
     try (var run = new SourceRun<>(orders().set("max.batch.size", "5").changes(Order.class))) {
       run.untilRead(1);
@@ -302,7 +303,7 @@ class ChangeDataCaptureIT {
   @Test
   void rowsThatAreDeletedBeforeASnapshotBeginsAgainLeaveTheCopy() throws Exception {
     List<Change<Order>> read = new ArrayList<>();
-    MemoryContext within = interruptSnapshot(read);
+    FakeTaskState within = interruptSnapshot(read);
     sql("delete from orders where id < 19");
     try (var run = new SourceRun<>(orders().changes(Order.class), within)) {
       run.untilRead(1);
@@ -317,7 +318,7 @@ class ChangeDataCaptureIT {
   @Tag("full")
   void aSnapshotThatBeginsAgainOnAnEmptyTableEmptiesTheCopy() throws Exception {
     List<Change<Order>> read = new ArrayList<>();
-    MemoryContext within = interruptSnapshot(read);
+    FakeTaskState within = interruptSnapshot(read);
     sql("delete from orders");
     try (var run = new SourceRun<>(orders().changes(Order.class), within)) {
       run.untilRead(20);
@@ -330,7 +331,7 @@ class ChangeDataCaptureIT {
   void aRestartInTheMiddleOfACopyLosesNoRow() throws Exception {
     Connector orders = flattened().set("max.batch.size", "70");
     List<Order> read = new ArrayList<>();
-    MemoryContext within;
+    FakeTaskState within;
     try (var run = new SourceRun<>(orders.source(Order.class))) {
       run.untilRead(1);
       insert(2);
@@ -355,14 +356,14 @@ class ChangeDataCaptureIT {
       try {
         run.until(() -> run.source.inputTrouble().isPresent());
         assertSays("PostgresConnector at 127.0.0.1:", run.source.inputTrouble().orElseThrow());
-        assertFalse(run.context.isIdle());
+        assertFalse(run.isIdle());
       } finally {
         server.crash();
       }
       run.untilRead(1);
       insert(2);
       run.untilRead(2);
-      run.until(run.context::isIdle);
+      run.until(run::isIdle);
       assertEquals(Optional.empty(), run.source.inputTrouble());
       server.crash();
       insert(3);

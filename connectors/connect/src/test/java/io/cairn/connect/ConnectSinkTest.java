@@ -14,6 +14,7 @@ import io.cairn.api.Sink;
 import io.cairn.api.outbox.Outbox;
 import io.cairn.api.outbox.RefusedRecordsException;
 import io.cairn.api.outbox.RefusedRecordsException.Refusal;
+import io.cairn.testing.FakeTaskContext;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -131,7 +132,7 @@ class ConnectSinkTest {
     var store =
         new ConnectStore<>(connector, "orders", StructForm.of(Order.class, List.of()), timeout);
     Sink<Order> sink = new Outbox<>(store::numbered, store.serializer(), store);
-    sink.open(new MemoryContext());
+    sink.open(new FakeTaskContext().inOperator("orders"));
     sink.restore(List.of());
     return sink;
   }
@@ -243,7 +244,7 @@ class ConnectSinkTest {
     record Note(int id, String text, List<String> tags) {}
     var store =
         new ConnectStore<>(writing(Table.class), "notes", StructForm.of(Note.class, List.of()));
-    store.open(new MemoryContext());
+    store.open(new FakeTaskContext().inOperator("orders"));
     store.takeOver("notes");
     Note good = new Note(1, "a", List.of());
     Map<String, Note> bad =

@@ -1,6 +1,5 @@
 package io.cairn.connect;
 
-import static io.cairn.connect.MemoryContext.withDeadLetterSink;
 import static io.cairn.connect.ScriptedConnectors.reading;
 import static io.cairn.connect.SourceRun.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,6 +16,7 @@ import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
 import io.cairn.api.TypedInput;
 import io.cairn.formats.Required;
+import io.cairn.testing.FakeTaskContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -136,9 +136,9 @@ class ConnectSourceTest {
   void anOutageIsReportedWithoutPasswordsAndIsNoIdleness() throws Exception {
     try (var run =
         new SourceRun<>(QUEUE.set("queue.password", "open-sesame").source(Order.class))) {
-      run.until(run.context::isIdle);
+      run.until(run::isIdle);
       AWAY.set(true);
-      run.until(() -> run.source.inputTrouble().isPresent() && !run.context.isIdle());
+      run.until(() -> run.source.inputTrouble().isPresent() && !run.isIdle());
       assertSays(
           "no answer from amqp://ann:***@queue1 with ***", run.source.inputTrouble().orElseThrow());
       AWAY.set(false);
@@ -199,7 +199,9 @@ class ConnectSourceTest {
   void badRecordsGoToTheDeadLetterSinkOfTheJobWithoutALimit() throws Exception {
     put(1, "many");
     put(2, 5);
-    try (var run = new SourceRun<>(QUEUE.source(Order.class), withDeadLetterSink())) {
+    try (var run =
+        new SourceRun<>(
+            QUEUE.source(Order.class), new FakeTaskContext().withDeadLetterSink(true))) {
       run.untilRead(1);
       assertEquals(1, run.side.size());
       DeadLetter letter = (DeadLetter) run.side.get(0);
@@ -221,7 +223,9 @@ class ConnectSourceTest {
   void thePolicyOfASourceWinsOverTheDeadLetterSinkOfTheJob() throws Exception {
     put(1, "many");
     Connector failing = QUEUE.onBadRecord(BadRecordPolicy.fail());
-    try (var run = new SourceRun<>(failing.source(Order.class), withDeadLetterSink())) {
+    try (var run =
+        new SourceRun<>(
+            failing.source(Order.class), new FakeTaskContext().withDeadLetterSink(true))) {
       assertSays("bad record at 'orders' {at=1}", run.untilFailure());
       assertEquals(List.of(), run.side);
     }
@@ -235,7 +239,8 @@ class ConnectSourceTest {
         QUEUE
             .onBadRecord(BadRecordPolicy.deadLetter())
             .deadLetters(new SideOutput<>("bad", Serializers.records(BadSourceRecord.class)));
-    try (var run = new SourceRun<>(own.source(Order.class), withDeadLetterSink())) {
+    try (var run =
+        new SourceRun<>(own.source(Order.class), new FakeTaskContext().withDeadLetterSink(true))) {
       run.untilRead(1);
       assertEquals(
           List.of(BadSourceRecord.class), run.side.stream().map(Object::getClass).toList());

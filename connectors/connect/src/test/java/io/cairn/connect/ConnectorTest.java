@@ -12,6 +12,7 @@ import io.cairn.api.Serializers;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.local.LocalJob;
+import io.cairn.testing.FakeTaskContext;
 import io.cairn.testing.SinkContract;
 import io.cairn.testing.SourceContract;
 import java.io.IOException;
@@ -40,11 +41,14 @@ class ConnectorTest {
 
   @Test
   void thePreflightCheckLetsTheConnectorValidateItsSettings() throws Exception {
-    ((Preflight) NUMBERS.source(Count.class).get()).preflight(new MemoryContext());
-    ((Preflight) TABLE.sink(Count.class, "counts").get()).preflight(new MemoryContext());
+    ((Preflight) NUMBERS.source(Count.class).get())
+        .preflight(new FakeTaskContext().inOperator("orders"));
+    ((Preflight) TABLE.sink(Count.class, "counts").get())
+        .preflight(new FakeTaskContext().inOperator("orders"));
     Preflight wrong = (Preflight) NUMBERS.set("step", "0").source(Count.class).get();
     IOException refusal =
-        assertThrows(IOException.class, () -> wrong.preflight(new MemoryContext()));
+        assertThrows(
+            IOException.class, () -> wrong.preflight(new FakeTaskContext().inOperator("orders")));
     assertTrue(String.valueOf(refusal.getMessage()).contains("step"), refusal::toString);
   }
 

@@ -5,6 +5,7 @@ import static io.cairn.connect.ConnectSinkTest.deliver;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Sink;
 import io.cairn.connect.ConnectSinkTest.Order;
+import io.cairn.testing.FakeTaskContext;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -26,7 +27,7 @@ public final class RefusedCopy implements Callable<List<String>> {
     Connector copies = CopiesJob.copies(database).onBadRecord(BadRecordPolicy.skip());
     Sink<Order> sink = copies.sink(Order.class, "copies", "id").get();
     try {
-      sink.open(new MemoryContext());
+      sink.open(new FakeTaskContext().inOperator("orders"));
       sink.restore(List.of());
       return deliver(sink, List.of(1, 2, 3));
     } finally {

@@ -7,6 +7,9 @@ import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskContext.SplitState;
+import io.cairn.testing.FakeTaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -22,16 +25,25 @@ final class SourceRun<T> implements AutoCloseable, Output<T> {
   final List<T> read = new ArrayList<>();
   final List<Object> side = new ArrayList<>();
   final Source<T> source;
-  final MemoryContext context;
+  private final FakeTaskContext context;
 
   SourceRun(Supplier<Source<T>> code) throws Exception {
-    this(code, new MemoryContext());
+    this(code, FakeTaskState.NONE);
   }
 
-  SourceRun(Supplier<Source<T>> code, MemoryContext restored) throws Exception {
-    source = code.get();
-    context = restored.copy();
+  SourceRun(Supplier<Source<T>> code, FakeTaskState restored) throws Exception {
+    this(code, new FakeTaskContext().restoring(restored));
+  }
+
+  SourceRun(Supplier<Source<T>> code, FakeTaskContext context) throws Exception {
+    this.source = code.get();
+    this.context = context.inJob(1).inOperator("orders");
     source.open(context);
+  }
+
+  /** Returns whether the source has last reported that it has read to the end. */
+  boolean isIdle() {
+    return context.splitStates().containsValue(SplitState.IDLE);
   }
 
   /** Polls until the condition holds. */
@@ -65,10 +77,10 @@ final class SourceRun<T> implements AutoCloseable, Output<T> {
   }
 
   /** Takes a checkpoint and completes it. */
-  MemoryContext checkpoint() throws Exception {
+  FakeTaskState checkpoint() throws Exception {
     byte[] unused = source.snapshot();
     source.afterCheckpoint().ifPresent(Runnable::run);
-    return context.copy();
+    return context.checkpoint();
   }
 
   @Override

@@ -9,14 +9,13 @@ import io.cairn.api.Preflight;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
-import io.cairn.api.TaskContext;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.api.outbox.RefusedRecordsException;
 import io.cairn.api.outbox.RefusedRecordsException.Refusal;
 import io.cairn.local.LocalJob;
+import io.cairn.testing.FakeTaskContext;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -112,14 +111,9 @@ record Tables(String url) {
     return trace(thrown);
   }
 
-  /** Runs a sink's preflight check, which needs nothing of its context. */
+  /** Runs a sink's preflight check. */
   static void preflight(Supplier<? extends Sink<?>> sink) throws Exception {
-    Object context =
-        Proxy.newProxyInstance(
-            Tables.class.getClassLoader(),
-            new Class<?>[] {TaskContext.class},
-            (proxy, method, arguments) -> null);
-    ((Preflight) sink.get()).preflight((TaskContext) context);
+    ((Preflight) sink.get()).preflight(new FakeTaskContext());
   }
 
   static String preflightFailure(Supplier<? extends Sink<?>> sink) {

@@ -8,8 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.JobArguments;
 import io.cairn.formats.Messages;
-import io.cairn.kafka.SourceRun.Split;
 import io.cairn.servers.KafkaServer;
+import io.cairn.testing.FakeTaskContext.SplitState;
+import io.cairn.testing.FakeTaskState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class KafkaSourceIT {
     return kafka.source(topic, Messages.text());
   }
 
-  private static Map<String, List<?>> checkpointAfter(TopicInput<String> input, int count)
+  private static FakeTaskState checkpointAfter(TopicInput<String> input, int count)
       throws Exception {
     try (var run = SourceRun.of(input)) {
       return run.untilRead(count).checkpoint();
@@ -76,7 +77,7 @@ class KafkaSourceIT {
       assertEquals(rows("new", 0, 15), run.untilRead(15).read);
       assertEquals(1, run.counters.get("kafka_data_losses"));
     }
-    var offsetsAlone = Map.<String, List<?>>of("kafka-offsets", saved.get("kafka-offsets"));
+    var offsetsAlone = saved.withOnly("kafka-offsets");
     try (var run = SourceRun.of(source("recreated"), offsetsAlone)) {
       assertEquals(rows("new", 10, 15), run.untilRead(5).read);
     }
@@ -98,11 +99,11 @@ class KafkaSourceIT {
   @Test
   void identitiesAreStoredFromLevel7OnAndLearntForOlderPositions() throws Exception {
     topics.create("level", rows("row", 0, 3));
-    Map<String, List<?>> old;
-    try (var run = new SourceRun<>(source("level"), Map.of()).atLevel(6).open()) {
+    FakeTaskState old;
+    try (var run = new SourceRun<>(source("level"), FakeTaskState.NONE).atLevel(6).open()) {
       old = run.untilRead(3).checkpoint();
     }
-    assertEquals(Set.of("kafka-offsets"), old.keySet());
+    assertEquals(Set.of("kafka-offsets"), old.lists().keySet());
 
     topics.write("level", 0, rows("row", 3, 4));
     var described = topics.admin().describeTopics(List.of("level")).allTopicNames().get();
@@ -111,7 +112,7 @@ class KafkaSourceIT {
       assertEquals(rows("row", 3, 4), run.untilRead(1).read);
       assertEquals(
           List.of(new PartitionIdentity("level", 0, 4, id, 0)),
-          run.checkpoint().get("kafka-topic-ids"));
+          run.checkpoint().list("kafka-topic-ids", StoredPositions.IDENTITY));
     }
   }
 
@@ -162,7 +163,7 @@ class KafkaSourceIT {
 
     try (var run = SourceRun.of(shops, saved)) {
       run.untilTrouble("does not let the job read [shop-eu]");
-      assertEquals(Map.of("shop-eu-0", Split.HOLDS), run.splits);
+      assertEquals(Map.of("shop-eu-0", SplitState.HOLDS), run.splits);
       assertEquals(saved, run.checkpoint());
     }
     topics.show("shop-eu");
@@ -224,7 +225,7 @@ class KafkaSourceIT {
             .property("fetch.max.wait.ms", "2000")
             .source("nightly", Messages.text())
             .group("nightly");
-    Map<String, List<?>> saved;
+    FakeTaskState saved;
     try (var run = SourceRun.of(nightly.untilNow())) {
       topics.write("nightly", 0, rows("row", 5, 100));
       saved = run.untilEnd().checkpoint();
@@ -250,14 +251,14 @@ class KafkaSourceIT {
       producer.beginTransaction();
       producer.send(new ProducerRecord<>("open", "paid")).get();
       try (var run = SourceRun.of(kafka.source(List.of("open", "other"), Messages.text()))) {
-        run.until(() -> run.splits.get("other-0") == Split.IDLE);
+        run.until(() -> run.splits.get("other-0") == SplitState.IDLE);
         topics.write("other", 0, List.of("later"));
-        run.untilRead(1).until(() -> run.splits.get("other-0") == Split.IDLE);
-        assertEquals(Split.HOLDS, run.splits.get("open-0"));
+        run.untilRead(1).until(() -> run.splits.get("other-0") == SplitState.IDLE);
+        assertEquals(SplitState.HOLDS, run.splits.get("open-0"));
         assertEquals(0, run.left());
 
         producer.commitTransaction();
-        run.untilRead(2).until(() -> run.splits.get("open-0") == Split.IDLE);
+        run.untilRead(2).until(() -> run.splits.get("open-0") == SplitState.IDLE);
       }
     }
   }
@@ -266,12 +267,12 @@ class KafkaSourceIT {
   void aPartitionWithMessagesThatTheTaskHasNotTakenIsNotIdle() throws Exception {
     topics.create("behind", List.of());
     try (var run = SourceRun.of(source("behind"))) {
-      run.until(() -> run.splits.get("behind-0") == Split.IDLE);
+      run.until(() -> run.splits.get("behind-0") == SplitState.IDLE);
       topics.write("behind", 0, rows("row", 0, 1_000));
       Faults.until("the lag", () -> run.left() == 1_000);
 
-      assertEquals(Split.HOLDS, run.untilRead(1).splits.get("behind-0"));
-      run.until(() -> run.splits.get("behind-0") == Split.IDLE);
+      assertEquals(SplitState.HOLDS, run.untilRead(1).splits.get("behind-0"));
+      run.until(() -> run.splits.get("behind-0") == SplitState.IDLE);
       assertEquals(1_000, run.read.size());
     }
   }
@@ -280,18 +281,18 @@ class KafkaSourceIT {
   void aBrokerThatDoesNotAnswerIsNamedAndProvesNothing() throws Exception {
     topics.create("frozen", rows("row", 0, 1));
     try (var run = SourceRun.of(source("frozen"))) {
-      var saved = run.until(() -> run.splits.get("frozen-0") == Split.IDLE).checkpoint();
+      var saved = run.until(() -> run.splits.get("frozen-0") == SplitState.IDLE).checkpoint();
       server.freeze();
       try (var restarted = SourceRun.of(source("frozen"), saved)) {
         run.untilTrouble(kafka + " has not answered about frozen-0");
-        assertEquals(Map.of("frozen-0", Split.HOLDS), run.splits);
+        assertEquals(Map.of("frozen-0", SplitState.HOLDS), run.splits);
         restarted.untilTrouble(kafka + " has not answered");
-        assertEquals(Map.of("frozen-0", Split.HOLDS), restarted.splits);
+        assertEquals(Map.of("frozen-0", SplitState.HOLDS), restarted.splits);
         assertEquals(saved, restarted.checkpoint());
       } finally {
         server.thaw();
       }
-      run.until(() -> run.splits.get("frozen-0") == Split.IDLE && run.trouble().isEmpty());
+      run.until(() -> run.splits.get("frozen-0") == SplitState.IDLE && run.trouble().isEmpty());
     }
   }
 }

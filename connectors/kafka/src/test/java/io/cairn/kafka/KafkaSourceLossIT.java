@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.formats.Messages;
-import io.cairn.kafka.SourceRun.Split;
 import io.cairn.servers.KafkaServer;
+import io.cairn.testing.FakeTaskContext.SplitState;
+import io.cairn.testing.FakeTaskState;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,7 +47,7 @@ class KafkaSourceLossIT {
     long kept = Files.size(segment);
     topics.write("cut", 0, rows("lost", 5, 10));
     var input = kafka.source("cut", Messages.text());
-    Map<String, List<?>> saved;
+    FakeTaskState saved;
     try (var running = SourceRun.of(input)) {
       saved = running.untilRead(10).checkpoint();
       server.kill();
@@ -84,14 +83,14 @@ class KafkaSourceLossIT {
       topics.hide("revoked");
       topics.allowDescribing("revoked");
 
-      days.until(() -> days.splits.get("day-1-0") == Split.HOLDS);
+      days.until(() -> days.splits.get("day-1-0") == SplitState.HOLDS);
       named.untilTrouble("lacks a topic that the job reads: [day-1]");
       topics.write("day-2", 0, rows("second", 1, 2));
       days.untilRead(3);
 
       named.fails("lacks a topic that the job reads: [day-1]");
       revoked.fails("does not let the job read [revoked]");
-      days.until(() -> days.splits.get("day-1-0") == Split.IDLE);
+      days.until(() -> days.splits.get("day-1-0") == SplitState.IDLE);
       assertEquals("", days.trouble());
       assertFalse(topics.isListed("day-1"), "the consumer has created the topic again");
     }

@@ -17,6 +17,7 @@ import io.cairn.api.files.BrokenLines;
 import io.cairn.formats.Messages;
 import io.cairn.formats.RegistryException;
 import io.cairn.formats.SchemaRegistry;
+import io.cairn.testing.FakeTaskState;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -37,7 +38,7 @@ class MessageReaderTest {
   record Order(int id) {}
 
   private static <T> SourceRun<T> run(TopicInput<T> input) {
-    return new SourceRun<>(input, Map.of());
+    return new SourceRun<>(input, FakeTaskState.NONE);
   }
 
   private static ConsumerRecord<byte[], byte[]> message(long offset, byte[] value) {
@@ -46,7 +47,7 @@ class MessageReaderTest {
 
   private static <T> SourceRun<T> read(TopicInput<T> input, SourceRun<T> run, String... values)
       throws Exception {
-    MessageReader<T> reader = new MessageReader<>(input, input.form().get(), run);
+    MessageReader<T> reader = new MessageReader<>(input, input.form().get(), run.context);
     for (int i = 0; i < values.length; i++) {
       byte[] value = values[i].isEmpty() ? null : values[i].getBytes(UTF_8);
       assertTrue(reader.emit(message(i, value), run));
@@ -196,7 +197,7 @@ class MessageReaderTest {
       var registry = SchemaRegistry.at("http://127.0.0.1:" + server.getAddress().getPort());
       var input = KAFKA.source("t", registry.avro(Order.class)).brokenMessagesTo(DEAD);
       var run = run(input);
-      var reader = new MessageReader<>(input, input.form().get(), run);
+      var reader = new MessageReader<>(input, input.form().get(), run.context);
       var message = message(0, new byte[] {0, 0, 0, 0, 9, 2});
 
       String waiting = registry + " answers schemas/ids/9 with status 429";

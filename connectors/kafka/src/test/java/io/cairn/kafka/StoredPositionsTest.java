@@ -2,14 +2,15 @@ package io.cairn.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.formats.Messages;
+import io.cairn.api.Serializers;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -25,10 +26,15 @@ class StoredPositionsTest {
           + "1662324a68636d566d623239305833527663476c6a587700000005";
 
   private static List<ReadPosition> restore(PartitionOffset offset) {
-    var context =
-        new SourceRun<>(
-            Kafka.at("unused").source("orders", Messages.text()),
-            Map.of("kafka-offsets", List.of(offset), "kafka-topic-ids", List.of(IDENTITY)));
+    FakeTaskContext context =
+        new FakeTaskContext()
+            .restoring(
+                FakeTaskState.NONE
+                    .with(
+                        "kafka-offsets",
+                        Serializers.records(PartitionOffset.class),
+                        List.of(offset))
+                    .with("kafka-topic-ids", StoredPositions.IDENTITY, List.of(IDENTITY)));
     return new StoredPositions(context).restore(context).positions();
   }
 

@@ -8,11 +8,11 @@ import io.cairn.api.OperatorCode;
 import io.cairn.api.Poll;
 import io.cairn.api.Sink;
 import io.cairn.api.Source;
-import io.cairn.examples.FilesContext;
 import io.cairn.examples.flights.verdict.CommittedOutput;
 import io.cairn.examples.flights.verdict.ExpectedResults;
 import io.cairn.examples.flights.verdict.OutputFiles;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.testing.FakeTaskContext;
 import io.cairn.testing.OperatorRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ class FlightDelaysOnFilesTest {
     List<Flight> flights = new ArrayList<>();
     var code = (OperatorCode.OfSource<Flight>) job.code(0);
     Source<Flight> source = code.code().get();
-    source.open(new FilesContext("flights", instance, PARALLELISM));
+    source.open(FakeTaskContext.of(instance, PARALLELISM).inOperator("flights"));
     while (source.poll(flights::add).state() != Poll.State.END) {
       // the next poll goes on
     }
@@ -95,7 +95,7 @@ class FlightDelaysOnFilesTest {
   private void write(int instance, List<String> lines) throws Exception {
     var code = (OperatorCode.OfSink<String>) job.code(3);
     Sink<String> sink = code.code().get();
-    sink.open(new FilesContext("results", instance, PARALLELISM));
+    sink.open(FakeTaskContext.of(instance, PARALLELISM).inOperator("results"));
     sink.restore(List.of());
     for (String line : lines) {
       sink.write(line);

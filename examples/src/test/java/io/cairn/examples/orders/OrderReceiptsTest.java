@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
-import io.cairn.api.OperatorState;
 import io.cairn.api.Partitioning;
 import io.cairn.api.Serializers;
-import io.cairn.api.TaskContext;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskState;
 import io.cairn.testing.OperatorRun;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,7 @@ class OrderReceiptsTest {
       for (String line : List.of("o a,5", "p b,7", "p a,5", "o b,7", "o c,1")) {
         run.process(OrderReceipts.Entry.parse(line.substring(2), line.startsWith("p")));
         run.checkpoint();
-        run.fail(); // between any two
+        run.fail(); // The task fails between any two records.
       }
       assertEquals(List.of("a 5", "b 7"), run.emitted());
     }
@@ -47,53 +46,21 @@ class OrderReceiptsTest {
 
   @Test
   void aNumberIsGivenOnceWhoeverOwnsItsBlock() throws Exception {
-    Owned list = new Owned();
+    FakeTaskContext first = new FakeTaskContext();
     ReceiptNumbers numbers = new ReceiptNumbers();
-    numbers.open(context(1, list));
+    numbers.open(first);
     List<String> out = new ArrayList<>();
     numbers.process("a", out::add);
     assertEquals(0, numbers.snapshot().length);
+    FakeTaskState checkpoint = first.checkpoint();
     numbers.process("lost with the attempt", out::add);
 
     ReceiptNumbers successor = new ReceiptNumbers();
-    successor.open(context(2, list));
+    successor.open(new FakeTaskContext().inAttempt(2).restoring(checkpoint));
     successor.process("b", out::add);
     ReceiptNumbers fresh = new ReceiptNumbers();
-    fresh.open(context(2, new Owned()));
+    fresh.open(new FakeTaskContext().inAttempt(2));
     fresh.process("c", out::add);
     assertEquals(List.of("1.0-1 a", "1.0-2 lost with the attempt", "1.0-2 b", "2.0-1 c"), out);
-  }
-
-  private static final class Owned implements OperatorState<ReceiptNumbers.Block> {
-    private List<ReceiptNumbers.Block> blocks = List.of();
-
-    @Override
-    public List<ReceiptNumbers.Block> get() {
-      return blocks;
-    }
-
-    @Override
-    public void add(ReceiptNumbers.Block element) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void set(List<? extends ReceiptNumbers.Block> elements) {
-      blocks = List.copyOf(elements);
-    }
-  }
-
-  private static TaskContext context(long attempt, Owned list) {
-    return (TaskContext)
-        Proxy.newProxyInstance(
-            OrderReceiptsTest.class.getClassLoader(),
-            new Class<?>[] {TaskContext.class},
-            (proxy, method, arguments) ->
-                switch (method.getName()) {
-                  case "attempt" -> attempt;
-                  case "instance" -> 0;
-                  case "operatorState" -> list;
-                  default -> throw new UnsupportedOperationException(method.getName());
-                });
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
+import io.cairn.testing.FakeTaskContext.SplitState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -124,7 +125,7 @@ class BadLinesAndFilesTest {
       run.checkpoint();
       Path away = Files.move(inbox, root.resolve("away"));
       run.start(1).run(20);
-      assertEquals("holds", run.splitStates.get("files"));
+      assertEquals(SplitState.HOLDS, run.splitStates().get("files"));
       Files.move(away, inbox);
       assertEquals(1_000, run.run(2).read.size());
     }

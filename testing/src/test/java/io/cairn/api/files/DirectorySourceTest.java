@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
+import io.cairn.testing.FakeTaskContext;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -72,8 +73,8 @@ class DirectorySourceTest {
           for (int i = instance; positions != null && i < positions.size(); i += parallelism) {
             mine.add(positions.get(i));
           }
-          TestContext context = TestContext.of(instance, parallelism);
-          source.open(positions == null ? context : context.goingOnWith(mine));
+          FakeTaskContext context = FakeTaskContext.of(instance, parallelism);
+          source.open(positions == null ? context : context.restoringSplits(mine));
           for (int polls = left == 0 ? 1_000 : random.nextInt(4); polls > 0; polls--) {
             source.poll(read::add);
           }
@@ -91,7 +92,7 @@ class DirectorySourceTest {
     List<byte[]> before;
     List<byte[]> begun;
     try (FileSource<String> source = source(directory.toUri())) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       before = source.splits();
       source.poll(
           new Output<>() {
@@ -107,12 +108,12 @@ class DirectorySourceTest {
     }
     write("a", "3\n4\n5\n");
     try (FileSource<String> source = source(directory.toUri())) {
-      source.open(TestContext.of(0, 1).goingOnWith(begun));
+      source.open(new FakeTaskContext().restoringSplits(begun));
       IOException changed = assertThrows(IOException.class, () -> source.poll(line -> {}));
       assertTrue(changed.getMessage().contains("a has changed"), changed.getMessage());
     }
     try (FileSource<String> source = source(directory.toUri())) {
-      source.open(TestContext.of(0, 1).goingOnWith(before));
+      source.open(new FakeTaskContext().restoringSplits(before));
       List<String> read = new ArrayList<>();
       source.poll(read::add);
       assertEquals(List.of("3", "4"), read);
@@ -126,7 +127,7 @@ class DirectorySourceTest {
   private static List<String> read(URI files) throws Exception {
     List<String> read = new ArrayList<>();
     try (FileSource<String> source = source(files)) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       while (source.poll(read::add).state() != Poll.State.END) {
         // the next lines
       }

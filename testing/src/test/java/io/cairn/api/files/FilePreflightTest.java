@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Preflight;
+import io.cairn.testing.FakeTaskContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class FilePreflightTest {
   @TempDir private Path directory;
 
   private static void check(Object code) throws Exception {
-    ((Preflight) code).preflight(TestContext.of(0, 1));
+    ((Preflight) code).preflight(new FakeTaskContext());
   }
 
   @Test

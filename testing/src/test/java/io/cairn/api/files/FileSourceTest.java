@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.InputProgress;
 import io.cairn.api.Poll;
+import io.cairn.testing.FakeTaskContext;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ class FileSourceTest {
       List<String> read = new ArrayList<>();
       for (int instance = 0; instance < parallelism; instance++) {
         try (FileSource<String> source = source(file).headerLines(1).build()) {
-          source.open(TestContext.of(instance, parallelism));
+          source.open(FakeTaskContext.of(instance, parallelism));
           drain(source, read);
         }
       }
@@ -51,7 +52,7 @@ class FileSourceTest {
   void itSaysHowManyBytesAreLeftInAllPasses() throws Exception {
     URI file = write("0123456789\n".repeat(1_000));
     try (FileSource<String> source = source(file).repeat(3).build()) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       assertEquals(new InputProgress(0, 33_000), source.inputProgress().orElseThrow());
       source.poll(record -> {});
       long read = 256 * 11;
@@ -99,14 +100,14 @@ class FileSourceTest {
     List<String> pieces = new ArrayList<>();
     for (int instance = 0; instance < 3; instance++) {
       try (FileSource<String> source = source(file).repeat(2).build()) {
-        source.open(TestContext.of(instance, 3));
+        source.open(FakeTaskContext.of(instance, 3));
         drain(source, whole);
       }
       List<byte[]> position = null;
       boolean ended = false;
       while (!ended) {
         try (FileSource<String> source = source(file).repeat(2).build()) {
-          source.open(TestContext.of(instance, 3).goingOnWith(position));
+          source.open(FakeTaskContext.of(instance, 3).restoringSplits(position));
           for (int polls = random.nextInt(4); polls >= 0 && !ended; polls--) {
             ended = source.poll(pieces::add).state() == Poll.State.END;
           }
@@ -139,8 +140,9 @@ class FileSourceTest {
       for (int instance = 0; instance < parallelism; instance++) {
         try (FileSource<String> source = source(file).headerLines(1).repeat(passes).build()) {
           source.open(
-              TestContext.of(instance, parallelism)
-                  .goingOnWith(positions == null ? null : dealt(positions, instance, parallelism)));
+              FakeTaskContext.of(instance, parallelism)
+                  .restoringSplits(
+                      positions == null ? null : dealt(positions, instance, parallelism)));
           boolean end = false;
           for (int polls = random.nextInt(6); (polls >= 0 || round > 20) && !end; polls--) {
             end = source.poll(read::add).state() == Poll.State.END;
@@ -212,7 +214,7 @@ class FileSourceTest {
   @Test
   void duringAnUpgradePositionsAreThoseThatOlderAgentsRead() throws Exception {
     try (FileSource<String> source = source(write("a\nb\n")).build()) {
-      source.open(TestContext.of(0, 1).atLevel(5));
+      source.open(new FakeTaskContext().atLevel(5));
       assertEquals(
           List.of(2), source.splits().stream().map(one -> (int) one[0]).distinct().toList());
     }
@@ -231,7 +233,7 @@ class FileSourceTest {
   void whatOneInstanceHasLeftIsEnoughForSeveral() throws Exception {
     URI file = write("some line\n".repeat(5_000));
     try (FileSource<String> source = source(file).build()) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       source.poll(record -> {});
       assertEquals(FileSplits.SPLITS, source.splits().size());
     }
@@ -242,12 +244,12 @@ class FileSourceTest {
     URI file = write("a\nb\n");
     List<byte[]> position;
     try (FileSource<String> source = source(file).build()) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       drain(source, new ArrayList<>());
       position = source.splits();
     }
     try (FileSource<String> source = source(file).build()) {
-      source.open(TestContext.of(0, 1).goingOnWith(position));
+      source.open(new FakeTaskContext().restoringSplits(position));
       assertEquals(Poll.end(), source.poll(record -> {}));
     }
   }
@@ -257,7 +259,7 @@ class FileSourceTest {
     URI file = write("head\n1\n2\n3\n4\n5\nsix\n7\n");
     try (FileSource<Integer> source =
         FileSource.lines(file, Integer::parseInt).headerLines(1).build()) {
-      source.open(TestContext.of(1, 2));
+      source.open(FakeTaskContext.of(1, 2));
       BrokenLineException broken =
           assertThrows(BrokenLineException.class, () -> drain(source, new ArrayList<>()));
       assertEquals(7, broken.lineNumber());
@@ -270,7 +272,7 @@ class FileSourceTest {
     URI file = write("1\ntwo\n3\nfour\n");
     try (FileSource<Integer> source =
         FileSource.lines(file, Integer::parseInt).onBrokenLine(BrokenLines.SKIP).build()) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       List<Integer> read = new ArrayList<>();
       drain(source, read);
       assertEquals(List.of(1, 3), read);
@@ -281,7 +283,7 @@ class FileSourceTest {
   @Test
   void anEmptyFileEndsAtOnce() throws Exception {
     try (FileSource<String> source = source(write("")).repeat(5).build()) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       assertEquals(Poll.end(), source.poll(record -> {}));
     }
   }
@@ -291,12 +293,12 @@ class FileSourceTest {
     URI file = write("a\nb\n");
     List<byte[]> position;
     try (FileSource<String> source = source(file).build()) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       position = source.splits();
     }
     write("a\nb\nc\n");
     try (FileSource<String> source = source(file).build()) {
-      source.open(TestContext.of(0, 1).goingOnWith(position));
+      source.open(new FakeTaskContext().restoringSplits(position));
       List<String> read = new ArrayList<>();
       drain(source, read);
       assertEquals(List.of("a", "b"), read);
@@ -306,7 +308,8 @@ class FileSourceTest {
       try (FileSource<String> source = source(file).build()) {
         IOException changed =
             assertThrows(
-                IOException.class, () -> source.open(TestContext.of(0, 1).goingOnWith(position)));
+                IOException.class,
+                () -> source.open(new FakeTaskContext().restoringSplits(position)));
         assertTrue(changed.getMessage().contains("has changed"), changed.getMessage());
         assertTrue(changed.getMessage().contains("tail()"), changed.getMessage());
       }

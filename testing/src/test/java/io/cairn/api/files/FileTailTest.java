@@ -7,6 +7,8 @@ import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Serializers;
 import io.cairn.api.Source;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskState;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -144,8 +146,8 @@ class FileTailTest {
     private final boolean fromNow;
     private final List<String> read = new ArrayList<>();
     private final List<Source<String>> sources = new ArrayList<>();
-    private List<ListsContext> lists = new ArrayList<>();
-    private List<ListsContext> checkpoint = List.of();
+    private List<FakeTaskContext> contexts = new ArrayList<>();
+    private List<FakeTaskState> checkpoint = List.of();
     private int valid;
 
     Reader(FileReading<String> settings, Random random) throws Exception {
@@ -160,14 +162,15 @@ class FileTailTest {
     }
 
     private void open(int parallelism) throws Exception {
-      lists = new ArrayList<>();
+      contexts = new ArrayList<>();
       sources.clear();
       for (int instance = 0; instance < parallelism; instance++) {
-        ListsContext own = ListsContext.restored(checkpoint, instance, parallelism);
+        FakeTaskContext context =
+            FakeTaskContext.of(instance, parallelism).restoringUnionOf(checkpoint);
         Source<String> source =
             new TailSource<>(settings, fromNow, new ListingEnvironment(clock::get, Runnable::run));
-        source.open(own.of(TestContext.of(instance, parallelism), !checkpoint.isEmpty()));
-        lists.add(own);
+        source.open(context);
+        contexts.add(context);
         sources.add(source);
       }
     }
@@ -206,7 +209,7 @@ class FileTailTest {
       for (Source<String> source : sources) {
         source.snapshot();
       }
-      checkpoint = lists.stream().map(ListsContext::checkpoint).toList();
+      checkpoint = contexts.stream().map(FakeTaskContext::checkpoint).toList();
       valid = read.size();
     }
 

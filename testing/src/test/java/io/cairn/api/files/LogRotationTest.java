@@ -5,9 +5,9 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
-import io.cairn.api.TaskContext;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskContext.SplitState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -105,14 +105,9 @@ class LogRotationTest {
 
   @Test
   void theRuleByFamiliesIsStoredAsASlash() {
-    ListsContext lists = new ListsContext();
-    new LogOwners(lists.of(TestContext.of(0, 2), false), false).keep();
-    TaskContext restored = lists.checkpoint().of(TestContext.of(0, 2), true);
-    assertEquals(
-        List.of("/"),
-        restored
-            .operatorState("tailed-logs", Serializers.string(), OperatorState.Redistribution.UNION)
-            .get());
+    FakeTaskContext context = FakeTaskContext.of(0, 2);
+    new LogOwners(context, false).keep();
+    assertEquals(List.of("/"), context.checkpoint().list("tailed-logs", Serializers.string()));
   }
 
   @ParameterizedTest
@@ -179,14 +174,14 @@ class LogRotationTest {
   void aLogIsNotReadAgainAfterItsDiskWasAway(boolean mountPointStays) throws Exception {
     write("app.log", "1\n");
     run.start(1).run(2);
-    assertEquals("idle", run.splitStates.get("app.log"));
+    assertEquals(SplitState.IDLE, run.splitStates().get("app.log"));
     Path away = Files.move(logs, root.resolve("away"));
     if (mountPointStays) {
       Files.createDirectory(logs);
     }
     run.run(700);
     if (!mountPointStays) {
-      assertEquals("holds", run.splitStates.get("app.log"));
+      assertEquals(SplitState.HOLDS, run.splitStates().get("app.log"));
       assertTrue(run.trouble().orElseThrow().contains("the directory is missing"));
     }
     Files.deleteIfExists(logs);

@@ -2,15 +2,12 @@ package io.cairn.api.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.api.OperatorState;
-import io.cairn.api.Serializer;
-import io.cairn.api.TaskContext;
+import io.cairn.api.Serializers;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskState;
 import java.io.OutputStream;
-import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -41,10 +38,10 @@ class SinkVersionTest {
   }
 
   @Test
-  void aNewJobWritesTheNewestAndOneThatGoesOnWhatItHasBegunWith() throws Exception {
+  void aNewJobWritesTheNewestVersionAndARestoredJobKeepsItsVersion() throws Exception {
     String here = directory.toUri().toString();
     assertEquals(List.of("x 3"), versionsAfter(Map.of()));
-    // 0.2.0 has kept where it wrote, and no version.
+    // Release 0.2.0 stored the directory, but no version.
     assertEquals(List.of("x 1"), versionsAfter(Map.of(DIRECTORIES, List.of(here))));
     assertEquals(
         List.of("x 2"),
@@ -56,44 +53,16 @@ class SinkVersionTest {
   }
 
   private List<String> versionsAfter(Map<String, List<String>> restored) throws Exception {
-    Map<String, List<String>> lists = new HashMap<>(restored);
+    FakeTaskState state = FakeTaskState.NONE;
+    for (Map.Entry<String, List<String>> list : restored.entrySet()) {
+      state = state.with(list.getKey(), Serializers.string(), list.getValue());
+    }
+    FakeTaskContext context = new FakeTaskContext().restoring(state);
     URI place = directory.toUri();
     try (TransactionalFileSink<String> sink =
         new TransactionalFileSink<>(place, new Versioned(3))) {
-      sink.open(withLists(lists));
+      sink.open(context);
     }
-    return lists.get(VERSIONS);
-  }
-
-  private static TaskContext withLists(Map<String, List<String>> lists) {
-    TaskContext plain = TestContext.of(0, 1);
-    return (TaskContext)
-        Proxy.newProxyInstance(
-            SinkVersionTest.class.getClassLoader(),
-            new Class<?>[] {TaskContext.class},
-            (proxy, method, arguments) ->
-                method.getName().equals("operatorState")
-                    ? list(lists, (String) arguments[0], (Serializer<?>) arguments[1])
-                    : method.invoke(plain, arguments));
-  }
-
-  private static OperatorState<String> list(
-      Map<String, List<String>> lists, String name, Serializer<?> unused) {
-    return new OperatorState<>() {
-      @Override
-      public List<String> get() {
-        return lists.getOrDefault(name, List.of());
-      }
-
-      @Override
-      public void add(String value) {
-        throw new UnsupportedOperationException();
-      }
-
-      @Override
-      public void set(List<? extends String> values) {
-        lists.put(name, new ArrayList<>(values));
-      }
-    };
+    return context.checkpoint().list(VERSIONS, Serializers.string());
   }
 }

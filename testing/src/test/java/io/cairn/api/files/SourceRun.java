@@ -9,15 +9,15 @@ import ch.qos.logback.core.read.ListAppender;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.DeadLetter;
-import io.cairn.api.InputSplit;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
 import io.cairn.api.SplitSource;
-import io.cairn.api.TaskContext;
 import io.cairn.protocol.FormatLevel;
-import java.lang.reflect.Proxy;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskContext.SplitState;
+import io.cairn.testing.FakeTaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,6 @@ final class SourceRun implements AutoCloseable {
   final List<BrokenLine> brokenLines = new ArrayList<>();
   final List<DeadLetter> deadLetters = new ArrayList<>();
 
-  /** The last reported state of each split: {@code idle}, {@code holds} or {@code paused}. */
-  final Map<String, String> splitStates = new TreeMap<>();
-
   /** These hold for the next {@link #start}. */
   Optional<BadRecordPolicy> policy = Optional.empty();
 
@@ -50,10 +47,10 @@ final class SourceRun implements AutoCloseable {
   private final AtomicLong clock = new AtomicLong(1);
   private final Function<ListingEnvironment, Source<String>> code;
   private final List<Source<String>> sources = new ArrayList<>();
-  private final List<ListsContext> lists = new ArrayList<>();
+  private final List<FakeTaskContext> contexts = new ArrayList<>();
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.cairn.api.files");
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-  private List<ListsContext> kept = List.of();
+  private List<FakeTaskState> kept = List.of();
   private List<byte[]> splits = List.of();
   private int valid;
 
@@ -81,30 +78,19 @@ final class SourceRun implements AutoCloseable {
       for (int i = instance; i < splits.size(); i += parallelism) {
         own.add(splits.get(i));
       }
-      TestContext plain = TestContext.of(instance, parallelism).atLevel(formatLevel);
-      ListsContext all = ListsContext.restored(kept, instance, parallelism);
+      FakeTaskContext context =
+          FakeTaskContext.of(instance, parallelism)
+              .atLevel(formatLevel)
+              .withPolicy(policy)
+              .withDeadLetterSink(hasDeadLetterSink)
+              .restoringUnionOf(kept)
+              .restoringSplits(kept.isEmpty() ? null : own);
       Source<String> source = code.apply(new ListingEnvironment(clock::get, Runnable::run));
       sources.add(source);
-      lists.add(all);
-      source.open(
-          observed(all.of(kept.isEmpty() ? plain : plain.goingOnWith(own), !kept.isEmpty())));
+      contexts.add(context);
+      source.open(context);
     }
     return this;
-  }
-
-  private TaskContext observed(TaskContext context) {
-    Optional<BadRecordPolicy> set = policy;
-    return (TaskContext)
-        Proxy.newProxyInstance(
-            SourceRun.class.getClassLoader(),
-            new Class<?>[] {TaskContext.class},
-            (proxy, method, arguments) ->
-                switch (method.getName()) {
-                  case "badRecordPolicy" -> set;
-                  case "hasDeadLetterSink" -> hasDeadLetterSink;
-                  case "inputSplit" -> new ObservedSplit((String) arguments[0]);
-                  default -> method.invoke(context, arguments);
-                });
   }
 
   void checkpoint() throws Exception {
@@ -116,7 +102,7 @@ final class SourceRun implements AutoCloseable {
         source.snapshot();
       }
     }
-    kept = lists.stream().map(ListsContext::checkpoint).toList();
+    kept = contexts.stream().map(FakeTaskContext::checkpoint).toList();
     valid = read.size();
   }
 
@@ -145,6 +131,13 @@ final class SourceRun implements AutoCloseable {
     return sources.get(0).inputTrouble();
   }
 
+  /** Returns what the running instances have last reported about each split. */
+  Map<String, SplitState> splitStates() {
+    Map<String, SplitState> all = new TreeMap<>();
+    contexts.forEach(context -> all.putAll(context.splitStates()));
+    return all;
+  }
+
   List<String> warnings() {
     return logged.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
@@ -159,7 +152,7 @@ final class SourceRun implements AutoCloseable {
       source.close();
     }
     sources.clear();
-    lists.clear();
+    contexts.clear();
   }
 
   @Override
@@ -185,35 +178,6 @@ final class SourceRun implements AutoCloseable {
       } else {
         brokenLines.add((BrokenLine) record);
       }
-    }
-  }
-
-  private final class ObservedSplit implements InputSplit {
-    private final String id;
-
-    ObservedSplit(String id) {
-      this.id = id;
-    }
-
-    @Override
-    public void begin() {}
-
-    @Override
-    public void idle() {
-      splitStates.put(id, "idle");
-    }
-
-    @Override
-    public void reached(long millis) {}
-
-    @Override
-    public void end() {
-      splitStates.remove(id);
-    }
-
-    @Override
-    public void pause(boolean holds) {
-      splitStates.put(id, holds ? "holds" : "paused");
     }
   }
 }

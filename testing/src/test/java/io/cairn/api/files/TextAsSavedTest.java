@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import io.cairn.api.Poll;
+import io.cairn.testing.FakeTaskContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -67,11 +68,11 @@ class TextAsSavedTest {
       for (int instance = 0; instance < parallelism; instance++) {
         try (FileSource<String> source =
             FileSource.lines(file, line -> line).headerLines(1).build()) {
-          TestContext context = TestContext.of(instance, parallelism);
+          FakeTaskContext context = FakeTaskContext.of(instance, parallelism);
           source.open(
               positions == null
                   ? context
-                  : context.goingOnWith(every(positions, instance, parallelism)));
+                  : context.restoringSplits(every(positions, instance, parallelism)));
           for (int polls = left == 0 ? 1_000 : random.nextInt(5); polls > 0; polls--) {
             source.poll(read::add);
           }
@@ -95,7 +96,7 @@ class TextAsSavedTest {
   private static List<String> read(URI file) throws Exception {
     List<String> read = new ArrayList<>();
     try (FileSource<String> source = FileSource.lines(file, line -> line).build()) {
-      source.open(TestContext.of(0, 1));
+      source.open(new FakeTaskContext());
       while (source.poll(read::add).state() != Poll.State.END) {
         // the next lines
       }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
+import io.cairn.testing.FakeTaskContext;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -173,8 +174,8 @@ class TransactionalFileSinkTest {
     String name = names("pending").get(0);
     assertTrue(name.startsWith("job-7.out-1.0.1.0.31f0c2aa"), name);
     assertTrue(name.matches(READ_BY_0_1_0), name + ": during an upgrade older agents commit it");
-    TestContext elsewhere =
-        TestContext.of(0, 2).inAttempt(9).inCluster("8e2b06d1-5d6c-4a53-8a0e-5f0f3b7a9c42");
+    FakeTaskContext elsewhere =
+        FakeTaskContext.of(0, 2).inAttempt(9).inCluster("8e2b06d1-5d6c-4a53-8a0e-5f0f3b7a9c42");
     try (TransactionalFileSink<String> other =
         new TransactionalFileSink<>(directory.toUri(), record -> record)) {
       other.open(elsewhere);
@@ -327,14 +328,14 @@ class TransactionalFileSinkTest {
     TransactionalFileSink<String> sink =
         new TransactionalFileSink<>(directory.toUri(), record -> record);
     sink.spoolTo(spool, whole);
-    sink.open(TestContext.of(0, 2).inAttempt(1));
+    sink.open(FakeTaskContext.of(0, 2).inAttempt(1));
     return sink;
   }
 
   private TransactionalFileSink<String> open(int instance, long attempt) throws IOException {
     TransactionalFileSink<String> sink =
         new TransactionalFileSink<>(directory.toUri(), record -> record);
-    sink.open(TestContext.of(instance, 2).inAttempt(attempt));
+    sink.open(FakeTaskContext.of(instance, 2).inAttempt(attempt));
     return sink;
   }
 

@@ -3,32 +3,31 @@ package io.cairn.api.files;
 import io.cairn.api.TaskContext;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.testing.FakeTaskContext;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.util.function.BooleanSupplier;
 
-/** The context of a task whose store goes away, while something is read too. */
+/** Creates the context of a task whose store becomes unreachable, even during a read. */
 final class UnsteadyContext {
   private UnsteadyContext() {}
 
   /**
-   * Of the only instance.
+   * Returns the context of an operator's only task.
    *
-   * @param away asked at each call to the store
+   * @param away tells at each call to the store whether the store is unreachable
    */
   static TaskContext of(BooleanSupplier away) {
-    TestContext steady = TestContext.of(0, 1);
-    InvocationHandler calls =
-        (proxy, method, arguments) -> {
-          Object answer = method.invoke(steady, arguments);
-          return answer instanceof BlobStore store ? unsteady(store, away) : answer;
-        };
-    return (TaskContext)
-        Proxy.newProxyInstance(
-            UnsteadyContext.class.getClassLoader(), new Class<?>[] {TaskContext.class}, calls);
+    return new FakeTaskContext() {
+      @Override
+      public BlobStore openBlobStore(URI root) throws IOException {
+        return unsteady(super.openBlobStore(root), away);
+      }
+    };
   }
 
   private static BlobStore unsteady(BlobStore steady, BooleanSupplier away) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Serializers;
+import io.cairn.testing.FakeTaskContext.SplitState;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -55,17 +56,17 @@ class WatchedChangesTest {
   void aMissingDirectoryIsAnOutageThatHoldsTheWatermarkAndLosesNoPosition() throws Exception {
     write("a", "1\n");
     run.start(1).run(7).checkpoint();
-    assertEquals("idle", run.splitStates.get("files"));
+    assertEquals(SplitState.IDLE, run.splitStates().get("files"));
     Path away = Files.move(inbox, root.resolve("away"));
     run.run(ELEVEN_MINUTES).start(1).run(ELEVEN_MINUTES);
-    assertEquals("holds", run.splitStates.get("files"));
+    assertEquals(SplitState.HOLDS, run.splitStates().get("files"));
     assertTrue(run.trouble().orElseThrow().contains("the directory is missing"));
     Files.move(away, inbox);
     write("b", "2\n");
     run.run(8);
     assertEquals(List.of("1", "2"), run.read);
     assertEquals(Optional.empty(), run.trouble());
-    assertEquals("idle", run.splitStates.get("files"));
+    assertEquals(SplitState.IDLE, run.splitStates().get("files"));
   }
 
   @Test
@@ -127,7 +128,7 @@ class WatchedChangesTest {
     run.start(1).run(4);
     write("a", "1\n\0\0");
     run.run(4);
-    assertEquals("holds", run.splitStates.get("files"));
+    assertEquals(SplitState.HOLDS, run.splitStates().get("files"));
     write("a", "1\n2\n");
     assertEquals(List.of("1", "2"), run.run(7).read);
   }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Poll;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskState;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,13 +29,13 @@ class WatchedDirectoryTest {
 
   private final AtomicLong clock = new AtomicLong(1);
   private final List<FileSource<String>> sources = new ArrayList<>();
-  private final List<ListsContext> lists = new ArrayList<>();
+  private final List<FakeTaskContext> contexts = new ArrayList<>();
   private final List<String> read = new ArrayList<>();
 
-  /** Of the last checkpoint: the splits of all instances, their lists, and what was read. */
+  /** The splits of all instances in the last checkpoint. */
   private List<byte[]> splits = new ArrayList<>();
 
-  private List<ListsContext> kept = List.of();
+  private List<FakeTaskState> kept = List.of();
   private int valid;
 
   private void open(int parallelism) throws Exception {
@@ -41,7 +43,7 @@ class WatchedDirectoryTest {
       source.close();
     }
     sources.clear();
-    lists.clear();
+    contexts.clear();
     read.subList(valid, read.size()).clear();
     FileReading<String> settings =
         new FileReading<>(directory.toUri(), new TextLines<>(line -> line, 0)).watch();
@@ -50,12 +52,14 @@ class WatchedDirectoryTest {
       for (int i = instance; i < splits.size(); i += parallelism) {
         own.add(splits.get(i));
       }
-      TestContext context = TestContext.of(instance, parallelism);
-      ListsContext all = ListsContext.restored(kept, instance, parallelism);
+      FakeTaskContext context =
+          FakeTaskContext.of(instance, parallelism)
+              .restoringUnionOf(kept)
+              .restoringSplits(kept.isEmpty() ? null : own);
       FileSource<String> source =
           new FileSource<>(settings, new ListingEnvironment(clock::get, Runnable::run));
-      source.open(all.of(kept.isEmpty() ? context : context.goingOnWith(own), !kept.isEmpty()));
-      lists.add(all);
+      source.open(context);
+      contexts.add(context);
       sources.add(source);
     }
   }
@@ -63,7 +67,7 @@ class WatchedDirectoryTest {
   private void save() {
     splits = new ArrayList<>();
     sources.forEach(source -> splits.addAll(source.splits()));
-    kept = lists.stream().map(ListsContext::checkpoint).toList();
+    kept = contexts.stream().map(FakeTaskContext::checkpoint).toList();
     valid = read.size();
   }
 
@@ -138,7 +142,7 @@ class WatchedDirectoryTest {
     poll(7);
     assertEquals(List.of("1", "2", "3"), read);
 
-    kept = List.of(new ListsContext());
+    kept = List.of(FakeTaskState.NONE);
     IllegalStateException refused = assertThrows(IllegalStateException.class, () -> open(1));
     assertTrue(refused.getMessage().contains("--drop-state out-1"), refused.getMessage());
   }

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.DeliveryProgress;
-import io.cairn.api.outbox.OutboxAttempt.State;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ class OutboxBadRecordsTest {
 
   @Test
   void byDefaultTheTaskFailsAndNamesThePositionAndTheWayOut() throws Exception {
-    OutboxAttempt attempt = OutboxAttempt.open(store, 4, 1, State.none());
+    OutboxAttempt attempt = OutboxAttempt.open(store, 4, 1, FakeTaskState.NONE);
     attempt.checkpoint("one");
     attempt.checkpoint("two", "bad secret", "three");
 
@@ -36,12 +37,14 @@ class OutboxBadRecordsTest {
 
   @Test
   void aPersonGetsAStuckJobPastIt() throws Exception {
-    OutboxAttempt stuck = OutboxAttempt.open(store, 1, 1, State.none());
-    State checkpoint = stuck.checkpoint("one", "bad", "two");
+    OutboxAttempt stuck = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
+    FakeTaskState checkpoint = stuck.checkpoint("one", "bad", "two");
     assertThrows(IllegalStateException.class, stuck::deliver);
 
-    OutboxAttempt next = new OutboxAttempt(store, new OutboxAttempt.Place(1, 2, 0, 1), checkpoint);
-    next.override = Optional.of(BadRecordPolicy.skip());
+    OutboxAttempt next =
+        new OutboxAttempt(
+            store, FakeTaskContext.of(0, 1).inJob(1).inAttempt(2).restoring(checkpoint));
+    next.context.withPolicy(Optional.of(BadRecordPolicy.skip()));
     next.open().deliver();
 
     assertEquals(List.of("one", "two"), store.visible());
@@ -53,10 +56,10 @@ class OutboxBadRecordsTest {
   @Test
   void aRestartDoesNotLiftTheLimitOfBadRecordsInARow() throws Exception {
     store.policy = BadRecordPolicy.skip().upTo(3);
-    OutboxAttempt first = OutboxAttempt.open(store, 1, 1, State.none());
+    OutboxAttempt first = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
     first.checkpoint("bad", "bad", "bad", "good", "bad", "bad");
     first.deliver();
-    State checkpoint = first.checkpoint("bad", "bad");
+    FakeTaskState checkpoint = first.checkpoint("bad", "bad");
 
     OutboxAttempt second = OutboxAttempt.open(store, 1, 2, checkpoint);
     var failure = assertThrows(IllegalStateException.class, second::deliver);
@@ -91,14 +94,14 @@ class OutboxBadRecordsTest {
   private static List<String> walk(Random random, MemoryStore.Place store) throws Exception {
     List<String> written = new ArrayList<>();
     long attempts = 1;
-    OutboxAttempt attempt = OutboxAttempt.open(store, 1, attempts, State.none());
+    OutboxAttempt attempt = OutboxAttempt.open(store, 1, attempts, FakeTaskState.NONE);
     for (int step = 0; step < 20; step++) {
       String[] records = new String[random.nextInt(8)];
       for (int i = 0; i < records.length; i++) {
         records[i] = (random.nextInt(5) == 0 ? "bad " : "good ") + written.size();
         written.add(records[i]);
       }
-      State checkpoint = attempt.checkpoint(records);
+      FakeTaskState checkpoint = attempt.checkpoint(records);
       if (random.nextBoolean()) {
         var unused = delivers(attempt);
       }

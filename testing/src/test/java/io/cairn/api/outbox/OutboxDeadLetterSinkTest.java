@@ -12,7 +12,8 @@ import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
 import io.cairn.api.files.TransactionalFileSink;
-import io.cairn.api.outbox.OutboxAttempt.State;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,15 +72,21 @@ class OutboxDeadLetterSinkTest {
     return () -> new Outbox<>(form::apply, Serializers.string(), new MemoryStore(letters));
   }
 
-  private OutboxAttempt attempt(State from, int instance, int parallelism) {
-    var place = new OutboxAttempt.Place(4, ++attempts, instance, parallelism);
-    OutboxAttempt attempt = new OutboxAttempt(store, place, from);
-    attempt.deadLetterSink = Optional.of(new TaskContext.DeadLetterSink("letters", letterSink));
-    attempt.override = command;
+  private OutboxAttempt attempt(FakeTaskState from, int instance, int parallelism) {
+    OutboxAttempt attempt =
+        new OutboxAttempt(
+            store,
+            FakeTaskContext.of(instance, parallelism)
+                .inJob(4)
+                .inAttempt(++attempts)
+                .restoring(from));
+    attempt.context.withDeadLetterSink(
+        Optional.of(new TaskContext.DeadLetterSink("letters", letterSink)));
+    attempt.context.withPolicy(command);
     return attempt;
   }
 
-  private OutboxAttempt start(State from) throws Exception {
+  private OutboxAttempt start(FakeTaskState from) throws Exception {
     return attempt(from, 0, 1).open();
   }
 
@@ -96,7 +103,7 @@ class OutboxDeadLetterSinkTest {
 
   @Test
   void theCommitOfTheFinalCheckpointWritesTheDeadLetter() throws Exception {
-    OutboxAttempt attempt = start(State.none());
+    OutboxAttempt attempt = start(FakeTaskState.NONE);
     attempt.checkpoint("one", "bad\0", "two", "bad end");
 
     attempt.deliver();
@@ -120,7 +127,7 @@ class OutboxDeadLetterSinkTest {
         () -> {
           throw new AssertionError("the sink was created");
         };
-    OutboxAttempt attempt = start(State.none());
+    OutboxAttempt attempt = start(FakeTaskState.NONE);
     attempt.checkpoint("one");
 
     attempt.deliver();
@@ -130,7 +137,7 @@ class OutboxDeadLetterSinkTest {
 
   @Test
   void aLongRunOfRefusedRecordsHasNoLimit() throws Exception {
-    OutboxAttempt attempt = start(State.none());
+    OutboxAttempt attempt = start(FakeTaskState.NONE);
     attempt.checkpoint(Collections.nCopies(1_000, "bad").toArray(String[]::new));
     attempt.checkpoint("one");
 
@@ -143,8 +150,8 @@ class OutboxDeadLetterSinkTest {
 
   @Test
   void aCrashBeforeTheDeadLetterIsWrittenLosesOnlyItsReason() throws Exception {
-    OutboxAttempt first = start(State.none());
-    State checkpoint = first.checkpoint("one", "bad", "two");
+    OutboxAttempt first = start(FakeTaskState.NONE);
+    FakeTaskState checkpoint = first.checkpoint("one", "bad", "two");
     crashWhenALetterIsOwed();
     assertThrows(Crash.class, first::deliver);
     assertEquals(List.of(), letters.visible());
@@ -215,8 +222,8 @@ class OutboxDeadLetterSinkTest {
         };
     letters.afterCommit = store.afterCommit;
     List<String> written = new ArrayList<>();
-    OutboxAttempt attempt = start(State.none());
-    State checkpoint = State.none();
+    OutboxAttempt attempt = start(FakeTaskState.NONE);
+    FakeTaskState checkpoint = FakeTaskState.NONE;
     for (int step = 0; step < 20; step++) {
       String[] records = new String[random.nextInt(8)];
       for (int i = 0; i < records.length; i++) {
@@ -271,7 +278,7 @@ class OutboxDeadLetterSinkTest {
 
   @Test
   void deliveryWaitsAtTheRefusedRecordWhileTheDeadLetterStoreIsUnavailable() throws Exception {
-    OutboxAttempt attempt = start(State.none());
+    OutboxAttempt attempt = start(FakeTaskState.NONE);
     attempt.checkpoint("one");
     attempt.checkpoint("bad", "two");
     letters.leave(1);
@@ -287,8 +294,8 @@ class OutboxDeadLetterSinkTest {
   @Test
   void aRecordWhoseDeadLetterIsRefusedTooCanStillGoToTheStoresOwnTable() throws Exception {
     letterSink = letterOutbox(DeadLetter::text);
-    OutboxAttempt first = start(State.none());
-    State checkpoint = first.checkpoint("one", "bad secret", "two");
+    OutboxAttempt first = start(FakeTaskState.NONE);
+    FakeTaskState checkpoint = first.checkpoint("one", "bad secret", "two");
 
     Exception failure = assertThrows(IllegalStateException.class, first::deliver);
 
@@ -307,8 +314,8 @@ class OutboxDeadLetterSinkTest {
   @Test
   void aDeadLetterSinkThatCannotTakePartFailsTheTaskAndLosesNothing() throws Exception {
     letters.keepsMarks = false;
-    OutboxAttempt first = start(State.none());
-    State checkpoint = first.checkpoint("one", "bad", "two");
+    OutboxAttempt first = start(FakeTaskState.NONE);
+    FakeTaskState checkpoint = first.checkpoint("one", "bad", "two");
 
     Exception failure = assertThrows(IllegalStateException.class, first::deliver);
 
@@ -327,13 +334,13 @@ class OutboxDeadLetterSinkTest {
   void aPolicyForTheSinkComesBeforeTheJobsDeadLetterSink() throws Exception {
     for (var policy : List.of(BadRecordPolicy.skip(), BadRecordPolicy.deadLetter())) {
       store.policy = policy;
-      OutboxAttempt attempt = start(State.none());
+      OutboxAttempt attempt = start(FakeTaskState.NONE);
       attempt.checkpoint("bad");
       attempt.deliver();
     }
     assertEquals(1, store.deadLetters.size());
     command = Optional.of(BadRecordPolicy.fail());
-    OutboxAttempt strict = start(State.none());
+    OutboxAttempt strict = start(FakeTaskState.NONE);
     strict.checkpoint("bad");
     assertThrows(IllegalStateException.class, strict::deliver);
     assertEquals(List.of(), letters.visible());
@@ -343,7 +350,7 @@ class OutboxDeadLetterSinkTest {
   void aStoreWithoutATableSendsTheDeadLettersOfItsPolicyToTheJobsSink() throws Exception {
     store.hasDeadLetterTable = false;
     store.policy = BadRecordPolicy.deadLetter().upTo(2);
-    OutboxAttempt attempt = start(State.none());
+    OutboxAttempt attempt = start(FakeTaskState.NONE);
     attempt.checkpoint("bad 1", "one", "bad 2", "bad 3", "bad 4");
 
     Exception failure = assertThrows(IllegalStateException.class, attempt::deliver);
@@ -354,8 +361,8 @@ class OutboxDeadLetterSinkTest {
 
   @Test
   void noFineMarkIsWrittenWhileAnOlderReleaseMayReadIt() throws Exception {
-    OutboxAttempt attempt = attempt(State.none(), 0, 1);
-    attempt.level = 6;
+    OutboxAttempt attempt = attempt(FakeTaskState.NONE, 0, 1);
+    attempt.context.atLevel(6);
     attempt.open().checkpoint("one", "bad");
 
     assertThrows(IllegalStateException.class, attempt::deliver);
@@ -366,13 +373,14 @@ class OutboxDeadLetterSinkTest {
   @Test
   void afterARescaleNewerRecordsWaitForAnOutboxThatHasStoppedAtARefusedRecord() throws Exception {
     store.comparesMarks = true;
-    OutboxAttempt before = start(State.none());
-    State checkpoint = before.checkpoint("bad", "old");
+    OutboxAttempt before = start(FakeTaskState.NONE);
+    FakeTaskState checkpoint = before.checkpoint("bad", "old");
     crashWhenALetterIsOwed();
     assertThrows(Crash.class, before::deliver);
 
     OutboxAttempt other = attempt(checkpoint.withoutBlocks(), 1, 2);
-    other.deadLetterSink = Optional.empty(); // The new version of the job has dropped the sink.
+    other.context.withDeadLetterSink(
+        Optional.empty()); // The new version of the job has dropped the sink.
     other.open().checkpoint("new");
     assertThrows(IOException.class, other::deliver);
     attempt(checkpoint, 0, 2).open().deliver();
@@ -389,8 +397,8 @@ class OutboxDeadLetterSinkTest {
         () ->
             new TransactionalFileSink<DeadLetter>(
                 directory.toUri(), OutboxDeadLetterSinkTest::line);
-    OutboxAttempt first = start(State.none());
-    State checkpoint = first.checkpoint("one", "bad 1", "two");
+    OutboxAttempt first = start(FakeTaskState.NONE);
+    FakeTaskState checkpoint = first.checkpoint("one", "bad 1", "two");
     // The transaction after the dead letter fails, so the mark still owes that letter.
     store.afterCommit = () -> store.mostRecords = store.records.isEmpty() ? Integer.MAX_VALUE : 0;
     assertThrows(IOException.class, first::deliver);

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.DeliveryProgress;
-import io.cairn.api.outbox.OutboxAttempt.State;
+import io.cairn.testing.FakeTaskContext;
+import io.cairn.testing.FakeTaskState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ class OutboxMarksTest {
   @Test
   void twoRunsWithTheSameNumbersBothDeliver() throws Exception {
     for (String record : List.of("first", "second")) {
-      OutboxAttempt run = OutboxAttempt.open(store, 1, 1, State.none());
+      OutboxAttempt run = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
       run.checkpoint(record);
       run.deliver();
     }
@@ -32,11 +33,11 @@ class OutboxMarksTest {
 
   @Test
   void aJobFromASavepointDoesNotDeliverWhatTheOldJobRolledBack() throws Exception {
-    OutboxAttempt first = OutboxAttempt.open(store, 1, 1, State.none());
+    OutboxAttempt first = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
     first.checkpoint("one");
     first.deliver();
-    State checkpoint = first.checkpoint();
-    State savepoint = first.savepoint("two");
+    FakeTaskState checkpoint = first.checkpoint();
+    FakeTaskState savepoint = first.savepoint("two");
     OutboxAttempt second = OutboxAttempt.open(store, 1, 2, checkpoint);
     second.checkpoint("two");
     second.deliver();
@@ -50,8 +51,8 @@ class OutboxMarksTest {
 
   @Test
   void aSavepointWhoseOutputHasArrivedIsGoodAfterTheSeal() throws Exception {
-    OutboxAttempt first = OutboxAttempt.open(store, 1, 1, State.none());
-    State savepoint = first.savepoint("one");
+    OutboxAttempt first = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
+    FakeTaskState savepoint = first.savepoint("one");
     OutboxAttempt.open(store, 1, 2, first.checkpoint("two")).deliver();
 
     OutboxAttempt other = OutboxAttempt.open(store, 2, 1, savepoint);
@@ -64,7 +65,7 @@ class OutboxMarksTest {
 
   @Test
   void theOutboxOfAnotherJobIsNotSealedBecauseThatMayStillRun() throws Exception {
-    OutboxAttempt running = OutboxAttempt.open(store, 1, 1, State.none());
+    OutboxAttempt running = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
 
     OutboxAttempt.open(store, 2, 1, running.checkpoint("one")).deliver();
 
@@ -73,10 +74,13 @@ class OutboxMarksTest {
 
   @Test
   void nothingIsSealedWhileAnOlderReleaseMayGoOn() throws Exception {
-    State checkpoint = OutboxAttempt.open(store, 1, 1, State.none()).checkpoint("one");
+    FakeTaskState checkpoint =
+        OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE).checkpoint("one");
 
-    OutboxAttempt next = new OutboxAttempt(store, new OutboxAttempt.Place(1, 2, 0, 1), checkpoint);
-    next.level = 6;
+    OutboxAttempt next =
+        new OutboxAttempt(
+            store, FakeTaskContext.of(0, 1).inJob(1).inAttempt(2).restoring(checkpoint));
+    next.context.atLevel(6);
     next.open().deliver();
 
     assertEquals(Set.of(0L, 1L), Set.copyOf(store.marks.values()));
@@ -84,9 +88,13 @@ class OutboxMarksTest {
 
   @Test
   void anInstanceWithoutOutputDoesNotDependOnOldMarksForLong() throws Exception {
-    State cut = OutboxAttempt.open(store, 1, 1, State.none()).checkpoint("one");
-    new OutboxAttempt(store, new OutboxAttempt.Place(1, 2, 0, 2), cut).open().deliver();
-    var idle = new OutboxAttempt(store, new OutboxAttempt.Place(1, 2, 1, 2), cut.withoutBlocks());
+    FakeTaskState cut = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE).checkpoint("one");
+    new OutboxAttempt(store, FakeTaskContext.of(0, 2).inJob(1).inAttempt(2).restoring(cut))
+        .open()
+        .deliver();
+    var idle =
+        new OutboxAttempt(
+            store, FakeTaskContext.of(1, 2).inJob(1).inAttempt(2).restoring(cut.withoutBlocks()));
     idle.open().checkpoint();
     idle.deliver();
 
@@ -99,7 +107,7 @@ class OutboxMarksTest {
 
   @Test
   void anOutboxWithoutOutputWritesItsMarkEveryHour() throws Exception {
-    OutboxAttempt idle = OutboxAttempt.open(store, 1, 1, State.none());
+    OutboxAttempt idle = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
     for (int minutes = 0; minutes <= 150; minutes += 10) {
       idle.nanos = Duration.ofMinutes(minutes).toNanos();
       idle.checkpoint();
@@ -113,7 +121,7 @@ class OutboxMarksTest {
   @Test
   void transactionsShrinkUntilAThrottledStoreTakesThem() throws Exception {
     store.mostRecords = 2;
-    OutboxAttempt attempt = OutboxAttempt.open(store, 1, 1, State.none());
+    OutboxAttempt attempt = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
     for (int block = 0; block < 16; block++) {
       attempt.checkpoint("x".repeat(60_000));
     }
@@ -130,12 +138,12 @@ class OutboxMarksTest {
 
   @Test
   void outputWaitsFromItsCompleteCheckpointUntilTheStoreHasIt() throws Exception {
-    OutboxAttempt attempt = OutboxAttempt.open(store, 1, 1, State.none());
+    OutboxAttempt attempt = OutboxAttempt.open(store, 1, 1, FakeTaskState.NONE);
     attempt.savepoint("one");
     attempt.nanos = Duration.ofSeconds(5).toNanos();
     assertEquals(0, attempt.outbox.deliveryProgress().orElseThrow().waitingBytes());
 
-    State checkpoint = attempt.checkpoint("two");
+    FakeTaskState checkpoint = attempt.checkpoint("two");
     attempt.nanos = Duration.ofSeconds(25).toNanos();
     DeliveryProgress waiting = attempt.outbox.deliveryProgress().orElseThrow();
     assertEquals(Duration.ofSeconds(20), waiting.waitingFor());
