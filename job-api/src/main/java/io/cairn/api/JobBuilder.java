@@ -44,7 +44,7 @@ public final class JobBuilder {
   public static final int MAX_KEY_GROUPS = 32_768;
 
   /** The maximum number of tasks in one job. The coordinators have the same limit. */
-  public static final int MAX_TASKS = 10_000;
+  public static final int MAX_TASKS = JobPlan.MAX_TASKS;
 
   private final JobGraphDraft graph = new JobGraphDraft();
   private final Set<String> fixed = new LinkedHashSet<>();

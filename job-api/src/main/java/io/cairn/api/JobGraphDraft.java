@@ -89,9 +89,9 @@ final class JobGraphDraft {
     check(indexOf(id) < 0, "operator id '" + id + "' is given twice");
     check(parallelism >= 1, "operator '" + id + "': parallelism " + parallelism + " is below 1");
     check(
-        parallelism <= JobBuilder.MAX_TASKS - tasks,
+        parallelism <= JobPlan.MAX_TASKS - tasks,
         "operator '%s': adding its %d tasks to the existing %d exceeds the limit of %d per job"
-            .formatted(id, parallelism, tasks, JobBuilder.MAX_TASKS));
+            .formatted(id, parallelism, tasks, JobPlan.MAX_TASKS));
     tasks += parallelism;
     List<Input<?>> timed = inputs.stream().filter(input -> !input.isBroadcast()).toList();
     boolean reads = use.reads() && timed.stream().anyMatch(input -> input.stream().at().isEmpty());

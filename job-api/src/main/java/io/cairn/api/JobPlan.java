@@ -25,6 +25,9 @@ import java.util.function.UnaryOperator;
 public record JobPlan(
     List<Node> nodes, List<Edge<?>> edges, int keyGroups, boolean recordsNeverChange) {
 
+  /** The maximum number of tasks in a job. */
+  public static final int MAX_TASKS = 10_000;
+
   /** One operator of the job. */
   public record Node(
       String id, OperatorKind kind, int parallelism, OperatorCode code, Traits traits) {

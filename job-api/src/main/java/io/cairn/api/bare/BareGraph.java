@@ -1,7 +1,6 @@
 package io.cairn.api.bare;
 
 import io.cairn.api.Internal;
-import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
@@ -45,7 +44,7 @@ public final class BareGraph {
     private final String id;
     private final int parallelism;
     private final Supplier<? extends BareOperator> code;
-    private int maxParallelism = JobBuilder.MAX_TASKS;
+    private int maxParallelism = JobPlan.MAX_TASKS;
     private boolean keepsParallelism;
 
     private Node(int index, String id, int parallelism, Supplier<? extends BareOperator> code) {
@@ -75,7 +74,7 @@ public final class BareGraph {
     }
   }
 
-  /** Makes an empty graph. A job gets its graph from {@link JobBuilder#bareGraph}. */
+  /** Makes an empty graph. A job gets its graph from {@code JobBuilder.bareGraph}. */
   public BareGraph() {}
 
   /**
@@ -94,9 +93,9 @@ public final class BareGraph {
         "operator id '" + id + "' is given twice");
     check(parallelism >= 1, "operator '" + id + "': parallelism " + parallelism + " is below 1");
     check(
-        parallelism <= JobBuilder.MAX_TASKS - tasks,
+        parallelism <= JobPlan.MAX_TASKS - tasks,
         "operator '%s': adding its %d tasks to the existing %d exceeds the limit of %d per job"
-            .formatted(id, parallelism, tasks, JobBuilder.MAX_TASKS));
+            .formatted(id, parallelism, tasks, JobPlan.MAX_TASKS));
     tasks += parallelism;
     Node node = new Node(nodes.size(), id, parallelism, code);
     nodes.add(node);
