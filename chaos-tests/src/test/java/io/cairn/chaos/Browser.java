@@ -2,6 +2,7 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.cairn.agent.snapshot.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -482,7 +483,7 @@ final class Browser implements AutoCloseable {
         BOUND,
         () -> {
           if (Files.exists(profile)) {
-            TestFiles.delete(profile);
+            Directories.delete(profile);
           }
           return true;
         },

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.verdict.Difference;
 import io.cairn.examples.flights.verdict.OutputVerdict;
@@ -106,7 +107,7 @@ class DamagedCheckpointIT {
     }
     assertTrue(missing > 0, "checkpoint " + newest + " wrote something");
     for (String agent : cluster.agents()) {
-      TestFiles.delete(cluster.directory().resolve(agent));
+      Directories.delete(cluster.directory().resolve(agent));
       cluster.restart(agent);
     }
     AtomicReference<JsonNode> seen = new AtomicReference<>();

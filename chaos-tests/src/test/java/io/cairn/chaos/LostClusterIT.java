@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.verdict.OutputVerdict;
 import io.cairn.localcluster.ClusterPlan;
@@ -102,7 +103,7 @@ class LostClusterIT {
         Stream.concat(cluster.agents().stream(), cluster.coordinators().stream()).toList();
     stop(cluster, all.stream());
     for (String id : all) {
-      TestFiles.delete(cluster.directory().resolve(id));
+      Directories.delete(cluster.directory().resolve(id));
     }
   }
 
@@ -111,7 +112,7 @@ class LostClusterIT {
     List<String> lost = cluster.coordinators().subList(0, 2);
     stop(cluster, lost.stream());
     for (String id : lost) {
-      TestFiles.delete(cluster.directory().resolve(id));
+      Directories.delete(cluster.directory().resolve(id));
     }
     for (String command : List.of("status", "checkpoint trigger flight-delays")) {
       CliResult result = CliResult.at(cluster, List.of(command.split(" ", -1)));

@@ -1,15 +1,12 @@
 package io.cairn.localcluster;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Launch;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,21 +65,9 @@ final class ScratchDirectory implements Closeable {
     if (keep) {
       return;
     }
-    delete(path);
+    Directories.delete(path);
     if (reaper != null) {
       reaper.kill();
-    }
-  }
-
-  static void delete(Path root) throws IOException {
-    try (Stream<Path> walk = Files.walk(root)) {
-      for (Path each : (Iterable<Path>) walk.sorted(Comparator.reverseOrder())::iterator) {
-        Files.deleteIfExists(each);
-      }
-    } catch (NoSuchFileException gone) {
-      // The directory is already gone.
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
     }
   }
 }

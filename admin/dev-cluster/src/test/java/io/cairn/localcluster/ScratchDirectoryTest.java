@@ -3,6 +3,7 @@ package io.cairn.localcluster;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.process.ParentWatch;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Jvm;
@@ -73,6 +74,6 @@ final class ScratchDirectoryTest {
     gone.close();
     assertTrue(Files.isDirectory(kept.path()));
     assertFalse(Files.exists(gone.path()));
-    ScratchDirectory.delete(kept.path());
+    Directories.delete(kept.path());
   }
 }

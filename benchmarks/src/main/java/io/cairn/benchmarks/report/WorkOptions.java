@@ -1,10 +1,8 @@
 package io.cairn.benchmarks.report;
 
-import java.io.IOException;
+import io.cairn.agent.snapshot.Directories;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -48,19 +46,7 @@ public final class WorkOptions {
       if (keep) {
         System.err.println("kept: " + made);
       } else {
-        delete(made);
-      }
-    }
-  }
-
-  /** Deletes a directory and everything in it. Does nothing if the directory does not exist. */
-  public static void delete(Path directory) throws IOException {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> all = Files.walk(directory)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(path);
+        Directories.delete(made);
       }
     }
   }

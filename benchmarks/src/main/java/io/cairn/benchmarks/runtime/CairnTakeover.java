@@ -3,9 +3,9 @@ package io.cairn.benchmarks.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.agent.GraphJson;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.benchmarks.takeover.LimitedFileSystem;
 import io.cairn.benchmarks.takeover.TakeoverJob;
 import io.cairn.cli.admin.JobSubmission;
@@ -258,7 +258,7 @@ final class CairnTakeover implements TakeoverCluster {
     LocalCluster processes = cluster.processes();
     long incarnation = agent(id).path("incarnation").asLong();
     processes.kill(id);
-    WorkOptions.delete(processes.dataDir(id));
+    Directories.delete(processes.dataDir(id));
     processes.restart(id);
     await(
         id + " to register",

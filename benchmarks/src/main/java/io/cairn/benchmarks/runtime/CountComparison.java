@@ -1,9 +1,9 @@
 package io.cairn.benchmarks.runtime;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.local.LocalJob;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Launch;
@@ -52,7 +52,7 @@ record CountComparison(RuntimeSettings settings, Path older) {
       report.metric("countOverOlder", Contender.median(ratios), Target.atLeast(0.97));
       report.detail("countOverOlder", ratios);
     } finally {
-      WorkOptions.delete(work);
+      Directories.delete(work);
     }
   }
 

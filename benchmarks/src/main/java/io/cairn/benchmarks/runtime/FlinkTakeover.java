@@ -1,8 +1,8 @@
 package io.cairn.benchmarks.runtime;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.benchmarks.report.Contender;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.benchmarks.takeover.LimitedFileSystem;
 import io.cairn.process.FreePorts;
 import io.cairn.process.launch.ChildProcess;
@@ -213,7 +213,7 @@ final class FlinkTakeover implements TakeoverCluster {
   private void remove(ChildProcess process) throws IOException {
     process.kill();
     taskManagers.remove(process.name());
-    WorkOptions.delete(run.directory().resolve(process.name()));
+    Directories.delete(run.directory().resolve(process.name()));
   }
 
   /** Kills the JobManager first, so that it cannot react to the end of the TaskManagers. */

@@ -1,8 +1,8 @@
 package io.cairn.benchmarks.runtime;
 
 import com.google.errorprone.annotations.FormatMethod;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.files.TransactionalFileSink;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.benchmarks.runtime.TakeoverCluster.Victim;
 import io.cairn.benchmarks.takeover.Commit;
 import io.cairn.benchmarks.takeover.CommittedOutput;
@@ -262,7 +262,7 @@ final class TakeoverRun implements Closeable {
     if (options.keep) {
       say("kept: %s", directory);
     } else {
-      WorkOptions.delete(directory);
+      Directories.delete(directory);
     }
   }
 }

@@ -1,10 +1,10 @@
 package io.cairn.benchmarks.storage;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.snapshot.LocalSnapshot;
@@ -192,7 +192,7 @@ final class CompactionCheckpoints {
       }
     }
     base = stored;
-    WorkOptions.delete(local.directory());
+    Directories.delete(local.directory());
     return taken;
   }
 

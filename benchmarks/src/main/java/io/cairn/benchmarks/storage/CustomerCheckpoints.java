@@ -1,9 +1,9 @@
 package io.cairn.benchmarks.storage;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -94,10 +94,10 @@ record CustomerCheckpoints(String first, String second, long keys, long changedK
                     JOB, id, 1, "a1", "customers/" + task, local, base, UploadListener.NONE);
             base = uploader.upload(request).get();
             handles.get(id - 1).add(handle(base));
-            WorkOptions.delete(local.directory());
+            Directories.delete(local.directory());
           }
         }
-        WorkOptions.delete(work);
+        Directories.delete(work);
       }
       SnapshotHandle source = sourceWithoutState(work, resources);
       handles.forEach(ofCheckpoint -> ofCheckpoint.add(source));

@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.storage;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.storage.snapshot.RestoreRequest;
 import io.cairn.storage.snapshot.RestoreResult;
 import io.cairn.storage.snapshot.SnapshotRestore;
@@ -38,7 +38,7 @@ final class FullRestores {
       int round = Math.max(turn, 0); // The first real round overwrites the results of the warm-up.
       one[round] =
           Bench.mibPerSecond(bytes, bench.secondsOfWriting(bytes, () -> shell.get(got, 1)));
-      WorkOptions.delete(got);
+      Directories.delete(got);
       Files.createDirectories(restored);
       double seconds = bench.secondsOfWriting(bytes, () -> restore(bench, restored, null));
       speeds[round] = Bench.mibPerSecond(bytes, seconds);
@@ -46,11 +46,11 @@ final class FullRestores {
       Files.createDirectories(again);
       double localSeconds = Bench.seconds(() -> restore(bench, again, restored));
       local[round] = localSeconds * 1000;
-      WorkOptions.delete(again);
-      WorkOptions.delete(restored);
+      Directories.delete(again);
+      Directories.delete(restored);
       four[round] =
           Bench.mibPerSecond(bytes, bench.secondsOfWriting(bytes, () -> shell.get(got, 4)));
-      WorkOptions.delete(got);
+      Directories.delete(got);
       ratios[round] = speeds[round] / one[round];
       ratiosFour[round] = speeds[round] / four[round];
     }

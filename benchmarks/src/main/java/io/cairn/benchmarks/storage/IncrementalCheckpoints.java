@@ -1,8 +1,8 @@
 package io.cairn.benchmarks.storage;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.storage.snapshot.SnapshotFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class IncrementalCheckpoints {
         }
         one.taken().task().base(one.stored());
         Path directory = one.taken().local().directory();
-        WorkOptions.delete(directory);
+        Directories.delete(directory);
       }
     }
     BenchReport report = bench.report();

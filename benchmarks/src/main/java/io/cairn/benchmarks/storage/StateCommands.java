@@ -2,9 +2,9 @@ package io.cairn.benchmarks.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.process.launch.Launch;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class StateCommands {
         commands.lookUp(stored, megabytes);
         commands.scan(stored, megabytes);
       }
-      WorkOptions.delete(own);
+      Directories.delete(own);
     }
   }
 

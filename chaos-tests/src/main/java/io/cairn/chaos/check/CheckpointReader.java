@@ -1,7 +1,7 @@
 package io.cairn.chaos.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.chaos.TestFiles;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.chaos.workload.ChaosJob;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.storage.blob.BlobStore;
@@ -180,7 +180,7 @@ public final class CheckpointReader {
       restored++;
       return audit.problem(tasks);
     } finally {
-      TestFiles.delete(directory);
+      Directories.delete(directory);
     }
   }
 

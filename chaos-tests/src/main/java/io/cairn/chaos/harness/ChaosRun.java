@@ -1,5 +1,6 @@
 package io.cairn.chaos.harness;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.chaos.check.AckChecker;
 import io.cairn.chaos.check.BlastRadiusChecker;
 import io.cairn.chaos.check.CheckpointAlarmChecker;
@@ -85,7 +86,7 @@ public final class ChaosRun {
         KeptFiles.copy(cluster, keep, progress); // The logs are kept even if a checker throws.
       }
     } finally {
-      KeptFiles.delete(work);
+      Directories.delete(work);
     }
   }
 

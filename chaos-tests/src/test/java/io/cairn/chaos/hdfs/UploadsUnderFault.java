@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.chaos.TestFiles;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.MetadataCodec;
@@ -215,7 +215,7 @@ final class UploadsUnderFault {
             Files.readAllBytes(target.resolve(file.name())),
             file.name());
       }
-      TestFiles.delete(target);
+      Directories.delete(target);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.cli.offline;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.terminal.Words;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.RestoreRequest;
@@ -9,9 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +52,7 @@ final class TaskStates {
         }
       }
     } finally {
-      delete(directory);
+      Directories.delete(directory);
     }
   }
 
@@ -88,13 +87,5 @@ final class TaskStates {
       text.append((char) b);
     }
     return "\"" + text + "\"";
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> all = Files.walk(directory)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 }

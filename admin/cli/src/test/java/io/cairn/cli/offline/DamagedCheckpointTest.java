@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.CairnMain;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;
@@ -22,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -227,18 +227,10 @@ final class DamagedCheckpointTest {
           files.put(
               task.name() + " " + file.name(), Files.readAllBytes(target.resolve(file.name())));
         }
-        delete(target);
+        Directories.delete(target);
       }
     }
     return files;
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> all = Files.walk(directory)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 
   private List<Path> files() throws IOException {
