@@ -138,10 +138,6 @@ final class RaftRpc implements AutoCloseable {
     return new RaftRpc(endpoint, server, executor, closed);
   }
 
-  Endpoint endpoint() {
-    return endpoint;
-  }
-
   @Override
   public void close() {
     closed.set(true);

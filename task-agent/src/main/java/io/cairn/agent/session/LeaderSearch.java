@@ -216,18 +216,6 @@ public final class LeaderSearch {
     return "no leader found for " + seconds + " s among " + addresses();
   }
 
-  /**
-   * Returns the time at which {@link #dial} will next return an address, or {@link Long#MAX_VALUE}
-   * if it never will.
-   */
-  public long nextDialMillis() {
-    return candidates.entrySet().stream()
-        .filter(each -> !each.getKey().equals(beside))
-        .mapToLong(each -> each.getValue().notBefore)
-        .min()
-        .orElse(Long.MAX_VALUE);
-  }
-
   /** Returns all addresses that are tried, the configured ones first. */
   public List<String> addresses() {
     return List.copyOf(candidates.keySet());

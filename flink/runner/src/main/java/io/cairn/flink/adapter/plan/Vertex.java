@@ -4,7 +4,6 @@ import java.util.List;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.jobgraph.JobVertexID;
 import org.apache.flink.runtime.operators.coordination.OperatorCoordinator;
-import org.apache.flink.streaming.api.graph.StreamConfig;
 import org.apache.flink.util.SerializedValue;
 
 /**
@@ -51,10 +50,5 @@ public record Vertex(
   @Override
   public Configuration configuration() {
     return new Configuration(configuration);
-  }
-
-  /** Returns Flink's view of a copy of the task configuration. */
-  public StreamConfig streamConfig() {
-    return new StreamConfig(configuration());
   }
 }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
-import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
 import org.apache.flink.api.common.typeutils.TypeSerializerSnapshotSerializationUtil;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.state.CompositeKeySerializationUtils;
@@ -62,13 +61,9 @@ public final class KeyedStateReader {
     return catalog.range();
   }
 
-  /** Returns the snapshot of the key serializer. */
-  public TypeSerializerSnapshot<?> keySerializer() throws IOException {
-    return keys.read(catalog.loader());
-  }
-
   /**
-   * Returns {@link #keySerializer} as {@link TypeSerializerSnapshotSerializationUtil} writes it.
+   * Returns the snapshot of the key serializer, as {@link TypeSerializerSnapshotSerializationUtil}
+   * writes it.
    */
   public byte[] rawKeySerializer() {
     return keys.snapshot().clone();
