@@ -32,6 +32,32 @@ public record StateRestore(GraphDescription before, Snapshots snapshots) {
   }
 
   /**
+   * The restore of one operator.
+   *
+   * @param snapshots the operator's snapshots, numbered by instance
+   * @param from the parallelism in the checkpoint
+   * @param to the parallelism after the restore
+   */
+  public record Operator(Snapshots snapshots, int from, int to, int keyGroups) {
+    /** Writes the state of one instance to a directory that does not exist yet. */
+    public void restore(int instance, StateResources resources, Path state) throws IOException {
+      Files.createDirectories(state.getParent());
+      if (from == to) {
+        snapshots.copy(instance, state);
+        return;
+      }
+      List<StatePart> parts = new ArrayList<>();
+      for (int part = 0; part < from; part++) {
+        Path copy = state.resolveSibling(state.getFileName() + "-of-" + part);
+        snapshots.copy(part, copy);
+        parts.add(new StatePart(copy, KeyGroups.rangeOf(part, keyGroups, from)));
+      }
+      StateSettings settings = StateSettings.of(resources, keyGroups, instance, to);
+      StateRescale.assemble(new RescaleRequest(state, settings, instance, to, parts));
+    }
+  }
+
+  /**
    * Writes the state of all tasks of a graph.
    *
    * @param stateOf returns the state directory of the task with a given number
@@ -45,23 +71,11 @@ public record StateRestore(GraphDescription before, Snapshots snapshots) {
       }
       int old = before.indexOf(operator.id());
       int from = before.operators().get(old).parallelism();
+      Snapshots own =
+          (instance, target) -> snapshots.copy(before.firstTask(old) + instance, target);
+      Operator restored = new Operator(own, from, operator.parallelism(), now.keyGroups());
       for (int instance = 0; instance < operator.parallelism(); instance++) {
-        Path state = stateOf.apply(first + instance);
-        Files.createDirectories(state.getParent());
-        if (from == operator.parallelism()) {
-          snapshots.copy(before.firstTask(old) + instance, state);
-          continue;
-        }
-        List<StatePart> parts = new ArrayList<>();
-        for (int part = 0; part < from; part++) {
-          Path copy = state.resolveSibling(state.getFileName() + "-of-" + part);
-          snapshots.copy(before.firstTask(old) + part, copy);
-          parts.add(new StatePart(copy, KeyGroups.rangeOf(part, before.keyGroups(), from)));
-        }
-        StateSettings settings =
-            StateSettings.of(resources, now.keyGroups(), instance, operator.parallelism());
-        StateRescale.assemble(
-            new RescaleRequest(state, settings, instance, operator.parallelism(), parts));
+        restored.restore(instance, resources, stateOf.apply(first + instance));
       }
     }
   }

@@ -14,11 +14,9 @@ import io.cairn.api.JobDefinition;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskMetrics;
 import io.cairn.api.generator.GeneratorSource;
+import io.cairn.local.StateRestore;
 import io.cairn.protocol.FormatLevel;
-import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.KeyedStateStore;
-import io.cairn.storage.state.RescaleRequest;
-import io.cairn.storage.state.StatePart;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
 import java.io.IOException;
@@ -92,27 +90,22 @@ final class Instances<C extends TaskCode> {
 
   /** Fills the state directory of an instance before the instance is opened. */
   private interface Place {
-    void prepare(int instance, Path state) throws IOException;
+    void prepare(int instance, StateResources resources, Path state) throws IOException;
   }
 
   private Instances() {}
 
   static <C extends TaskCode> Instances<C> fresh(Start<C> start) throws Exception {
-    return open(start, (instance, own) -> {});
+    return open(start, (instance, resources, own) -> {});
   }
 
   static <C extends TaskCode> Instances<C> restored(Start<C> start, Path saved) throws Exception {
-    int before = count(saved);
-    int parallelism = start.parallelism();
+    StateRestore.Snapshots snapshots =
+        (instance, target) -> Directories.copy(saved.resolve(Integer.toString(instance)), target);
     return open(
         start,
-        (instance, own) -> {
-          if (before == parallelism) {
-            Directories.copy(saved.resolve(Integer.toString(instance)), own);
-          } else {
-            share(saved, before, instance, parallelism, own);
-          }
-        });
+        new StateRestore.Operator(snapshots, count(saved), start.parallelism(), KEY_GROUPS)
+            ::restore);
   }
 
   private static <C extends TaskCode> Instances<C> open(Start<C> start, Place place)
@@ -138,7 +131,7 @@ final class Instances<C extends TaskCode> {
       for (int instance = 0; instance < start.parallelism(); instance++) {
         Path own = start.state().resolve(Integer.toString(instance));
         Files.createDirectories(start.state());
-        place.prepare(instance, own);
+        place.prepare(instance, made.resources, own);
         made.add(TaskIdentity.of(spec, 1 + instance), own, start.maker());
       }
       return made;
@@ -163,22 +156,6 @@ final class Instances<C extends TaskCode> {
                 .withWatermarksMillis(number -> number, Duration.ZERO)
                 .process(OPERATOR, parallelism, () -> (record, out) -> {}, Serializers.longs()),
         JobArguments.none());
-  }
-
-  private static void share(Path saved, int before, int instance, int parallelism, Path target)
-      throws IOException {
-    List<StatePart> parts = new ArrayList<>();
-    for (int old = 0; old < before; old++) {
-      Path part = target.resolveSibling("part-" + instance + "-" + old);
-      Directories.copy(saved.resolve(Integer.toString(old)), part);
-      parts.add(new StatePart(part, KeyGroups.rangeOf(old, KEY_GROUPS, before)));
-    }
-    try (StateResources resources = StateResources.ofDefaultSizes()) {
-      StateSettings settings = StateSettings.of(resources, KEY_GROUPS, instance, parallelism);
-      KeyedStateStore.openRescaled(
-              new RescaleRequest(target, settings, instance, parallelism, parts))
-          .close();
-    }
   }
 
   /** Returns the number of instances in a checkpoint. */
