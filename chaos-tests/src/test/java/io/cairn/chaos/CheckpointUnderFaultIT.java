@@ -122,7 +122,7 @@ class CheckpointUnderFaultIT {
       cluster.restartInTime("a1");
     } else {
       cluster.processes().kill("a1");
-      cluster.openAll();
+      cluster.gates().openAll();
       cluster.processes().restart("a1");
     }
     boolean completed = run.awaitDecided(checkpoint);
@@ -181,7 +181,7 @@ class CheckpointUnderFaultIT {
     long id = KillMoment.AT_HALF_OF_THE_UPLOAD.reach(cluster, run);
     cluster.processes().kill("a1");
     try {
-      cluster.openAll();
+      cluster.gates().openAll();
       assertFalse(run.awaitDecided(id), run.shown(id));
       String detail = run.checkpoint(id).path("cause").path("detail").asText();
       assertTrue(detail.contains("not salvaged"), detail);
@@ -210,7 +210,7 @@ class CheckpointUnderFaultIT {
   private static void outlives(LedgerRun run, String coordinator) throws Exception {
     long id = halfUploaded(cluster, run);
     cluster.processes().kill(coordinator);
-    cluster.openAll();
+    cluster.gates().openAll();
     run.awaitCompleted(id);
     cluster.processes().restart(coordinator);
     cluster.awaitWhole();
@@ -227,7 +227,7 @@ class CheckpointUnderFaultIT {
       LedgerRun run = other.submit("datanode");
       long id = halfUploaded(other, run);
       servers.kill(HdfsServers.Role.DATANODE);
-      other.openAll();
+      other.gates().openAll();
       // The upload fails and is tried again, from its beginning, until it finds a DataNode.
       run.awaitRecords(KillMoment.AT_STAKE);
       servers.start(HdfsServers.Role.DATANODE);
@@ -254,7 +254,7 @@ class CheckpointUnderFaultIT {
   void oneThatIsStuckIsReportedAndAborted() throws Exception {
     LedgerRun run = cluster.submit("stuck");
     run.checkpoint();
-    cluster.close("a2", Failpoint.BEFORE_ACK);
+    cluster.gates().close("a2", Failpoint.BEFORE_ACK);
     long id = run.trigger();
     Await.until(
         FlightDelaysRun.BOUND, () -> run.allAcked(id, "a1"), () -> "a1 has acked " + run.shown(id));
@@ -274,7 +274,7 @@ class CheckpointUnderFaultIT {
 
     cairn("checkpoint abort " + run.name() + " " + id + " --reason stuck --yes");
     assertEquals("PERSON", run.checkpoint(id).path("cause").path("reason").asText());
-    cluster.openAll();
+    cluster.gates().openAll();
     assertTrue(run.checkpoint() > id);
     assertUndisturbed(run);
   }
@@ -305,7 +305,7 @@ class CheckpointUnderFaultIT {
     }
 
     run.awaitRecords(KillMoment.AT_STAKE);
-    cluster.openAll();
+    cluster.gates().openAll();
     run.awaitCompleted(id);
     assertUndisturbed(run);
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.chaos.cluster.Gates;
 import io.cairn.examples.wordcount.WordCount;
 import io.cairn.process.HostPort;
 import io.cairn.process.VisibleText;
@@ -46,7 +47,7 @@ class DashboardIT {
   private record Page(String name, String hash, String text) {}
 
   @TempDir private static Path directory;
-  private static AgentGates gates;
+  private static Gates gates;
   private static FlightDelaysRun run;
   private static Browser browser;
   private static HostPort opened;
@@ -54,10 +55,10 @@ class DashboardIT {
   @BeforeAll
   static void start() throws Exception {
     Browser.assumeInstalled();
-    gates = new AgentGates(directory, Failpoint.BEFORE_ACK);
+    gates = new Gates(directory, List.of(Failpoint.BEFORE_ACK));
     run =
         FlightDelaysRun.start(
-            gates.in(FlightDelaysRun.slow("cairn-dashboard")),
+            gates.addTo(FlightDelaysRun.slow("cairn-dashboard")),
             FlightDelaysRun.ENDLESS,
             FlightDelaysRun.PERIODIC);
     browser = Browser.start();
@@ -174,13 +175,13 @@ class DashboardIT {
     browser.awaitText("Resume checkpoints");
     browser.await(() -> get("").path("running").isEmpty(), "no checkpoint in progress");
 
-    gates.close("a2");
+    gates.close("a2", Failpoint.BEFORE_ACK);
     long id = take("full");
     browser.go(job() + "/checkpoints/" + id);
     browser.awaitText("Checkpoint " + id);
     browser.awaitRow("a2", "LOCAL");
     browser.screenshot("checkpoint-in-progress");
-    gates.open("a2");
+    gates.open("a2", Failpoint.BEFORE_ACK);
     browser.awaitText("COMPLETED");
 
     browser.go(job());

@@ -5,31 +5,26 @@ import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
-import io.cairn.process.failpoint.Failpoint;
-import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Three coordinators and two agents, real processes. At some failpoints of each agent is a gate:
- * while it is closed, whoever comes there waits. Of one thread.
+ * Three coordinators and two agents in processes of their own. Each agent has {@link Gates} at all
+ * of {@link Gates#OF_AGENTS}. Only one thread may use an instance.
  */
 final class GatedCluster implements AutoCloseable {
-  private static final List<Failpoint> GATES = Gates.OF_AGENTS;
   private static final List<String> AGENTS = List.of("a1", "a2");
-  private static final int SLOTS = 8;
   private static final int PLACEMENTS = 5;
 
   private final LocalCluster cluster;
-  private final Path gates;
+  private final Gates gates;
 
-  private GatedCluster(LocalCluster cluster, Path gates) {
+  private GatedCluster(LocalCluster cluster, Gates gates) {
     this.cluster = cluster;
     this.gates = gates;
   }
@@ -37,25 +32,17 @@ final class GatedCluster implements AutoCloseable {
   /**
    * Starts the processes.
    *
-   * @param store URI of the blob store; empty: a directory of the cluster's own
-   * @param gates an empty directory
+   * @param store the URI of the blob store, or an empty string for a temporary directory
+   * @param directory the directory for the gates' files
    */
-  static GatedCluster start(String name, String store, Path gates) throws Exception {
-    String plan =
-        GATES.stream()
-            .map(gate -> gate.kebab() + ":hold=" + gates.resolve("{agent}-" + gate.kebab()))
-            .collect(Collectors.joining(","));
-    List<String> jvm = new ArrayList<>(Jvm.quickStart(384));
-    jvm.add("-Dcairn.failpoints=" + plan);
-    ClusterPlan clusterPlan =
-        ClusterPlan.small(name, ClusterPlan.Store.FILE, false)
-            .withAgents(AGENTS, SLOTS, jvm)
-            .withStoreAt(store);
+  static GatedCluster start(String name, String store, Path directory) throws Exception {
+    Gates gates = new Gates(directory, Gates.OF_AGENTS);
+    ClusterPlan plan =
+        gates.addTo(ClusterPlan.small(name, ClusterPlan.Store.FILE, false).withStoreAt(store));
     GatedCluster gated =
-        new GatedCluster(
-            LocalCluster.create(clusterPlan, new Unhurried(), System.out::println), gates);
+        new GatedCluster(LocalCluster.create(plan, new Unhurried(), System.out::println), gates);
     try {
-      gated.openAll();
+      gates.watch(gated.cluster);
       gated.cluster.start();
       return gated;
     } catch (Exception | AssertionError e) {
@@ -68,31 +55,8 @@ final class GatedCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** Whoever comes there from now on waits. */
-  void close(String agent, Failpoint gate) throws IOException {
-    Files.deleteIfExists(file(agent, gate));
-  }
-
-  /** Whoever waits there goes on, and whoever comes. */
-  void open(String agent, Failpoint gate) throws IOException {
-    if (!Files.exists(file(agent, gate))) {
-      Files.createFile(file(agent, gate));
-    }
-  }
-
-  void openAll() throws IOException {
-    for (String agent : AGENTS) {
-      for (Failpoint gate : GATES) {
-        open(agent, gate);
-      }
-    }
-  }
-
-  /** How often the agent has come to the gate, open or closed, in all its runs. */
-  long arrivals(String agent, Failpoint gate) throws IOException {
-    try (Stream<String> lines = Files.lines(cluster.log(agent))) {
-      return lines.filter(line -> line.startsWith("failpoint " + gate.kebab() + " hit")).count();
-    }
+  Gates gates() {
+    return gates;
   }
 
   /**
@@ -105,7 +69,7 @@ final class GatedCluster implements AutoCloseable {
     }
     try {
       cluster.kill(agent);
-      openAll();
+      gates.openAll();
       cluster.restart(agent);
       Await.until(FlightDelaysRun.BOUND, () -> cluster.ready(agent), () -> agent + " serves");
     } finally {
@@ -169,13 +133,9 @@ final class GatedCluster implements AutoCloseable {
         .count();
   }
 
-  private Path file(String agent, Failpoint gate) {
-    return gates.resolve(agent + "-" + gate.kebab());
-  }
-
   @Override
   public void close() throws IOException {
-    openAll();
+    gates.openAll();
     cluster.close();
   }
 }

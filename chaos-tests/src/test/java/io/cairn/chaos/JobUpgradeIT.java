@@ -63,13 +63,13 @@ class JobUpgradeIT {
 
   private void upgradeWhileTheLeaderDies(GatedCluster cluster) throws Exception {
     for (String agent : cluster.processes().agents()) {
-      cluster.close(agent, Failpoint.BEFORE_ACK);
+      cluster.gates().close(agent, Failpoint.BEFORE_ACK);
     }
     ObjectNode good = body("2");
     assertEquals(2, admin.post(JOB + "/upgrade", good).path("id").asLong());
     await("/upgrade/status", "CUTTING");
     cluster.processes().kill(cluster.leader());
-    cluster.openAll();
+    cluster.gates().openAll();
 
     JsonNode job = await("/upgrade/status", "DONE");
     assertEquals(2, admin.post(JOB + "/upgrade", good).path("id").asLong(), "a repeated request");

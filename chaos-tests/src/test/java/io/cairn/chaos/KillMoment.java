@@ -76,7 +76,7 @@ enum KillMoment {
           () -> "the acks of a1: " + run.shown(id));
       run.awaitRecords(AT_STAKE);
       cluster.pause("a1");
-      cluster.open("a2", Failpoint.BEFORE_ACK);
+      cluster.gates().open("a2", Failpoint.BEFORE_ACK);
       boolean unused = run.awaitDecided(id);
       return id;
     }
@@ -113,8 +113,8 @@ enum KillMoment {
       throws Exception {
     long[] before = new long[agents.size()];
     for (int i = 0; i < before.length; i++) {
-      before[i] = cluster.arrivals(agents.get(i), gate);
-      cluster.close(agents.get(i), gate);
+      before[i] = cluster.gates().arrivals(agents.get(i), gate);
+      cluster.gates().close(agents.get(i), gate);
     }
     long id = run.trigger();
     for (int i = 0; i < before.length; i++) {
@@ -122,7 +122,7 @@ enum KillMoment {
       long arrivals = before[i];
       Await.until(
           FlightDelaysRun.BOUND,
-          () -> cluster.arrivals(agent, gate) > arrivals,
+          () -> cluster.gates().arrivals(agent, gate) > arrivals,
           () -> agent + " to come to " + gate.kebab() + ": " + run.shown(id));
     }
     return id;

@@ -3,6 +3,7 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.chaos.cluster.Gates;
 import io.cairn.examples.flights.verdict.OutputVerdict;
 import io.cairn.process.failpoint.Failpoint;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class KillsEndToEndIT {
   private static final long ROUNDS = 2;
 
   @TempDir Path directory;
-  private AgentGates gates;
+  private Gates gates;
 
   @Test
   void theCheckpointInFlightOutlivesItsLeader() throws Exception {
@@ -34,7 +35,7 @@ class KillsEndToEndIT {
       assertTrue(
           confirmed.size() >= 1 && confirmed.size() < TASKS,
           "the kill must fall between two acks, there were " + confirmed.size());
-      gates.open("a2");
+      gates.open("a2", Failpoint.BEFORE_ACK);
 
       List<String> survivors =
           run.cluster().coordinators().stream().filter(id -> !id.equals(leader)).toList();
@@ -69,7 +70,7 @@ class KillsEndToEndIT {
     try (FlightDelaysRun run = start("agent-kill")) {
       awaitSomeAcks(run, new AckLedger(run));
       run.cluster().kill("a1");
-      gates.open("a2");
+      gates.open("a2", Failpoint.BEFORE_ACK);
       run.cluster().restart("a1");
       run.awaitFinished();
       assertTrue(run.job().path("attempt").asLong() >= 2, "the loss of an agent makes an attempt");
@@ -78,15 +79,15 @@ class KillsEndToEndIT {
   }
 
   private FlightDelaysRun start(String name) throws Exception {
-    gates = new AgentGates(directory, Failpoint.BEFORE_ACK);
+    gates = new Gates(directory, List.of(Failpoint.BEFORE_ACK));
     return FlightDelaysRun.start(
-        gates.in(FlightDelaysRun.slow(name)), ROUNDS, FlightDelaysRun.ON_REQUEST);
+        gates.addTo(FlightDelaysRun.slow(name)), ROUNDS, FlightDelaysRun.ON_REQUEST);
   }
 
   /** A checkpoint that has some acks confirmed; the others are not sent until a2 is let go. */
   private long awaitSomeAcks(FlightDelaysRun run, AckLedger acks) throws Exception {
     run.warmUp();
-    gates.close("a2");
+    gates.close("a2", Failpoint.BEFORE_ACK);
     long checkpoint = run.trigger();
     Await.until(
         FlightDelaysRun.BOUND,

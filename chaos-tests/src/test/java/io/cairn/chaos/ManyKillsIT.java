@@ -64,7 +64,7 @@ class ManyKillsIT {
         // Tasks stay where they were moved to, so that an agent may be without some.
         String agent = run.agentOf(trouble.operator, instance);
         met.put(trouble, meet(cluster, run, trouble, agent));
-        cluster.openAll();
+        cluster.gates().openAll();
         cluster.awaitWhole();
         run.awaitRunning();
         run.awaitCompleted(run.trigger());
@@ -123,12 +123,12 @@ class ManyKillsIT {
 
   private static long held(GatedCluster cluster, LedgerRun run, String agent, Failpoint gate)
       throws Exception {
-    long before = cluster.arrivals(agent, gate);
-    cluster.close(agent, gate);
+    long before = cluster.gates().arrivals(agent, gate);
+    cluster.gates().close(agent, gate);
     long id = run.trigger();
     Await.until(
         FlightDelaysRun.BOUND,
-        () -> cluster.arrivals(agent, gate) > before,
+        () -> cluster.gates().arrivals(agent, gate) > before,
         () -> agent + " to come to " + gate.kebab() + ": " + run.shown(id));
     return id;
   }
@@ -137,7 +137,7 @@ class ManyKillsIT {
       throws Exception {
     long attempt = run.attempt();
     cluster.processes().kill(agent);
-    cluster.openAll();
+    cluster.gates().openAll();
     cluster.processes().restart(agent);
     Await.until(
         FlightDelaysRun.BOUND, () -> run.attempt() > attempt, () -> "an attempt after " + attempt);
@@ -147,7 +147,7 @@ class ManyKillsIT {
   private static String bystander(GatedCluster cluster, LedgerRun run, String coordinator, long id)
       throws Exception {
     cluster.processes().kill(coordinator);
-    cluster.openAll();
+    cluster.gates().openAll();
     run.awaitCompleted(id);
     cluster.processes().restart(coordinator);
     return decided(run, id);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.chaos.cluster.Gates;
 import io.cairn.examples.flights.verdict.OutputVerdict;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.history.HistoryEvent;
@@ -36,10 +37,10 @@ class RescaleEndToEndIT {
 
   @Test
   void fromTwoToFourToOneAndOffAnAgentTheOutputIsExact() throws Exception {
-    AgentGates gates = new AgentGates(directory, Failpoint.BEFORE_ACK);
+    Gates gates = new Gates(directory, List.of(Failpoint.BEFORE_ACK));
     try (FlightDelaysRun run =
         FlightDelaysRun.start(
-            gates.in(FlightDelaysRun.slow("rescale")), REPEAT, FlightDelaysRun.ON_REQUEST)) {
+            gates.addTo(FlightDelaysRun.slow("rescale")), REPEAT, FlightDelaysRun.ON_REQUEST)) {
       run.warmUp();
       long cut = rescaleWhileTheLeaderDies(run, gates);
       JsonNode checkpoint =
@@ -64,10 +65,9 @@ class RescaleEndToEndIT {
   }
 
   /** The leader dies when some of the cut's acks are there and others are not. */
-  private static long rescaleWhileTheLeaderDies(FlightDelaysRun run, AgentGates gates)
-      throws Exception {
+  private static long rescaleWhileTheLeaderDies(FlightDelaysRun run, Gates gates) throws Exception {
     String leader = run.leader();
-    gates.close("a2");
+    gates.close("a2", Failpoint.BEFORE_ACK);
     rescale(run, 2 * 2);
     long[] cut = {0};
     int[] acks = {0};
@@ -82,7 +82,7 @@ class RescaleEndToEndIT {
         () -> "an ack of the cut");
     run.cluster().kill(leader);
     assertTrue(acks[0] < 2 * OPERATORS, "the kill must fall between two acks");
-    gates.open("a2");
+    gates.open("a2", Failpoint.BEFORE_ACK);
     awaitParallelism(run, 2 * 2);
     assertTrue(!run.leader().equals(leader), "another replica leads");
     run.cluster().restart(leader);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.chaos.cluster.Gates;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.examples.flights.verdict.OutputVerdict;
 import io.cairn.process.failpoint.Failpoint;
@@ -33,10 +34,10 @@ class SavepointEndToEndIT {
 
   @Test
   void aJobGoesOnExactlyFromTheSavepointItStoppedWith() throws Exception {
-    AgentGates gates = new AgentGates(directory, Failpoint.BEFORE_ACK);
+    Gates gates = new Gates(directory, List.of(Failpoint.BEFORE_ACK));
     try (FlightDelaysRun run =
         FlightDelaysRun.start(
-            gates.in(FlightDelaysRun.slow("savepoint")), REPEAT, FlightDelaysRun.ON_REQUEST)) {
+            gates.addTo(FlightDelaysRun.slow("savepoint")), REPEAT, FlightDelaysRun.ON_REQUEST)) {
       run.warmUp();
       saveWhileTheLeaderDies(run, gates);
       stopWithSavepoint(run);
@@ -60,11 +61,10 @@ class SavepointEndToEndIT {
     }
   }
 
-  private static void saveWhileTheLeaderDies(FlightDelaysRun run, AgentGates gates)
-      throws Exception {
+  private static void saveWhileTheLeaderDies(FlightDelaysRun run, Gates gates) throws Exception {
     String job = "jobs/" + run.jobId();
     String leader = run.leader();
-    gates.close("a2");
+    gates.close("a2", Failpoint.BEFORE_ACK);
     JsonNode answer =
         run.cluster().admin().post(job + "/savepoints", request().put("name", "before"));
     long id = answer.path("checkpointId").asLong();
@@ -78,7 +78,7 @@ class SavepointEndToEndIT {
         () -> "an ack of savepoint " + id);
     run.cluster().kill(leader);
     assertTrue(acks[0] < TASKS, "the kill must fall between two acks");
-    gates.open("a2");
+    gates.open("a2", Failpoint.BEFORE_ACK);
     Await.until(
         FlightDelaysRun.BOUND,
         () -> savepoint(run, job, "before").path("state").asText().equals("COMPLETED"),

@@ -2,7 +2,9 @@ package io.cairn.localcluster;
 
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
+import io.cairn.process.launch.Jvm;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -35,6 +37,8 @@ public record ClusterPlan(
     boolean tls,
     boolean access,
     boolean keep) {
+
+  private static final int AGENT_HEAP_MIB = 384;
 
   /** The kinds of blob store that a local cluster can create. */
   public enum Store {
@@ -108,6 +112,18 @@ public record ClusterPlan(
   /** Returns a copy with these agents, slots and JVM options. */
   public ClusterPlan withAgents(List<String> ids, int slotsEach, List<String> jvm) {
     return with(ids, storeAt, uploadBytesPerSecond, slotsEach, jvm);
+  }
+
+  /** Returns a copy whose agents have one more JVM option. */
+  public ClusterPlan withAgentOption(String option) {
+    List<String> jvm = new ArrayList<>(agentOptions());
+    jvm.add(option);
+    return withAgents(agents, slots, jvm);
+  }
+
+  /** Returns the options of the agents' JVMs, which are the default ones if none are given. */
+  List<String> agentOptions() {
+    return agentJvm.isEmpty() ? Jvm.quickStart(AGENT_HEAP_MIB) : agentJvm;
   }
 
   /** Returns a copy that uses an existing blob store. */

@@ -36,7 +36,6 @@ public final class LocalCluster implements Closeable {
   private static final Duration STOP_BOUND = Duration.ofSeconds(5);
   private static final int HDFS_HEAP_MIB = 192;
   private static final int COORDINATOR_HEAP_MIB = 256;
-  private static final int AGENT_HEAP_MIB = 384;
   private static final String STORE = "hdfs";
 
   private final ClusterPlan plan;
@@ -206,8 +205,7 @@ public final class LocalCluster implements Closeable {
   private void startAgent(String id) {
     NodeConfigs.Worker self = Objects.requireNonNull(workers.get(id), () -> "no agent " + id);
     String yaml = NodeConfigs.agent(self, List.copyOf(members.values()), dataDir(id), store);
-    List<String> jvm = plan.agentJvm().isEmpty() ? Jvm.quickStart(AGENT_HEAP_MIB) : plan.agentJvm();
-    List<String> own = new ArrayList<>(jvm);
+    List<String> own = new ArrayList<>(plan.agentOptions());
     own.replaceAll(option -> option.replace("{agent}", id));
     own.add("-XX:-ExitOnOutOfMemoryError"); // bin/cairn also sets this option for agents.
     startNode("agent", id, own, yaml + surroundings.agentSettings());

@@ -14,7 +14,6 @@ import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.HostPort;
-import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Signal;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
@@ -48,7 +47,6 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
 
   private static final int SLOTS = 24;
   private static final Duration REPLACED_WITHIN = Duration.ofSeconds(90);
-  private static final List<String> AGENT_JVM = Jvm.quickStart(384);
 
   private final LocalCluster processes;
   private final Backend backend;
@@ -91,17 +89,15 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
         progress.accept("starting HDFS");
         hdfs = HdfsServers.start(directory.resolve("hdfs"), Map.of());
       }
-      Path gateFiles = directory.resolve("gates");
-      Gates template = Gates.create(gateFiles, directory, names);
-      List<String> jvm = new ArrayList<>(AGENT_JVM);
-      jvm.add(template.agentOption());
+      Gates gates = new Gates(directory.resolve("gates"), Gates.OF_AGENTS);
+      gates.addToCoordinators();
       ClusterPlan plan =
           ClusterPlan.small("cairn-chaos", ClusterPlan.Store.FILE, false)
               .withCoordinators(chaosPlan.coordinatorNames())
-              .withAgents(names, SLOTS, jvm)
+              .withAgents(names, SLOTS, List.of())
               .withStoreAt(hdfs == null ? "" : hdfs.uri() + "/cairn");
-      processes = LocalCluster.create(plan, backend, progress);
-      Gates gates = Gates.create(gateFiles, processes.directory().resolve("logs"), names);
+      processes = LocalCluster.create(gates.addTo(plan), backend, progress);
+      gates.watch(processes);
       processes.start();
       ChaosCluster cluster = new ChaosCluster(processes, backend, gates, hdfs);
       cluster.learnMembers();

@@ -1,5 +1,7 @@
 package io.cairn.chaos.cluster;
 
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.failpoint.FailpointPlan;
 import io.cairn.process.history.LineTail;
@@ -9,10 +11,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes coordinators and agents wait at failpoints, which are named places in Cairn's code. A gate
@@ -51,42 +55,48 @@ public final class Gates {
   private static final String COORDINATORS = "coordinators";
 
   private final Path directory;
-  private final Path logs;
-  private final List<String> agents;
+  private final List<Failpoint> ofAgents;
   private final Map<String, Arrivals> arrivals = new HashMap<>();
+  private List<String> agents = List.of();
+
+  private @Nullable LocalCluster cluster;
   private Optional<String> held = Optional.empty();
 
-  private Gates(Path directory, Path logs, List<String> agents) {
-    this.directory = directory;
-    this.logs = logs;
-    this.agents = agents;
+  /**
+   * Prepares gates at these failpoints of each agent.
+   *
+   * @param directory the directory for the gates' files
+   */
+  public Gates(Path directory, List<Failpoint> ofAgents) throws IOException {
+    this.directory = Files.createDirectories(directory);
+    this.ofAgents = ofAgents;
+  }
+
+  /** Opens the gates of a plan's agents, and returns a plan in which the agents use them. */
+  public ClusterPlan addTo(ClusterPlan plan) throws IOException {
+    agents = plan.agents();
+    openAll();
+    return plan.withAgentOption("-D" + FailpointPlan.PROPERTY + "=" + plan(ofAgents, "{agent}"));
+  }
+
+  /** Says in which cluster's logs the {@link #arrivals} are counted. */
+  public void watch(LocalCluster processes) {
+    cluster = processes;
   }
 
   /**
-   * Creates the gates, all open. Until {@link #remove} is called, every coordinator that this JVM
-   * starts uses them.
-   *
-   * @param logs the directory of the processes' logs
+   * Adds open gates at {@link #OF_LEADERS}. Until {@link #remove} is called, every coordinator that
+   * this JVM starts uses them.
    */
-  public static Gates create(Path directory, Path logs, List<String> agents) throws IOException {
-    Files.createDirectories(directory);
-    Gates gates = new Gates(directory, logs, agents);
-    gates.openAll();
-    System.setProperty(FailpointPlan.PROPERTY, gates.plan(OF_LEADERS, COORDINATORS));
-    return gates;
+  void addToCoordinators() throws IOException {
+
+    openAll();
+    System.setProperty(FailpointPlan.PROPERTY, plan(OF_LEADERS, COORDINATORS));
   }
 
   void remove() throws IOException {
     System.clearProperty(FailpointPlan.PROPERTY);
     openAll();
-  }
-
-  /**
-   * Returns the JVM option that makes an agent use its gates. The placeholder {@code {agent}} in it
-   * stands for the agent's name.
-   */
-  String agentOption() {
-    return "-D" + FailpointPlan.PROPERTY + "=" + plan(OF_AGENTS, "{agent}");
   }
 
   private String plan(List<Failpoint> places, String who) {
@@ -95,6 +105,7 @@ public final class Gates {
         .collect(Collectors.joining(","));
   }
 
+  /** Holds every thread of an agent that reaches the failpoint from now on. */
   public void close(String agent, Failpoint gate) throws IOException {
     held = Optional.of(agent);
     Files.deleteIfExists(file(agent, gate));
@@ -110,7 +121,7 @@ public final class Gates {
       open(COORDINATORS, gate);
     }
     for (String agent : agents) {
-      for (Failpoint gate : OF_AGENTS) {
+      for (Failpoint gate : ofAgents) {
         open(agent, gate);
       }
     }
@@ -124,7 +135,8 @@ public final class Gates {
     return held;
   }
 
-  private void open(String who, Failpoint gate) throws IOException {
+  /** Releases the threads that wait at a gate, and lets later ones pass. */
+  public void open(String who, Failpoint gate) throws IOException {
     if (!Files.exists(file(who, gate))) {
       Files.createFile(file(who, gate));
     }
@@ -141,7 +153,7 @@ public final class Gates {
   }
 
   private Path log(String process) {
-    return logs.resolve(process + ".log");
+    return Objects.requireNonNull(cluster, "call watch first").log(process);
   }
 
   /**
