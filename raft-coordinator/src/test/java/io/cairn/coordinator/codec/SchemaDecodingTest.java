@@ -9,8 +9,10 @@ import com.google.protobuf.TextFormat;
 import io.cairn.coordinator.checkpoint.GatedWalk;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
+import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -178,6 +180,9 @@ class SchemaDecodingTest {
         new Event.SubmitJob("libraries", FormatLevelTest.jobWithLibraries()),
         Samples.upgrade(1, "upgrade", Samples.spec("job", graph, Samples.POLICY), "read/position"),
         new Event.UpgradeOverdue(job),
+        new BackupEnded(job, true),
+        new BackupEnded(job, false),
+        new MemberEvent.EventsRefused("7-0a1b2c3d", List.of(new MemberEvent.EventPosition(7, 1))),
         new Event.SubmitJob(
             "scaled",
             Samples.spec(

@@ -44,10 +44,11 @@ import org.jspecify.annotations.Nullable;
  * that holds snapshot data of tasks. To salvage a checkpoint is to let its uploads finish after the
  * job has failed, so that the job can restart from it.
  */
-@Reserved("19, 21, 24 to 27, 29")
+@Reserved("19, 21, 24 to 27, 29, 39 to 44")
 public sealed interface Event
     permits Event.OfJob,
         MemberEvent,
+        BackupEnded,
         Event.Bootstrap,
         Event.RegisterAgent,
         Event.AgentStopping,

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.event;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Text;
+import java.util.List;
 
 /** An event about the coordinators themselves: their members, their leader and their formats. */
 public sealed interface MemberEvent extends Event {
@@ -47,6 +48,27 @@ public sealed interface MemberEvent extends Event {
       Text.name("member id", leader);
     }
   }
+
+  /**
+   * Says which events of earlier entries count as refused, because their rules throw. The
+   * replication layer leaves those events out, and this event itself changes no state.
+   *
+   * <p>It is written only if an operator has asked for it, and then at any format level, because a
+   * cluster that cannot apply its log cannot raise its level. An older release halts at it.
+   *
+   * @param key the name of the first affected entry in the coordinators' configuration
+   */
+  @Field(value = 46, level = 13)
+  record EventsRefused(@Field(1) String key, @Field(2) List<EventPosition> events)
+      implements MemberEvent {
+    public EventsRefused {
+      Text.name("key", key);
+      events = List.copyOf(events);
+    }
+  }
+
+  /** The index of an entry in the Raft log, and the position of an event in that entry, from 0. */
+  record EventPosition(@Field(1) long index, @Field(2) int position) {}
 
   /** The cluster switches to a newer version (level) of its formats, which all processes know. */
   @Field(value = 31, level = 2)

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -37,6 +38,8 @@ public final class Dispatch {
     on(MemberEvent.MemberRemoved.class, MemberRules::remove);
     on(MemberEvent.LeaderStarted.class, MemberRules::lead);
     on(MemberEvent.FormatRaised.class, MemberRules::raise);
+    on(MemberEvent.EventsRefused.class, (state, event) -> Verdict.accepted(state));
+    on(BackupEnded.class, BackupRules::ended);
     on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
     on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
     once(Event.SubmitJob.class, "submit", SubmitRules::submit);

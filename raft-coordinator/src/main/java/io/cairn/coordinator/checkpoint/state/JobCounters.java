@@ -23,6 +23,7 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
  * @param statusSinceWallMillis when the job's status last changed; only displayed, and not hashed
  * @param reasonWallMillis when {@link JobState#reason} was set, or 0 if that is unknown; only
  *     displayed, and not hashed
+ * @param backups the times of the newest backups; not hashed
  */
 @Editable
 public record JobCounters(
@@ -38,12 +39,25 @@ public record JobCounters(
             ignorable = true)
         FailureGap failures,
     @Field(42) long statusSinceWallMillis,
-    @Field(value = 51, level = 8, ignorable = true) long reasonWallMillis)
+    @Field(value = 51, level = 8, ignorable = true) long reasonWallMillis,
+    @Field(
+            value = {54, 55},
+            level = 13)
+        Backups backups)
     implements JobCountersEdit.With {
   /** The counters of a new job. */
   public static final JobCounters ZERO =
       new JobCounters(
-          CheckpointId.NONE, Attempt.NONE, 0, 0, 0, Restores.NONE, FailureGap.NONE, 0, 0);
+          CheckpointId.NONE,
+          Attempt.NONE,
+          0,
+          0,
+          0,
+          Restores.NONE,
+          FailureGap.NONE,
+          0,
+          0,
+          Backups.NONE);
 
   public JobCounters plusCompleted() {
     return with().completed(completed + 1).done();
