@@ -11,7 +11,6 @@ import io.cairn.process.launch.Launch;
 import io.cairn.process.launch.LogLinks;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -107,20 +106,16 @@ final class KubernetesNode {
   }
 
   /**
-   * Collects the logs of all containers in the namespace {@code default}, so that they are kept if
-   * the running test fails. These include the log of a container from before its last restart.
+   * Collects the whole logs of all containers so far, so that they are kept if the running test
+   * fails. These include containers that have restarted, and those of pods that were deleted.
    */
   void collectLogs() throws IOException, InterruptedException {
-    // The kubelet writes them to NAMESPACE_POD_UID/CONTAINER/RESTARTS.log.
-    Path pods = node.resolve("log/pods");
-    String found = attempt("cd '" + pods + "'; find . -path './default_*.log'").output();
+    // .ci/kubernetes links them there, as NAMESPACE_POD_UID/CONTAINER/RESTARTS.log.
+    Path pods = node.resolve("all-pod-logs");
+    String found = attempt("cd '" + pods + "'; find . -name '*.log' -printf '%P\\n'").output();
     for (String file : found.lines().sorted().toList()) {
-      String name = file.replaceFirst("^\\./default_([^_]+)_[^/]+/(.+)/(\\d+)\\.log$", "$1.$2.$3");
-      try {
-        LogLinks.addText(name, new String(Files.readAllBytes(pods.resolve(file)), UTF_8));
-      } catch (NoSuchFileException removed) {
-        System.out.println("The kubelet has removed the log " + name + " of a deleted pod.");
-      }
+      String name = file.replaceFirst("\\.log$", "").replace('/', '.');
+      LogLinks.addText(name, new String(Files.readAllBytes(pods.resolve(file)), UTF_8));
     }
   }
 
