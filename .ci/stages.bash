@@ -1,8 +1,45 @@
-# What .ci/run and .ci/full share: stages that are timed, and the report at the end.
+# What .ci/run and .ci/full share: the choice of stages, their timing, and the report at the end.
 # shellcheck shell=bash
 
 LOGS=target/ci
 SLOWEST_CLASSES=20
+
+# choose KNOWN SHARDED [NAME...]: notes which of the known stages are wanted, or all if none is named.
+# The stage SHARDED may have a suffix such as :2/3, which is then the value of SHARD.
+# shellcheck disable=SC2034 # The scripts that call this function read SHARD.
+choose() {
+  local known=$1 sharded=$2 name
+  shift 2
+  WANTED=
+  SHARD=
+  [ $# -gt 0 ] || WANTED=$known
+  for name in "$@"; do
+    if [[ $name == "$sharded":* ]]; then
+      is_shard "${name#*:}" \
+        || refuse "'$name' is no shard; give one from $sharded:1/N to $sharded:N/N"
+      SHARD=:${name#*:}
+      name=$sharded
+    fi
+    [[ $name != *" "* && " $known " == *" $name "* ]] \
+      || refuse "there is no stage '$name'; give none, or some of: $known"
+    ! wanted "$name" || refuse "the stage '$name' is named twice"
+    WANTED+=" $name"
+  done
+}
+
+wanted() {
+  [[ " $WANTED " == *" $1 "* ]]
+}
+
+# is_shard TEXT: whether the text is I/N, with I from 1 to N.
+is_shard() {
+  [[ $1 =~ ^([1-9][0-9]{0,2})/([1-9][0-9]{0,2})$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2]))
+}
+
+refuse() {
+  echo "$(basename "$0"): $1" >&2
+  exit 2
+}
 
 # begin: forgets the reports of earlier runs, and makes sure that a report ends this one.
 begin() {
@@ -42,9 +79,10 @@ test_reports() {
 report() {
   local code=$?
   echo
-  echo "The $SLOWEST_CLASSES slowest test classes:"
   test_reports sed -nE 's/^Tests run:.*Time elapsed: ([0-9.]+) s.* -- in (.*)/\1 \2/p' \
-    | sort -rn | awk -v most=$SLOWEST_CLASSES 'NR <= most { printf "%6d s  %s\n", $1, $2 }'
+    | sort -rn | awk '{ printf "%6d s  %s\n", $1, $2 }' >"$LOGS/classes"
+  echo "The $SLOWEST_CLASSES slowest test classes:"
+  head -n $SLOWEST_CLASSES "$LOGS/classes"
   echo
   echo "   began      took  result  stage"
   sort -n "$LOGS/stages"

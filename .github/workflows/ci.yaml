@@ -1,5 +1,6 @@
-# Runs .ci/run for each change, and .ci/full after it each night. What is tested is decided by these
-# two scripts, so that anybody can repeat a run. .ci/workflows checks this file.
+# Runs the stages of .ci/run for each change, and those of .ci/full too each night, all side by side.
+# What is tested is decided by these two scripts, so that anybody can repeat a run. .ci/workflows
+# checks this file, and that its jobs leave no stage out.
 name: CI
 
 on:
@@ -11,7 +12,7 @@ on:
   workflow_dispatch:
     inputs:
       full:
-        description: Run .ci/full after .ci/run
+        description: Run .ci/full too
         type: boolean
         default: false
 
@@ -24,51 +25,25 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
-    runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.full) && 360 || 60 }}
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          # .ci/upgrade builds the older releases from the history.
-          fetch-depth: 0
-          persist-credentials: false
+  run:
+    strategy:
+      fail-fast: false
+      matrix:
+        stages: [verify, lint, simulator, 'slow:1/3', 'slow:2/3', 'slow:3/3', debian containers]
+    uses: ./.github/workflows/stages.yaml
+    with:
+      script: run
+      stages: ${{ matrix.stages }}
+      minutes: 45
 
-      - uses: actions/cache@v5
-        with:
-          path: ~/.m2/repository
-          key: maven-${{ hashFiles('**/pom.xml') }}
-          restore-keys: maven-
-
-      # The scripts expect to be root on Debian, and the runner is Ubuntu. The container is privileged
-      # because the tests mount file systems, make networks and start a Docker engine of their own.
-      - name: Test on Debian
-        env:
-          FULL: ${{ (github.event_name == 'schedule' || inputs.full) && 'yes' || 'no' }}
-        run: |
-          mkdir -p ~/.m2/repository
-          docker run --rm --init --privileged --cgroupns=host --shm-size=1g \
-            --env FULL --env LANG=C.UTF-8 --workdir /cairn --volume "$PWD:/cairn" \
-            --volume ~/.m2/repository:/root/.m2/repository --volume /var/lib/docker \
-            debian:bookworm bash -euc '
-              apt-get update -q
-              apt-get install -q -y --no-install-recommends ca-certificates curl git procps
-              git config --global safe.directory /cairn
-              .ci/run
-              if [ "$FULL" = yes ]; then .ci/full; fi'
-
-      - name: Give the files of the container to the runner
-        if: always()
-        run: sudo chown -R "$(id -u):$(id -g)" . ~/.m2
-
-      - name: Keep the reports, and the logs of failed tests
-        if: failure() || cancelled()
-        uses: actions/upload-artifact@v6
-        with:
-          name: test-reports-${{ github.run_attempt }}
-          path: |
-            **/target/failed-tests/
-            **/target/surefire-reports/
-            **/target/failsafe-reports/
-            target/ci/
-          retention-days: 14
+  full:
+    if: github.event_name == 'schedule' || inputs.full
+    strategy:
+      fail-fast: false
+      matrix:
+        stages: ['tests:1/4', 'tests:2/4', 'tests:3/4', 'tests:4/4', seeds, packages]
+    uses: ./.github/workflows/stages.yaml
+    with:
+      script: full
+      stages: ${{ matrix.stages }}
+      minutes: 90
