@@ -25,6 +25,7 @@
     <module>connectors/formats</module>
     <module>libraries/test-servers</module>
     <module>storage</module>
+    <module>admin/api</module>
     <module>admin/dashboard</module>
     <module>raft-coordinator</module>
     <module>task-agent</module>
@@ -178,6 +179,11 @@
       <dependency>
         <groupId>io.cairn</groupId>
         <artifactId>cairn-process</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-admin-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

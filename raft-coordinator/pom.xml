@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
+      <artifactId>cairn-admin-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
       <artifactId>cairn-dashboard</artifactId>
       <scope>runtime</scope>
     </dependency>

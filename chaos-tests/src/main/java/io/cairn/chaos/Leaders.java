@@ -1,6 +1,6 @@
 package io.cairn.chaos;
 
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.admin.AdminClient;
 import java.time.Duration;
 import java.util.Collection;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.cairn.cli.admin.AdminException;
+import io.cairn.admin.AdminException;
 import io.cairn.examples.flights.verdict.OutputVerdict;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;

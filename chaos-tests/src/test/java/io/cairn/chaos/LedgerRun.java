@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
-import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.process.HostPort;
@@ -160,7 +160,8 @@ final class LedgerRun {
     return leader.isEmpty()
         ? ""
         : row(
-                any.preferring(HostPort.parse(leader)).get("jobs/" + jobId + "/checkpoints/" + id),
+                any.preferring(HostPort.parse(leader).toString())
+                    .get("jobs/" + jobId + "/checkpoints/" + id),
                 operator,
                 instance)
             .path("aligning")

@@ -1,6 +1,7 @@
 package io.cairn.localcluster;
 
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.admin.AdminClient;
+import io.cairn.cli.admin.AdminClients;
 import io.cairn.process.HostPort;
 import io.cairn.process.security.Role;
 import java.io.IOException;
@@ -36,7 +37,9 @@ record ClusterSecurity(Optional<ClusterTls> tls, Optional<ClusterAccess> access)
   /** Returns a client with the admin role. */
   AdminClient client(List<HostPort> addresses) {
     AdminClient anybody =
-        tls.isPresent() ? AdminClient.of(addresses, tls.get().client()) : AdminClient.of(addresses);
+        tls.isPresent()
+            ? AdminClients.of(addresses, tls.get().client())
+            : AdminClients.of(addresses);
     return anybody.as(access.map(people -> people.token(Role.ADMIN)));
   }
 }

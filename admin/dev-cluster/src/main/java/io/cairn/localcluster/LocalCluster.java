@@ -1,6 +1,6 @@
 package io.cairn.localcluster;
 
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.admin.AdminClient;
 import io.cairn.cli.hdfs.EmbeddedHdfsMain;
 import io.cairn.process.HostPort;
 import io.cairn.process.VisibleText;

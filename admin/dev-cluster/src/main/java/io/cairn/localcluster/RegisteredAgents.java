@@ -1,8 +1,8 @@
 package io.cairn.localcluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.admin.AdminClient;
-import io.cairn.cli.admin.AdminException;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,8 @@
 package io.cairn.benchmarks.coordinator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.admin.AdminClient;
+import io.cairn.cli.admin.AdminClients;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
 import io.cairn.process.ParentWatch;
@@ -154,7 +155,7 @@ final class Coordinators implements AutoCloseable {
 
   /** Returns an admin client that knows all three coordinators. */
   AdminClient client() {
-    return AdminClient.of(List.of(admin(0), admin(1), admin(2)));
+    return AdminClients.of(List.of(admin(0), admin(1), admin(2)));
   }
 
   ChildProcess process(int index) {

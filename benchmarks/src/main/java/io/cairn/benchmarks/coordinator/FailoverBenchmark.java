@@ -2,9 +2,9 @@ package io.cairn.benchmarks.coordinator;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.cli.admin.AdminClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

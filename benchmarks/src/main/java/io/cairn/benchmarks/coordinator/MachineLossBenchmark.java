@@ -2,9 +2,10 @@ package io.cairn.benchmarks.coordinator;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.cli.admin.AdminClients;
 import io.cairn.process.HostPort;
 import io.cairn.process.launch.Finished;
 import io.cairn.process.launch.Launch;
@@ -80,7 +81,7 @@ final class MachineLossBenchmark {
         others.add(cluster.admin(i));
       }
     }
-    AdminClient client = AdminClient.of(others);
+    AdminClient client = AdminClients.of(others);
     write(client);
     long gone = System.nanoTime();
     cluster.process(leader).signal(Signal.STOP);

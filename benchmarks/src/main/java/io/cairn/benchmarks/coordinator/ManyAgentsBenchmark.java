@@ -1,10 +1,10 @@
 package io.cairn.benchmarks.coordinator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
-import io.cairn.cli.admin.AdminClient;
-import io.cairn.cli.admin.AdminException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.BusyLoops;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.cli.admin.AdminClient;
-import io.cairn.cli.admin.AdminException;
+import io.cairn.cli.admin.AdminClients;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Launch;
 import java.io.IOException;
@@ -70,7 +71,7 @@ final class OverloadBenchmark {
       throw new IOException("cairn dev has ended; see " + directory.resolve("output"));
     }
     String addresses = JSON.readTree(card.toFile()).path("env").path("CAIRN_COORDINATORS").asText();
-    AdminClient client = AdminClient.parse(addresses).within(Duration.ofSeconds(30));
+    AdminClient client = AdminClients.parse(addresses).within(Duration.ofSeconds(30));
     await(begun, () -> get(client, "jobs/1").path("state").asText().equals("RUNNING"), "a job");
     report.metric("busyUntilRunningS", (System.nanoTime() - begun) / 1e9, Target.atMost(240));
 

@@ -1,8 +1,8 @@
 package io.cairn.benchmarks.coordinator;
 
+import io.cairn.admin.AdminClient;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.cli.admin.AdminClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.cairn.benchmarks.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.admin.AdminClient;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.admin.AdminClient;
+import io.cairn.cli.admin.AdminClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ final class DevCluster implements AutoCloseable {
   /** Asks the HTTP API, which is cheaper to poll than a command that starts a JVM. */
   JsonNode get(String path) throws InterruptedException {
     if (admin == null) {
-      admin = AdminClient.parse(found(COORDINATORS)).within(BOUND);
+      admin = AdminClients.parse(found(COORDINATORS)).within(BOUND);
     }
     return admin.get(path);
   }

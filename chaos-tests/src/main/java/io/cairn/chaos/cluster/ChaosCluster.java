@@ -2,6 +2,7 @@ package io.cairn.chaos.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.cairn.admin.AdminClient;
 import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
@@ -9,7 +10,7 @@ import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.servers.Servers;
 import io.cairn.chaos.nemesis.Cluster;
 import io.cairn.chaos.nemesis.Need;
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.cli.admin.AdminClients;
 import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
@@ -134,7 +135,7 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
         },
         () -> "all coordinators become members; the members are " + members.keySet());
     everStarted.addAll(members.keySet());
-    admin = AdminClient.of(adminAddresses());
+    admin = AdminClients.of(adminAddresses());
   }
 
   /** Returns the gates, with which the harness makes a process wait at a failpoint. */
@@ -340,7 +341,7 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
     members.remove(removed);
     members.put(added, addresses);
     everStarted.add(added);
-    admin = AdminClient.of(adminAddresses());
+    admin = AdminClients.of(adminAddresses());
     // Kill the removed member, which would keep running if it never learned of its removal.
     processes.kill(removed);
     awaitServing(added);
@@ -368,7 +369,7 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
 
   @Override
   public AdminClient admin(List<String> coordinators) {
-    return AdminClient.of(coordinators.stream().map(processes::adminAddress).toList());
+    return AdminClients.of(coordinators.stream().map(processes::adminAddress).toList());
   }
 
   @Override

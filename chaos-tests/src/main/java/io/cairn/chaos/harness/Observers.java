@@ -1,6 +1,7 @@
 package io.cairn.chaos.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminException;
 import io.cairn.chaos.CliResult;
 import io.cairn.chaos.check.CheckpointAlarmChecker;
 import io.cairn.chaos.check.CheckpointReader;
@@ -11,7 +12,6 @@ import io.cairn.chaos.cluster.ChaosCluster;
 import io.cairn.chaos.cluster.RunHistory;
 import io.cairn.chaos.workload.ChaosJob;
 import io.cairn.chaos.workload.Workload;
-import io.cairn.cli.admin.AdminException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package io.cairn.chaos.nemesis;
 
+import io.cairn.admin.AdminClient;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.servers.Servers;
-import io.cairn.cli.admin.AdminClient;
 import io.cairn.process.HostPort;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;

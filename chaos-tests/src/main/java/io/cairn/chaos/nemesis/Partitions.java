@@ -1,12 +1,12 @@
 package io.cairn.chaos.nemesis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.chaos.Await;
 import io.cairn.chaos.Leaders;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.LinkState;
-import io.cairn.cli.admin.AdminClient;
-import io.cairn.cli.admin.AdminException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

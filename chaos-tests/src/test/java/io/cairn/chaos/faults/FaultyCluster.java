@@ -1,10 +1,11 @@
 package io.cairn.chaos.faults;
 
+import io.cairn.admin.AdminClient;
 import io.cairn.chaos.Await;
 import io.cairn.chaos.Leaders;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.FrontedAddress;
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.cli.admin.AdminClients;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Surroundings;
@@ -164,7 +165,7 @@ final class FaultyCluster implements AutoCloseable {
 
   /** A client of these coordinators alone, which no fault of the network harms. */
   AdminClient admin(List<String> of) {
-    return AdminClient.of(of.stream().map(cluster::adminAddress).toList());
+    return AdminClients.of(of.stream().map(cluster::adminAddress).toList());
   }
 
   /** Where the coordinators answer, which no fault of the network harms. */

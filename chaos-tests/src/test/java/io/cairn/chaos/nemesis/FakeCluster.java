@@ -1,6 +1,6 @@
 package io.cairn.chaos.nemesis;
 
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.admin.AdminClient;
 import io.cairn.process.HostPort;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.cli.admin.AdminException;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.servers.KafkaServer;

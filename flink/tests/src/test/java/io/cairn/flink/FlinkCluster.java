@@ -2,9 +2,9 @@ package io.cairn.flink;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cairn.admin.AdminException;
 import io.cairn.api.JobArguments;
 import io.cairn.cli.CairnMain;
-import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.flink.adapter.plan.Plan;

@@ -1,5 +1,7 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.admin.answer.MembershipInfo;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.admin.commands.CheckCommands;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.LibraryCommands;
@@ -47,7 +49,6 @@ import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,6 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP server of a coordinator. Its owner starts it once and closes it once.
@@ -257,7 +257,10 @@ public final class AdminServer implements AutoCloseable {
    */
   private void rehearse() {
     HostPort own = cluster.members().self().admin();
-    var unused = peers.get(own, "replica", Limits.CONSENSUS).exceptionally(failure -> null);
+    var unused =
+        peers
+            .get(own, "replica", ReplicaInfo.class, Limits.CONSENSUS)
+            .exceptionally(failure -> null);
     Daemons.of("rehearsal", Body::rehearse).start();
   }
 
@@ -273,7 +276,13 @@ public final class AdminServer implements AutoCloseable {
     return CompletableFuture.allOf(
         cluster.members().members().stream()
             .filter(member -> !member.id().equals(cluster.members().selfId()))
-            .map(member -> peers.get(member.admin(), "members?consistency=stale", Limits.CONSENSUS))
+            .map(
+                member ->
+                    peers.get(
+                        member.admin(),
+                        "members?consistency=stale",
+                        MembershipInfo.class,
+                        Limits.CONSENSUS))
             .toArray(CompletableFuture<?>[]::new));
   }
 
@@ -314,23 +323,19 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the observations that only this coordinator can make. They become part of its status,
-   * which the other coordinators fetch. Each key is the name of a field in that status.
-   */
-  private Map<String, Supplier<@Nullable Object>> observations(
+  /** Returns the source of the observations that only this coordinator can make. */
+  private Supplier<ReplicaInfo.Observations> observations(
       Entrance entrance, LiveProgress live, ProgressQueries progressQueries) {
     Links links = new Links(cluster.replica(), live.links());
-    Map<String, Supplier<@Nullable Object>> observations = new LinkedHashMap<>();
-    observations.put("storeTrouble", store::trouble);
-    observations.put("diskTrouble", () -> disk.map(Probe::trouble).orElse(null));
-    observations.put("standstills", progressQueries::standstills);
-    observations.put("jobTroubles", progressQueries::allTroubles);
-    observations.put("failedLinks", links::failed);
-    observations.put("refusedAgents", () -> live.refusals().of(cluster.replica().state()));
-    observations.put(
-        "uploadTroubles", () -> UploadTroubles.TroubleJson.of(live, cluster.replica().state()));
-    observations.put("expiredPeers", () -> Certificates.ExpiredJson.of(entrance.tls()));
-    return observations;
+    return () ->
+        new ReplicaInfo.Observations(
+            store.trouble(),
+            disk.map(Probe::trouble).orElse(null),
+            progressQueries.standstills(),
+            progressQueries.allTroubles(),
+            links.failed(),
+            live.refusals().of(cluster.replica().state()),
+            UploadTroubles.of(live, cluster.replica().state()),
+            Certificates.expired(entrance.tls()));
   }
 }

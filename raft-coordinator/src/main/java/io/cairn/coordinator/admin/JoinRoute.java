@@ -3,9 +3,10 @@ package io.cairn.coordinator.admin;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Problems;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.join.AgentCertificates;
 import io.cairn.process.Daemons;
@@ -76,12 +77,15 @@ final class JoinRoute implements AutoCloseable {
       return Reply.ok(Map.of("certificate", issuer.certify(agent, key, token)));
     } catch (AgentCertificates.RefusedException e) {
       return refusal(
-          agent, Problem.of(403, "forbidden", String.valueOf(e.getMessage())), e.isFromNamespace());
+          agent,
+          Problems.of(403, "forbidden", String.valueOf(e.getMessage())),
+          e.isFromNamespace());
     } catch (IOException e) {
-      return refusal(agent, Problem.of(502, "review-failed", String.valueOf(e.getMessage())), true);
+      return refusal(
+          agent, Problems.of(502, "review-failed", String.valueOf(e.getMessage())), true);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Reply.of(Problem.of(502, "review-failed", "this coordinator is stopping"));
+      return Reply.of(Problems.of(502, "review-failed", "this coordinator is stopping"));
     }
   }
 

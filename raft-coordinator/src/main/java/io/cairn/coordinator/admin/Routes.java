@@ -4,6 +4,7 @@ import static io.cairn.process.security.Role.ADMIN;
 import static io.cairn.process.security.Role.OPERATOR;
 import static io.cairn.process.security.Role.VIEWER;
 
+import io.cairn.admin.answer.Identity;
 import io.cairn.coordinator.admin.commands.AgentCommands;
 import io.cairn.coordinator.admin.commands.BadRecordCommands;
 import io.cairn.coordinator.admin.commands.CheckCommands;
@@ -231,10 +232,7 @@ final class Routes {
 
   private static CompletableFuture<Reply> whoAmI(Call call) {
     Principal principal = call.caller().principal();
-    Map<String, Object> view = new LinkedHashMap<>();
-    view.put("authenticated", principal.isKnown());
-    view.put("name", principal.name());
-    view.put("role", principal.role().word());
+    Identity view = new Identity(principal.isKnown(), principal.name(), principal.role().word());
     return CompletableFuture.completedFuture(Reply.ok(view));
   }
 

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
@@ -89,8 +89,8 @@ final class FormatWatch {
     int lowest = cluster.knownFormat();
     for (ClusterMember member : cluster.members().members()) {
       if (lowest > level && !member.id().equals(cluster.members().selfId())) {
-        JsonNode answer = peers.get(member.admin(), "replica", ANSWER).join();
-        lowest = Math.min(lowest, FormatLevel.told(answer.path("formatLevel").asInt()));
+        ReplicaInfo answer = peers.get(member.admin(), "replica", ReplicaInfo.class, ANSWER).join();
+        lowest = Math.min(lowest, FormatLevel.told(answer.formatLevel()));
       }
     }
     return lowest;

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.MembershipInfo;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.health.Founding;
@@ -116,7 +117,8 @@ final class MembershipWatch {
     }
     Set<String> members = new TreeSet<>();
     configured.members().forEach(member -> members.add(member.raft().toString()));
-    Optional<String> obstacle = Founding.obstacle(members, ask("replica", ANSWER, false));
+    Optional<String> obstacle =
+        Founding.obstacle(members, ask("replica", ReplicaInfo.class, ANSWER, false));
     if (obstacle.isPresent()) {
       warn(obstacle.get());
     } else if (cluster
@@ -132,18 +134,20 @@ final class MembershipWatch {
   private void askWhetherRemoved() {
     ClusterMember self = configured.self();
     String known = cluster.replica().state().clusterId();
-    for (Optional<JsonNode> answer : ask("members", SURE_ANSWER, true).values()) {
-      String ours = answer.map(node -> node.path("clusterId").asText()).orElse("");
+    for (Optional<MembershipInfo> answer :
+        ask("members", MembershipInfo.class, SURE_ANSWER, true).values()) {
+      String ours = answer.map(MembershipInfo::clusterId).orElse("");
       // Skip answers from another cluster. After a restart, this replica may not know its cluster's
       // id until it hears from a leader, and then it accepts any id.
       if (answer.isEmpty() || !(known.isEmpty() || known.equals(ours))) {
         continue;
       }
       String address = self.raft().toString();
-      if (names(answer.get().path("members"), self.id(), address)) {
+      if (answer.get().members().stream()
+          .anyMatch(member -> member.id().equals(self.id()) && member.raft().equals(address))) {
         return;
       }
-      if (names(answer.get().path("removed"), self.id(), address)) {
+      if (answer.get().removed().contains(new MembershipInfo.Removed(self.id(), address))) {
         removed.accept(
             self.id()
                 + " was removed from the cluster "
@@ -159,36 +163,28 @@ final class MembershipWatch {
     }
   }
 
-  private static boolean names(JsonNode members, String id, String raft) {
-    for (JsonNode member : members) {
-      if (member.path("id").asText().equals(id) && member.path("raft").asText().equals(raft)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /**
    * Asks all other members in parallel, and returns their answers by member id. A member that gives
    * no valid answer in time is mapped to an empty value.
    */
-  private Map<String, Optional<JsonNode>> ask(String path, Duration bound, boolean current) {
-    Map<String, CompletableFuture<JsonNode>> asked = new LinkedHashMap<>();
+  private <R extends Record> Map<String, Optional<R>> ask(
+      String path, Class<R> type, Duration bound, boolean current) {
+    Map<String, CompletableFuture<R>> asked = new LinkedHashMap<>();
     for (ClusterMember member : configured.members()) {
-      asked.put(member.id(), peers.get(member.admin(), path, bound));
+      asked.put(member.id(), peers.get(member.admin(), path, type, bound));
     }
     if (current) { // the Raft log may list members that are not in the configuration file
       for (ClusterMember member : cluster.members().members()) {
-        asked.put(member.id(), peers.get(member.admin(), path, bound));
+        asked.put(member.id(), peers.get(member.admin(), path, type, bound));
       }
     }
     asked.remove(configured.selfId());
-    Map<String, Optional<JsonNode>> answers = new LinkedHashMap<>();
+    Map<String, Optional<R>> answers = new LinkedHashMap<>();
     asked.forEach((id, answer) -> answers.put(id, await(answer, bound)));
     return answers;
   }
 
-  private static Optional<JsonNode> await(CompletableFuture<JsonNode> answer, Duration bound) {
+  private static <R> Optional<R> await(CompletableFuture<R> answer, Duration bound) {
     try {
       return Optional.of(answer.orTimeout(bound.toMillis(), TimeUnit.MILLISECONDS).join());
     } catch (CompletionException none) {

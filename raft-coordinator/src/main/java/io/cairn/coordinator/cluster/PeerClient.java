@@ -1,8 +1,6 @@
 package io.cairn.coordinator.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
 import io.cairn.coordinator.http.AdminAccess;
 import io.cairn.process.HostPort;
 import io.cairn.process.http.HttpAddress;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe and does not block.
  */
 public final class PeerClient {
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   /** The connect timeout with TLS. It includes the handshake, which is slow in a new process. */
@@ -62,12 +60,14 @@ public final class PeerClient {
    * Fetches {@code /api/v1/PATH}. The future fails with an IOException if no answer arrives in
    * time, or if the answer is not JSON with status 200.
    */
-  public CompletableFuture<JsonNode> get(HostPort admin, String path, Duration timeout) {
+  public <R extends Record> CompletableFuture<R> get(
+      HostPort admin, String path, Class<R> type, Duration timeout) {
     return send(admin, "/api/v1/" + path, HttpRequest.newBuilder().timeout(timeout))
-        .thenCompose(PeerClient::read);
+        .thenCompose(response -> read(response, type));
   }
 
-  private static CompletableFuture<JsonNode> read(HttpResponse<String> response) {
+  private static <R extends Record> CompletableFuture<R> read(
+      HttpResponse<String> response, Class<R> type) {
     if (response.statusCode() == 401) {
       return CompletableFuture.failedFuture(
           new IOException(
@@ -79,8 +79,8 @@ public final class PeerClient {
           new IOException("the peer answers with HTTP status " + response.statusCode()));
     }
     try {
-      return CompletableFuture.completedFuture(JSON.readTree(response.body()));
-    } catch (JsonProcessingException e) {
+      return CompletableFuture.completedFuture(Answers.read(response.body(), type));
+    } catch (IllegalArgumentException e) {
       return CompletableFuture.failedFuture(new IOException("the peer's answer is not JSON", e));
     }
   }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
@@ -22,20 +23,22 @@ public final class Certificates {
 
   private Certificates() {}
 
-  /** A peer with an expired certificate, as it is reported to the other coordinators. */
-  public record ExpiredJson(String kind, String id, String end) {
-    public static List<ExpiredJson> of(Optional<Tls> tls) {
-      return tls.stream()
-          .flatMap(each -> each.expiredPeers().recent().stream())
-          .map(peer -> new ExpiredJson(peer.name().kind(), peer.name().id(), peer.end().toString()))
-          .toList();
-    }
+  /** Returns the peers that have recently shown an expired certificate. */
+  public static List<ReplicaInfo.ExpiredPeer> expired(Optional<Tls> tls) {
+    return tls.stream()
+        .flatMap(each -> each.expiredPeers().recent().stream())
+        .map(
+            peer ->
+                new ReplicaInfo.ExpiredPeer(
+                    peer.name().kind(), peer.name().id(), peer.end().toString()))
+        .toList();
   }
 
   /** Returns the alarms, with the expired certificate as the cause where that applies. */
   static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     Map<PeerName, String> ends = new HashMap<>();
-    for (ExpiredJson peer : Answer.rows(answers, "expiredPeers", ExpiredJson.class)) {
+    for (ReplicaInfo.ExpiredPeer peer :
+        Answer.rows(answers, ReplicaInfo.Observations::expiredPeers)) {
       ends.put(new PeerName(peer.kind(), peer.id()), peer.end());
     }
     return alarms.stream().map(alarm -> explained(alarm, ends)).toList();

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.JobTrouble;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.Severity;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -102,12 +103,12 @@ public final class CopyTroubles {
   }
 
   /** Returns the warnings of one job. */
-  public List<JobTroubles.TroubleJson> of(JobState job, long nowMillis) {
+  public List<JobTrouble> of(JobState job, long nowMillis) {
     return jobs.getOrDefault(job.id(), Map.of()).values().stream()
         .filter(Seen::isRaised)
         .map(
             seen ->
-                new JobTroubles.TroubleJson(
+                new JobTrouble(
                     job.spec().name(),
                     seen.finding().kind().word(),
                     "",
@@ -120,8 +121,8 @@ public final class CopyTroubles {
   }
 
   /** Returns the warnings of all jobs. */
-  public List<JobTroubles.TroubleJson> all(ClusterState state, long nowMillis) {
-    List<JobTroubles.TroubleJson> all = new ArrayList<>();
+  public List<JobTrouble> all(ClusterState state, long nowMillis) {
+    List<JobTrouble> all = new ArrayList<>();
     state.jobs().values().forEach(job -> all.addAll(of(job, nowMillis)));
     return all.subList(0, Math.min(MAX_REPORTED, all.size()));
   }

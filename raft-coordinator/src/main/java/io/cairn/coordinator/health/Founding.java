@@ -1,6 +1,6 @@
 package io.cairn.coordinator.health;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import java.util.ArrayList;
@@ -28,9 +28,9 @@ public final class Founding {
    */
   static Optional<Alarm> alarm(String self, List<ReplicaComparison.Answer> answers) {
     Set<String> members = new TreeSet<>();
-    Map<String, Optional<JsonNode>> others = new LinkedHashMap<>();
+    Map<String, Optional<ReplicaInfo>> others = new LinkedHashMap<>();
     for (ReplicaComparison.Answer answer : answers) {
-      if (answer.status() != null && !answer.status().path("empty").asBoolean()) {
+      if (answer.status() != null && !answer.status().empty()) {
         return Optional.empty();
       }
       members.add(answer.member().raft().toString());
@@ -57,34 +57,33 @@ public final class Founding {
    * @param others the status of each other member by its id; empty for a member that did not answer
    */
   public static Optional<String> obstacle(
-      Set<String> members, Map<String, Optional<JsonNode>> others) {
+      Set<String> members, Map<String, Optional<ReplicaInfo>> others) {
     List<String> silent = new ArrayList<>();
-    for (Map.Entry<String, Optional<JsonNode>> other : others.entrySet()) {
+    for (Map.Entry<String, Optional<ReplicaInfo>> other : others.entrySet()) {
       String id = other.getKey();
       if (other.getValue().isEmpty()) {
         silent.add(id);
         continue;
       }
-      JsonNode status = other.getValue().get();
-      if (!status.path("id").asText().equals(id)) {
+      ReplicaInfo status = other.getValue().get();
+      if (!status.id().equals(id)) {
         return Optional.of(
             "the coordinator at the address of "
                 + id
                 + " calls itself "
-                + status.path("id").asText()
+                + status.id()
                 + ": the members' lists differ; no cluster is founded");
       }
-      Set<String> theirs = new TreeSet<>();
-      status.path("members").forEach(address -> theirs.add(address.asText()));
-      if (status.path("empty").asBoolean(false) && !theirs.equals(members)) {
+      Set<String> theirs = new TreeSet<>(status.members());
+      if (status.empty() && !theirs.equals(members)) {
         return Optional.of(
             "the lists of members differ: here " + members + ", at " + id + " " + theirs);
       }
-      if (!status.path("empty").asBoolean(false)) {
+      if (!status.empty()) {
         return Optional.of(
             id
                 + " belongs to the cluster "
-                + status.path("clusterId").asText()
+                + status.clusterId()
                 + " already, so no new cluster is bootstrapped; this replica is empty "
                 + "and does not vote until that"
                 + " cluster sends it its log, or adds it ('cairn member add')");

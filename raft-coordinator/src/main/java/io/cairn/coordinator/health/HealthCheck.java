@@ -1,7 +1,6 @@
 package io.cairn.coordinator.health;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
@@ -31,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * waiting when a round begins share its result.
  */
 public final class HealthCheck {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
    * The longest wait for another replica's answer. That replica may first have to apply some log
@@ -177,7 +175,7 @@ public final class HealthCheck {
       }
       asked.add(
           peers
-              .get(member.admin(), path, timeout)
+              .get(member.admin(), path, ReplicaInfo.class, timeout)
               // The request's own timeout does not cover a slow lookup of the host name.
               .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
               .handle((view, failure) -> answer(member, view, failure)));
@@ -187,16 +185,15 @@ public final class HealthCheck {
   }
 
   private Answer itself(ClusterMember member, ReplicaStatus status) {
-    JsonNode view = JSON.valueToTree(self.view(status, status.appliedIndex()));
-    return new Answer(member, view, "");
+    return new Answer(member, self.view(status, status.appliedIndex()), "");
   }
 
   private static Answer answer(
-      ClusterMember member, @Nullable JsonNode status, @Nullable Throwable failure) {
+      ClusterMember member, @Nullable ReplicaInfo status, @Nullable Throwable failure) {
     if (failure == null && status != null) {
-      long now = System.currentTimeMillis();
-      long theirs = status.path("wallMillis").asLong(now); // older releases do not send this field
-      return new Answer(member, status, "", theirs - now);
+      // Older releases do not send their time.
+      long ahead = status.wallMillis() == 0 ? 0 : status.wallMillis() - System.currentTimeMillis();
+      return new Answer(member, status, "", ahead);
     }
     String why =
         (failure == null ? "no answer" : Failures.summary(failure)) + " at " + member.admin();

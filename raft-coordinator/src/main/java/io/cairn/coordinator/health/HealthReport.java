@@ -1,5 +1,10 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.Churn;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.MemberHealth;
+import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.coordinator.alarm.Ages;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
@@ -9,13 +14,12 @@ import io.cairn.coordinator.checkpoint.member.MemberChange;
 import io.cairn.coordinator.checkpoint.member.RemovedMember;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.health.ReplicaComparison.Verdict;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +31,7 @@ final class HealthReport {
   private final Cluster cluster;
   private final ReplicaStatus self;
   private final ClusterState state;
-  private final List<ReplicaComparison.MemberHealth> members;
+  private final List<MemberHealth> members;
   private final @Nullable Churn churn;
   private final RankedAlarms verdict;
   private @Nullable Reply healthReply;
@@ -49,7 +53,7 @@ final class HealthReport {
     this.state = cluster.replica().state();
     this.members = new ReplicaComparison(cluster, self).judge(answers);
     Ages ages = cluster.ages().of(state);
-    this.churn = Churn.of(state, ages, cluster.replica().lateness());
+    this.churn = ChurnCheck.of(state, ages, cluster.replica().lateness());
     long now = clock.now(state.wallMillis());
     List<Alarm> alarms =
         new ArrayList<>(StandstillAlarms.with(answers, StateAlarms.of(state, ages), now));
@@ -95,81 +99,65 @@ final class HealthReport {
     return made;
   }
 
-  private Map<String, Object> healthView() {
+  private HealthInfo healthView() {
     Leadership leadership = cluster.replica().leadership();
-    Map<String, Object> view = new LinkedHashMap<>();
-    view.put("status", statusOf(members));
-    view.put("verdict", verdict.word());
-    view.put("alarms", verdict.alarms().stream().map(HealthReport::alarmView).toList());
-    view.put("moreAlarms", verdict.hidden());
-    view.put("id", cluster.members().selfId());
-    view.put("leader", leadership.leaderId().orElse(""));
-    view.put("term", leadership.currentTerm());
-    view.put("index", self.appliedIndex());
-    view.put("stateHash", ReplicaRoute.hex(self.stateHash()));
-    if (churn != null) {
-      view.put("churn", churn);
-    }
-    view.put("members", members);
-    return view;
+    return new HealthInfo(
+        statusOf(members),
+        verdict.word(),
+        verdict.alarms().stream().map(HealthReport::alarmView).toList(),
+        verdict.hidden(),
+        cluster.members().selfId(),
+        leadership.leaderId().orElse(""),
+        leadership.currentTerm(),
+        self.appliedIndex(),
+        ReplicaRoute.hex(self.stateHash()),
+        churn,
+        members);
   }
 
-  private static Map<String, Object> alarmView(Alarm alarm) {
-    Map<String, Object> view = new LinkedHashMap<>();
-    view.put("severity", alarm.severity().word());
-    view.put("kind", alarm.kind().word());
-    view.put("subject", alarm.subject());
-    view.put("subjects", alarm.subjects());
-    view.put("count", alarm.count());
-    view.put("what", alarm.what());
-    view.put("why", alarm.why());
-    view.put("detail", alarm.detail());
-    view.put("since", alarm.since() > 0 ? alarm.since() : null);
-    view.put("next", alarm.next());
-    return view;
+  private static AlarmInfo alarmView(Alarm alarm) {
+    return new AlarmInfo(
+        alarm.severity().word(),
+        alarm.kind().word(),
+        alarm.subject(),
+        alarm.subjects(),
+        alarm.count(),
+        alarm.what(),
+        alarm.why(),
+        alarm.detail(),
+        alarm.since() > 0 ? alarm.since() : null,
+        alarm.next());
   }
 
-  private static String statusOf(List<ReplicaComparison.MemberHealth> members) {
+  private static String statusOf(List<MemberHealth> members) {
     boolean well = true;
-    for (ReplicaComparison.MemberHealth member : members) {
-      if (member.verdict() == ReplicaComparison.Verdict.DIFFERS
-          || member.verdict() == ReplicaComparison.Verdict.FOREIGN) {
+    for (MemberHealth member : members) {
+      if (Verdict.of(member) == Verdict.DIFFERS || Verdict.of(member) == Verdict.FOREIGN) {
         return "diverged";
       }
-      well &=
-          member.verdict() == ReplicaComparison.Verdict.OK && !member.role().equals("NOT_VOTING");
+      well &= Verdict.of(member) == Verdict.OK && !member.role().equals("NOT_VOTING");
     }
     return well ? "ok" : "degraded";
   }
 
-  private Map<String, Object> membersView() {
-    List<Map<String, Object>> removed = new ArrayList<>();
+  private MembershipInfo membersView() {
+    List<MembershipInfo.Removed> removed = new ArrayList<>();
     for (RemovedMember member : state.members().removed().values()) {
-      removed.add(Map.of("id", member.id(), "raft", member.raft()));
+      removed.add(new MembershipInfo.Removed(member.id(), member.raft()));
     }
-    List<Map<String, Object>> changes = new ArrayList<>();
+    List<MembershipInfo.Change> changes = new ArrayList<>();
     for (MemberChange change : state.members().changes().values()) {
       changes.add(
-          Map.of(
-              "what",
-              change.what().name(),
-              "id",
-              change.id(),
-              "raft",
-              change.raft(),
-              "who",
-              change.who(),
-              "atMillis",
-              change.wallMillis()));
+          new MembershipInfo.Change(
+              change.what().name(), change.id(), change.raft(), change.who(), change.wallMillis()));
     }
     Leadership leadership = cluster.replica().leadership();
-    Map<String, Object> view = new LinkedHashMap<>();
-    view.put("clusterId", state.clusterId());
-    view.put("leader", leadership.leaderId().orElse(""));
-    view.put("term", leadership.currentTerm());
-    view.put("members", members);
-    view.put("removed", removed);
-    view.put("changes", changes);
-    return view;
+    return new MembershipInfo(
+        state.clusterId(),
+        leadership.leaderId().orElse(""),
+        leadership.currentTerm(),
+        members,
+        removed,
+        changes);
   }
 }

@@ -1,5 +1,7 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.JobTrouble;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.Severity;
@@ -36,33 +38,16 @@ public final class JobTroubles {
 
   private Map<JobId, TroubleMemory> jobs = Map.of();
 
-  /**
-   * A problem as it is shown to the other coordinators and in the HTTP API.
-   *
-   * @param kind the kind of its alarm
-   * @param operator the affected operator; empty if the whole job is affected
-   * @param next the remedy
-   */
-  public record TroubleJson(
-      String job,
-      String kind,
-      String operator,
-      String severity,
-      String what,
-      String why,
-      long forMillis,
-      String next) {
-    public static TroubleJson of(JobState job, Trouble trouble) {
-      return new TroubleJson(
-          job.spec().name(),
-          AlarmKind.valueOf(trouble.kind().name()).word(),
-          trouble.operator(),
-          (trouble.critical() ? Severity.CRITICAL : Severity.WARNING).word(),
-          trouble.what(),
-          trouble.why(),
-          trouble.forMillis(),
-          trouble.cure());
-    }
+  public static JobTrouble describe(JobState job, Trouble trouble) {
+    return new JobTrouble(
+        job.spec().name(),
+        AlarmKind.valueOf(trouble.kind().name()).word(),
+        trouble.operator(),
+        (trouble.critical() ? Severity.CRITICAL : Severity.WARNING).word(),
+        trouble.what(),
+        trouble.why(),
+        trouble.forMillis(),
+        trouble.cure());
   }
 
   /**
@@ -103,10 +88,10 @@ public final class JobTroubles {
   }
 
   /** Returns the problems of all jobs, the critical ones first. */
-  public List<TroubleJson> all(ClusterState state, long nowMillis) {
-    List<TroubleJson> all = new ArrayList<>();
+  public List<JobTrouble> all(ClusterState state, long nowMillis) {
+    List<JobTrouble> all = new ArrayList<>();
     for (JobState job : state.jobs().values()) {
-      of(job.id(), nowMillis).forEach(trouble -> all.add(TroubleJson.of(job, trouble)));
+      of(job.id(), nowMillis).forEach(trouble -> all.add(describe(job, trouble)));
     }
     all.sort(Comparator.comparing(one -> !one.severity().equals(Severity.CRITICAL.word())));
     return List.copyOf(all.subList(0, Math.min(MOST, all.size())));
@@ -122,7 +107,7 @@ public final class JobTroubles {
   static List<Alarm> alarms(List<Answer> answers, long now) {
     List<Alarm> alarms = new ArrayList<>();
     Set<List<String>> seen = new HashSet<>();
-    for (TroubleJson row : Answer.rows(answers, "jobTroubles", TroubleJson.class)) {
+    for (JobTrouble row : Answer.rows(answers, ReplicaInfo.Observations::jobTroubles)) {
       boolean critical = row.severity().equals(Severity.CRITICAL.word());
       Severity severity = critical ? Severity.CRITICAL : Severity.WARNING;
       if (seen.add(List.of(row.job(), row.kind(), row.what()))) {

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.health;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
@@ -18,13 +18,13 @@ final class LastDiskTroubles {
   /** Records the disk problems in the newest answers. */
   void heard(List<Answer> answers) {
     for (Answer answer : answers) {
-      JsonNode status = answer.status();
+      ReplicaInfo status = answer.status();
       if (status != null) {
-        String why = status.path("diskTrouble").path("why").asText("");
-        if (why.isEmpty()) {
+        ReplicaInfo.Trouble trouble = status.observations().diskTrouble();
+        if (trouble == null) {
           rows.remove(answer.member().id());
         } else {
-          rows.put(answer.member().id(), why);
+          rows.put(answer.member().id(), trouble.why());
         }
       }
     }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -22,27 +23,21 @@ public final class Links {
   private final ReplicatedState replica;
   private final FailedLinks heard;
 
-  /**
-   * A failed connection between two agents, as it is reported to the other coordinators. {@code
-   * address} is where the agent {@code from} tried to reach the agent {@code to}.
-   */
-  record LinkJson(String from, String to, String address, long forMillis, String why) {}
-
   public Links(ReplicatedState replica, FailedLinks heard) {
     this.replica = replica;
     this.heard = heard;
   }
 
   /** Returns the failed connections. The list is empty unless this coordinator is the leader. */
-  public List<LinkJson> failed() {
-    List<LinkJson> all = new ArrayList<>();
+  public List<ReplicaInfo.FailedLink> failed() {
+    List<ReplicaInfo.FailedLink> all = new ArrayList<>();
     for (AgentState from : replica.state().agents().values()) {
       heard
           .of(from, replica.state())
           .forEach(
               (to, link) ->
                   all.add(
-                      new LinkJson(
+                      new ReplicaInfo.FailedLink(
                           from.id().value(),
                           to.value(),
                           HostPort.text(link.host(), link.port()),
@@ -64,7 +59,8 @@ public final class Links {
   static List<Alarm> alarms(List<Answer> answers, long now) {
     List<Alarm> alarms = new ArrayList<>();
     Set<Set<String>> pairs = new HashSet<>();
-    for (LinkJson link : Answer.rows(answers, "failedLinks", LinkJson.class)) {
+    for (ReplicaInfo.FailedLink link :
+        Answer.rows(answers, ReplicaInfo.Observations::failedLinks)) {
       if (pairs.add(Set.of(link.from(), link.to()))) {
         alarms.add(
             Alarm.warning(AlarmKind.LINK, link.from(), "does not reach agent " + link.to())

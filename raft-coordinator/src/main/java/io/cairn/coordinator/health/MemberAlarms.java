@@ -1,13 +1,18 @@
 package io.cairn.coordinator.health;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.Churn;
+import io.cairn.admin.answer.MemberHealth;
+import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.admin.answer.ReplicaInfo.Observations;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.Severity;
+import io.cairn.coordinator.health.ReplicaComparison.Verdict;
 import io.cairn.coordinator.http.Failures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +40,7 @@ final class MemberAlarms {
    * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */
   static List<Alarm> of(
-      List<ReplicaComparison.MemberHealth> members,
+      List<MemberHealth> members,
       List<ReplicaComparison.Answer> answers,
       @Nullable Churn churn,
       boolean confirmed,
@@ -44,13 +49,11 @@ final class MemberAlarms {
     if (churn != null) {
       alarms.add(
           Alarm.warning(AlarmKind.CHURN, "cluster", churn.leaders() + " leaders in the last minute")
-              .because(churn.cause())
+              .because(ChurnCheck.cause(churn))
               .next("give the coordinators more CPU and dedicated disks"));
     }
     long silent =
-        members.stream()
-            .filter(member -> member.verdict() == ReplicaComparison.Verdict.UNREACHABLE)
-            .count();
+        members.stream().filter(member -> Verdict.of(member) == Verdict.UNREACHABLE).count();
     long spare = (members.size() - 1) / 2 - silent;
     boolean lost = spare < 0 && !confirmed;
     // Do not rely on the roles alone. An isolated replica may believe for a while that the last
@@ -64,7 +67,7 @@ final class MemberAlarms {
                       : "an election is in progress")
               .next("cairn member list"));
     }
-    for (ReplicaComparison.MemberHealth member : members) {
+    for (MemberHealth member : members) {
       ofMember(member, spare, confirmed, alarms);
     }
     ofDisks(members, answers, now, alarms);
@@ -109,9 +112,9 @@ final class MemberAlarms {
   }
 
   private static void ofMember(
-      ReplicaComparison.MemberHealth member, long spare, boolean confirmed, List<Alarm> alarms) {
+      MemberHealth member, long spare, boolean confirmed, List<Alarm> alarms) {
     Alarm alarm =
-        switch (member.verdict()) {
+        switch (Verdict.of(member)) {
           case OK, NOT_COMPARED ->
               member.role().equals("NOT_VOTING")
                   ? Alarm.warning(AlarmKind.COORDINATOR, member.id(), "does not vote yet")
@@ -120,7 +123,7 @@ final class MemberAlarms {
               Alarm.critical(
                   AlarmKind.DIVERGED,
                   member.id(),
-                  member.verdict() == ReplicaComparison.Verdict.DIFFERS
+                  Verdict.of(member) == Verdict.DIFFERS
                       ? "has a different state than the others"
                       : "is not a member of this cluster");
           case UNREACHABLE ->
@@ -147,8 +150,8 @@ final class MemberAlarms {
     return spare == 0 ? "the cluster survives no further loss" : "no majority is left";
   }
 
-  private static String step(ReplicaComparison.MemberHealth member) {
-    return switch (member.verdict()) {
+  private static String step(MemberHealth member) {
+    return switch (Verdict.of(member)) {
       case UNREACHABLE ->
           (member.detail().startsWith(Failures.REFUSED)
                   ? "start it again"
@@ -166,32 +169,28 @@ final class MemberAlarms {
    * preallocated space of its Raft log is used up, and then it halts.
    */
   private static void ofDisks(
-      List<ReplicaComparison.MemberHealth> members,
+      List<MemberHealth> members,
       List<ReplicaComparison.Answer> answers,
       long now,
       List<Alarm> alarms) {
     for (int i = 0; i < answers.size(); i++) {
-      JsonNode trouble = trouble(answers.get(i), "diskTrouble");
+      ReplicaInfo.Trouble trouble = trouble(answers.get(i), Observations::diskTrouble);
       if (trouble != null) {
         String id = members.get(i).id();
         alarms.add(
             Alarm.warning(AlarmKind.COORDINATOR, id, "cannot write to its disk")
-                .because(trouble.path("why").asText())
-                .since(now - trouble.path("forMillis").asLong())
+                .because(trouble.why())
+                .since(now - trouble.forMillis())
                 .next("make room there, or 'cairn member replace " + id + "'"));
       }
     }
   }
 
-  /**
-   * Returns the problem that a coordinator has reported in the named field of its status. The
-   * result is null if there is no problem, or if the coordinator runs a release that lacks the
-   * field.
-   */
-  private static @Nullable JsonNode trouble(ReplicaComparison.Answer answer, String with) {
-    JsonNode status = answer.status();
-    JsonNode trouble = status == null ? null : status.get(with);
-    return trouble == null || trouble.isNull() ? null : trouble;
+  /** Returns a problem that a coordinator has reported, or null if it has reported none. */
+  private static ReplicaInfo.@Nullable Trouble trouble(
+      ReplicaComparison.Answer answer, Function<Observations, ReplicaInfo.@Nullable Trouble> kind) {
+    ReplicaInfo status = answer.status();
+    return status == null ? null : kind.apply(status.observations());
   }
 
   /**
@@ -199,14 +198,14 @@ final class MemberAlarms {
    * leader is affected, because the leader then cannot complete any checkpoint.
    */
   private static void ofStore(
-      List<ReplicaComparison.MemberHealth> members,
+      List<MemberHealth> members,
       List<ReplicaComparison.Answer> answers,
       long now,
       List<Alarm> alarms) {
     List<Alarm> found = new ArrayList<>();
     Alarm leaders = null;
     for (int i = 0; i < answers.size(); i++) {
-      JsonNode trouble = trouble(answers.get(i), "storeTrouble");
+      ReplicaInfo.Trouble trouble = trouble(answers.get(i), Observations::storeTrouble);
       if (trouble == null) {
         continue;
       }
@@ -217,8 +216,8 @@ final class MemberAlarms {
                   AlarmKind.STORE,
                   members.get(i).id(),
                   "does not reach the blob store")
-              .because(trouble.path("why").asText())
-              .since(now - trouble.path("forMillis").asLong())
+              .because(trouble.why())
+              .since(now - trouble.forMillis())
               .next("look at the store and the network path to it");
       leaders = leads ? alarm : leaders;
       found.add(alarm);

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.ReplicaInfo.Trouble;
 import io.cairn.coordinator.leader.BlobOwnership;
 import io.cairn.process.Repeated;
 import io.cairn.storage.blob.BlobStore;
@@ -70,15 +71,6 @@ public final class Probe {
     /** Returns what is wrong, or an empty string if the test passed. */
     String ask() throws IOException;
   }
-
-  /**
-   * A problem that the probe has found.
-   *
-   * @param forMillis how long it has lasted; this is a duration because the clocks of coordinators
-   *     may differ
-   * @param why the description, for people
-   */
-  public record Trouble(long forMillis, String why) {}
 
   private Probe(String name, Question question, int failures, LongSupplier nanoClock) {
     this.question = question;

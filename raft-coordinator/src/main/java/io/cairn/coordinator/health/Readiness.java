@@ -1,5 +1,6 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.http.Reply;
@@ -85,9 +86,9 @@ public final class Readiness {
       if (!member.id().equals(cluster.members().selfId())) {
         CompletableFuture<Boolean> hasLog =
             peers
-                .get(member.admin(), "replica", ANSWER)
+                .get(member.admin(), "replica", ReplicaInfo.class, ANSWER)
                 .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
-                .handle((status, failure) -> failure == null && !status.path("empty").asBoolean());
+                .handle((status, failure) -> failure == null && !status.empty());
         founded = founded.thenCombine(hasLog, Boolean::logicalOr);
       }
     }

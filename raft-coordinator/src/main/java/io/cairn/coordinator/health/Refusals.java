@@ -1,9 +1,9 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
-import io.cairn.coordinator.leader.RefusedAgents.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +19,8 @@ final class Refusals {
    */
   static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms, long now) {
     List<Alarm> explained = new ArrayList<>(alarms);
-    for (Refusal refusal : Answer.rows(answers, "refusedAgents", Refusal.class)) {
+    for (ReplicaInfo.RefusedAgent refusal :
+        Answer.rows(answers, ReplicaInfo.Observations::refusedAgents)) {
       String id = refusal.agent();
       explained.removeIf(
           alarm -> alarm.kind() == AlarmKind.AGENT_LOST && alarm.subject().equals(id));

@@ -1,8 +1,7 @@
 package io.cairn.coordinator.health;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.answer.MemberHealth;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.ReplicaStatus;
@@ -10,6 +9,7 @@ import io.cairn.process.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * Raft group, and has no side effects.
  */
 public final class ReplicaComparison {
-  private static final ObjectMapper LENIENT =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   /** The result of the comparison for one replica. */
   enum Verdict {
@@ -36,31 +34,12 @@ public final class ReplicaComparison {
     /** The replica belongs to another cluster, or has another id than expected. */
     FOREIGN,
     /** The replica has a different state at the same index, which is a broken invariant. */
-    DIFFERS
-  }
+    DIFFERS;
 
-  /**
-   * The health of one replica.
-   *
-   * @param role LEADER, FOLLOWER or NOT_VOTING
-   * @param lag the number of entries that the replica has yet to apply, measured against the log of
-   *     the coordinator that runs the comparison
-   * @param stateHash the hash of the replica's state; empty if unknown
-   * @param detail a readable explanation; empty if the replica is healthy
-   */
-  public record MemberHealth(
-      String id,
-      String raft,
-      String session,
-      String admin,
-      String role,
-      Verdict verdict,
-      long term,
-      long appliedIndex,
-      long lastLogIndex,
-      long lag,
-      String stateHash,
-      String detail) {}
+    static Verdict of(MemberHealth member) {
+      return valueOf(member.verdict());
+    }
+  }
 
   /**
    * The status that a coordinator has reported through {@link ReplicaRoute}, or the reason why it
@@ -70,21 +49,18 @@ public final class ReplicaComparison {
    *     answer arrived
    */
   record Answer(
-      ClusterMember member, @Nullable JsonNode status, String failure, long clockAheadMillis) {
-    Answer(ClusterMember member, @Nullable JsonNode status, String failure) {
+      ClusterMember member, @Nullable ReplicaInfo status, String failure, long clockAheadMillis) {
+    Answer(ClusterMember member, @Nullable ReplicaInfo status, String failure) {
       this(member, status, failure, 0);
     }
 
-    /**
-     * Collects the elements of the named JSON array from all answers. An older release may not send
-     * the array at all, and a newer release may add fields to its elements. Both cases are
-     * tolerated.
-     */
-    static <R> List<R> rows(List<Answer> answers, String list, Class<R> type) {
+    /** Collects one kind of observations from all answers. */
+    static <R> List<R> rows(
+        List<Answer> answers, Function<ReplicaInfo.Observations, List<R>> kind) {
       List<R> rows = new ArrayList<>();
       for (Answer answer : answers) {
         if (answer.status != null) {
-          answer.status.path(list).forEach(row -> rows.add(LENIENT.convertValue(row, type)));
+          rows.addAll(kind.apply(answer.status.observations()));
         }
       }
       return rows;
@@ -107,12 +83,12 @@ public final class ReplicaComparison {
   }
 
   private MemberHealth judge(Answer answer) {
-    JsonNode status = answer.status();
+    ReplicaInfo status = answer.status();
     if (status == null) {
       return health(answer.member(), Verdict.UNREACHABLE, null, answer.failure());
     }
-    String id = status.path("id").asText();
-    String theirs = status.path("clusterId").asText();
+    String id = status.id();
+    String theirs = status.clusterId();
     String ours = cluster.replica().state().clusterId();
     if (!id.equals(answer.member().id())) {
       return health(answer.member(), Verdict.FOREIGN, status, id + " answers at its address");
@@ -127,11 +103,16 @@ public final class ReplicaComparison {
     return compare(answer.member(), status);
   }
 
-  private MemberHealth compare(ClusterMember member, JsonNode status) {
-    long index = status.path("appliedIndex").asLong();
-    String asked = status.path("askedHash").asText("");
-    if (!asked.isEmpty() && status.path("askedIndex").asLong() == self.appliedIndex()) {
-      return agreed(member, status, asked, ReplicaRoute.hex(self.stateHash()), self.appliedIndex());
+  private MemberHealth compare(ClusterMember member, ReplicaInfo status) {
+    long index = status.appliedIndex();
+    ReplicaInfo.Asked asked = status.asked();
+    if (asked != null && asked.askedHash() != null && asked.askedIndex() == self.appliedIndex()) {
+      return agreed(
+          member,
+          status,
+          asked.askedHash(),
+          ReplicaRoute.hex(self.stateHash()),
+          self.appliedIndex());
     }
     if (index < self.appliedIndex()) {
       return health(
@@ -139,12 +120,7 @@ public final class ReplicaComparison {
     }
     OptionalLong here = cluster.group().stateHashAt(index);
     return here.isPresent()
-        ? agreed(
-            member,
-            status,
-            status.path("stateHash").asText(),
-            ReplicaRoute.hex(here.getAsLong()),
-            index)
+        ? agreed(member, status, status.stateHash(), ReplicaRoute.hex(here.getAsLong()), index)
         : health(
             member,
             Verdict.NOT_COMPARED,
@@ -153,7 +129,7 @@ public final class ReplicaComparison {
   }
 
   private MemberHealth agreed(
-      ClusterMember member, JsonNode status, String theirs, String ours, long index) {
+      ClusterMember member, ReplicaInfo status, String theirs, String ours, long index) {
     return theirs.equals(ours)
         ? health(member, Verdict.OK, status, "")
         : health(
@@ -164,20 +140,20 @@ public final class ReplicaComparison {
   }
 
   private MemberHealth health(
-      ClusterMember member, Verdict verdict, @Nullable JsonNode status, String detail) {
-    long applied = status == null ? 0 : status.path("appliedIndex").asLong();
+      ClusterMember member, Verdict verdict, @Nullable ReplicaInfo status, String detail) {
+    long applied = status == null ? 0 : status.appliedIndex();
     return new MemberHealth(
         member.id(),
         member.raft().toString(),
         member.session().toString(),
         member.admin().toString(),
         role(member),
-        verdict,
-        status == null ? 0 : status.path("term").asLong(),
+        verdict.name(),
+        status == null ? 0 : status.term(),
         applied,
-        status == null ? 0 : status.path("lastLogIndex").asLong(),
+        status == null ? 0 : status.lastLogIndex(),
         status == null ? 0 : Math.max(0, self.lastLogIndex() - applied),
-        status == null ? "" : status.path("stateHash").asText(),
+        status == null ? "" : status.stateHash(),
         detail);
   }
 

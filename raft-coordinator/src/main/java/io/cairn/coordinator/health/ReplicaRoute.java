@@ -1,5 +1,6 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;
@@ -8,16 +9,12 @@ import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.process.HostPort;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers {@code GET /replica} with this replica's own status, without asking other coordinators.
@@ -34,18 +31,18 @@ public final class ReplicaRoute {
   private static final long PAUSE_MILLIS = 10;
 
   private final Cluster cluster;
-  private final Map<String, Supplier<@Nullable Object>> observations;
+  private final Supplier<ReplicaInfo.Observations> observations;
   private final Executor executor;
   private volatile boolean stuck;
 
   /**
    * Creates the route. {@code observations} supplies facts that only this coordinator can observe,
-   * such as a problem with its disk. Each key becomes the name of a field in the answer.
+   * such as a problem with its disk.
    */
   public ReplicaRoute(
-      Cluster cluster, Map<String, Supplier<@Nullable Object>> observations, Executor executor) {
+      Cluster cluster, Supplier<ReplicaInfo.Observations> observations, Executor executor) {
     this.cluster = cluster;
-    this.observations = Collections.unmodifiableMap(new LinkedHashMap<>(observations));
+    this.observations = observations;
     this.executor = executor;
   }
 
@@ -81,29 +78,29 @@ public final class ReplicaRoute {
   }
 
   /** Returns the status at once. This coordinator's own health check calls it directly. */
-  Map<String, Object> view(ReplicaStatus status, long index) {
-    Map<String, Object> view = new LinkedHashMap<>();
-    view.put("id", cluster.members().selfId());
-    view.put("raft", cluster.members().self().raft().toString());
-    view.put("clusterId", cluster.replica().state().clusterId());
-    view.put("empty", status.isEmpty());
-    view.put("leader", cluster.replica().leadership().leaderId().orElse(""));
-    view.put("term", status.term());
-    view.put("appliedIndex", status.appliedIndex());
-    view.put("lastLogIndex", status.lastLogIndex());
-    view.put("stateHash", hex(status.stateHash()));
-    view.put("formatLevel", cluster.knownFormat());
-    view.put("waitsLongerMillis", Limits.longer(cluster.replica()).toMillis());
-    view.put("wallMillis", System.currentTimeMillis());
-    observations.forEach((name, observation) -> view.put(name, observation.get()));
-    view.put("voters", texts(status.voters()));
-    view.put("members", texts(raftAddresses()));
-    if (index > 0) {
-      OptionalLong hash = cluster.group().stateHashAt(index);
-      view.put("askedIndex", index);
-      view.put("askedHash", hash.isPresent() ? hex(hash.getAsLong()) : null);
-    }
-    return view;
+  ReplicaInfo view(ReplicaStatus status, long index) {
+    return new ReplicaInfo(
+        cluster.members().selfId(),
+        cluster.members().self().raft().toString(),
+        cluster.replica().state().clusterId(),
+        status.isEmpty(),
+        cluster.replica().leadership().leaderId().orElse(""),
+        status.term(),
+        status.appliedIndex(),
+        status.lastLogIndex(),
+        hex(status.stateHash()),
+        cluster.knownFormat(),
+        Limits.longer(cluster.replica()).toMillis(),
+        System.currentTimeMillis(),
+        observations.get(),
+        texts(status.voters()),
+        texts(raftAddresses()),
+        index > 0 ? stateAt(index) : null);
+  }
+
+  private ReplicaInfo.Asked stateAt(long index) {
+    OptionalLong hash = cluster.group().stateHashAt(index);
+    return new ReplicaInfo.Asked(index, hash.isPresent() ? hex(hash.getAsLong()) : null);
   }
 
   private List<HostPort> raftAddresses() {

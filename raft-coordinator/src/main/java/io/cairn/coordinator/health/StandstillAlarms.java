@@ -1,5 +1,6 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.Severity;
@@ -15,13 +16,6 @@ import java.util.Set;
  */
 public final class StandstillAlarms {
   private StandstillAlarms() {}
-
-  /**
-   * A stalled job, as it is reported to the other coordinators.
-   *
-   * @param why an explanation that begins with the name of the task that causes the stall
-   */
-  public record StandstillJson(String job, long forMillis, String why) {}
 
   /**
    * Returns the given alarms plus the alarms for stalled jobs. Each job keeps only its most
@@ -45,7 +39,8 @@ public final class StandstillAlarms {
     }
     Set<String> stand = new HashSet<>();
     List<Alarm> all = new ArrayList<>();
-    for (StandstillJson still : Answer.rows(answers, "standstills", StandstillJson.class)) {
+    for (ReplicaInfo.Standstill still :
+        Answer.rows(answers, ReplicaInfo.Observations::standstills)) {
       String job = still.job();
       if (!worse.contains(job) && stand.add(job)) {
         all.add(

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.health;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -28,36 +29,34 @@ public final class UploadTroubles {
 
   private UploadTroubles() {}
 
-  /** The upload error of one job, as it is reported to the other coordinators. */
-  public record TroubleJson(String job, String why) {
-    public static List<TroubleJson> of(LiveProgress live, ClusterState state) {
-      List<TroubleJson> troubles = new ArrayList<>();
-      for (JobState job : state.jobs().values()) {
-        String why = of(live, job);
-        if (!why.isEmpty() && troubles.size() < MOST) {
-          troubles.add(new TroubleJson(job.spec().name(), why));
-        }
+  /** Returns the upload error of each job that has one. */
+  public static List<ReplicaInfo.UploadTrouble> of(LiveProgress live, ClusterState state) {
+    List<ReplicaInfo.UploadTrouble> troubles = new ArrayList<>();
+    for (JobState job : state.jobs().values()) {
+      String why = of(live, job);
+      if (!why.isEmpty() && troubles.size() < MOST) {
+        troubles.add(new ReplicaInfo.UploadTrouble(job.spec().name(), why));
       }
-      return troubles;
     }
+    return troubles;
+  }
 
-    private static String of(LiveProgress live, JobState job) {
-      for (CheckpointState open : job.unfinished()) {
-        for (int task = 0; task < open.taskCount(); task++) {
-          String why = live.trouble(job.id(), open.id(), task);
-          if (!why.isEmpty()) {
-            return why;
-          }
+  private static String of(LiveProgress live, JobState job) {
+    for (CheckpointState open : job.unfinished()) {
+      for (int task = 0; task < open.taskCount(); task++) {
+        String why = live.trouble(job.id(), open.id(), task);
+        if (!why.isEmpty()) {
+          return why;
         }
       }
-      return "";
     }
+    return "";
   }
 
   /** Returns the alarms, with the upload error as the cause where that applies. */
   static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     Map<String, String> causes = new HashMap<>();
-    Answer.rows(answers, "uploadTroubles", TroubleJson.class)
+    Answer.rows(answers, ReplicaInfo.Observations::uploadTroubles)
         .forEach(each -> causes.put(each.job(), each.why()));
     return alarms.stream()
         .map(

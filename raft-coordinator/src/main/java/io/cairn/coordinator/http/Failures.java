@@ -1,5 +1,6 @@
 package io.cairn.coordinator.http;
 
+import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.replication.CommandRejectedException;
 import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.NotLeaderException;
@@ -35,26 +36,26 @@ public final class Failures {
       return known.problem();
     }
     if (cause instanceof NotLeaderException) {
-      return Problem.of(503, "no-leader", cause.getMessage() + "; try again");
+      return Problems.of(503, "no-leader", cause.getMessage() + "; try again");
     }
     if (cause instanceof OutcomeUnknownException) {
-      return Problem.of(
+      return Problems.of(
           503,
           "outcome-unknown",
           cause.getMessage() + "; repeat the request with the same requestId");
     }
     if (cause instanceof CommandRejectedException) {
-      return Problem.of(429, "overloaded", cause.getMessage() + "; try again later");
+      return Problems.of(429, "overloaded", cause.getMessage() + "; try again later");
     }
     if (cause instanceof RejectedExecutionException) {
-      return Problem.of(
+      return Problems.of(
           429, "overloaded", "too many requests are waiting for an answer; try again later");
     }
     if (cause instanceof GroupChangeException refused) {
       return problemOf(refused);
     }
     if (cause instanceof TimeoutException) {
-      return Problem.of(
+      return Problems.of(
           503,
           "timeout",
           "no answer from a quorum in time; the command may have taken effect: repeat "
@@ -62,23 +63,23 @@ public final class Failures {
               + " requestId");
     }
     if (cause instanceof HttpException bad && bad.getCode() < 500) {
-      return Problem.of(
+      return Problems.of(
           bad.getCode(), MalformedHttpHandler.code(bad.getCode()), String.valueOf(bad.getReason()));
     }
     LOG.error("a request failed unexpectedly", cause);
-    return Problem.of(500, "internal", "internal error; see this coordinator's log for details");
+    return Problems.of(500, "internal", "internal error; see this coordinator's log for details");
   }
 
   private static Problem problemOf(GroupChangeException refused) {
     String why = String.valueOf(refused.getMessage());
     return switch (refused.reason()) {
-      case BUSY -> Problem.of(409, "change-in-progress", why);
-      case UNREACHABLE -> Problem.of(409, "member-unreachable", why);
-      case QUORUM -> Problem.of(409, "quorum-at-risk", why);
-      case NO_SUCH_MEMBER -> Problem.of(404, "no-such-member", why);
-      case INVALID -> Problem.of(400, "invalid", why);
-      case CONFLICT -> Problem.of(409, "conflict", why);
-      case LIMIT -> Problem.of(429, "limit", why);
+      case BUSY -> Problems.of(409, "change-in-progress", why);
+      case UNREACHABLE -> Problems.of(409, "member-unreachable", why);
+      case QUORUM -> Problems.of(409, "quorum-at-risk", why);
+      case NO_SUCH_MEMBER -> Problems.of(404, "no-such-member", why);
+      case INVALID -> Problems.of(400, "invalid", why);
+      case CONFLICT -> Problems.of(409, "conflict", why);
+      case LIMIT -> Problems.of(429, "limit", why);
     };
   }
 

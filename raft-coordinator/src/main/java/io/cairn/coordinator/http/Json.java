@@ -2,24 +2,15 @@ package io.cairn.coordinator.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonSerializable;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.progress.JobFlow;
-import io.cairn.coordinator.progress.JobHealth;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,18 +18,8 @@ import org.jspecify.annotations.Nullable;
  * value. This class is immutable.
  */
 public final class Json implements JsonSerializable {
-  /**
-   * The JSON writer. Some Java records from other packages are serialized directly, but have no
-   * Jackson annotations. The rules for omitting their empty fields are therefore configured here.
-   */
-  private static final ObjectMapper WRITER =
-      JsonMapper.builder()
-          .withConfigOverride(OperatorNode.class, without(Include.NON_DEFAULT))
-          .withConfigOverride(Edge.class, without(Include.NON_DEFAULT))
-          .withConfigOverride(JobFlow.OperatorPace.class, without(Include.NON_NULL))
-          .withConfigOverride(JobFlow.EdgePace.class, without(Include.NON_NULL))
-          .withConfigOverride(JobHealth.Sink.class, without(Include.NON_NULL))
-          .build();
+  /** The JSON writer. The records of the answers say themselves which fields they omit. */
+  private static final ObjectMapper WRITER = new ObjectMapper();
 
   private final byte[] bytes;
 
@@ -50,10 +31,6 @@ public final class Json implements JsonSerializable {
 
   private Json(byte[] bytes) {
     this.bytes = bytes;
-  }
-
-  private static Consumer<MutableConfigOverride> without(Include what) {
-    return type -> type.setInclude(JsonInclude.Value.construct(what, what));
   }
 
   public static Json of(Object view) {

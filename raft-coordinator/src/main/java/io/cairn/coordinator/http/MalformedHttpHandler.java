@@ -1,5 +1,6 @@
 package io.cairn.coordinator.http;
 
+import io.cairn.admin.answer.Problem;
 import io.cairn.protocol.channel.Complaints;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -30,7 +31,7 @@ final class MalformedHttpHandler extends ErrorHandler {
         request.getConnectionMetaData().getRemoteSocketAddress(),
         "the peer sent an invalid HTTP request: " + why);
     int status = statusOf(response.getStatus());
-    Reply.of(Problem.of(status, code(status), String.valueOf(why))).write(response, callback);
+    Reply.of(Problems.of(status, code(status), String.valueOf(why))).write(response, callback);
     return true;
   }
 

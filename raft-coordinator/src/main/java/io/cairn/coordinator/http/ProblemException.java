@@ -1,5 +1,7 @@
 package io.cairn.coordinator.http;
 
+import io.cairn.admin.answer.Problem;
+
 /** Thrown to answer a request with a {@link Problem}. */
 public final class ProblemException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -12,7 +14,7 @@ public final class ProblemException extends RuntimeException {
   }
 
   public static ProblemException of(int status, String code, String detail) {
-    return new ProblemException(Problem.of(status, code, detail));
+    return new ProblemException(Problems.of(status, code, detail));
   }
 
   public Problem problem() {

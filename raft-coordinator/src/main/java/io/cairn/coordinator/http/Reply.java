@@ -2,6 +2,7 @@ package io.cairn.coordinator.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.cairn.admin.answer.Problem;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Response;

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.admin.answer.LogLine;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -29,37 +30,26 @@ public final class JobLog {
    */
   private static final int LINE_COSTS = 100;
 
-  private final Map<JobId, Deque<Line>> jobs = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<JobId, Deque<LogLine>> jobs = new LinkedHashMap<>(16, 0.75f, true);
   private long characters;
 
-  /**
-   * One log line.
-   *
-   * @param task the task's name, such as {@code count/3}; empty if the line belongs to no task
-   * @param text the message, which may span several lines, as a stack trace does
-   * @param leftOut how many of this agent's lines were dropped just before this one, because there
-   *     were too many
-   */
-  public record Line(
-      long atMillis, String agent, String task, String level, String text, long leftOut) {
-    int costs() {
-      return LINE_COSTS + text.length();
-    }
+  private static int costs(LogLine line) {
+    return LINE_COSTS + line.text().length();
   }
 
   /** Adds a line that an agent has reported. */
-  public synchronized void add(JobId job, Line line) {
-    Deque<Line> lines = jobs.computeIfAbsent(job, any -> new ArrayDeque<>());
+  public synchronized void add(JobId job, LogLine line) {
+    Deque<LogLine> lines = jobs.computeIfAbsent(job, any -> new ArrayDeque<>());
     lines.add(line);
-    characters += line.costs();
+    characters += costs(line);
     if (lines.size() > LINES_OF_JOB) {
-      characters -= lines.remove().costs();
+      characters -= costs(lines.remove());
     }
-    Iterator<Deque<Line>> silent = jobs.values().iterator();
+    Iterator<Deque<LogLine>> silent = jobs.values().iterator();
     while (characters > MAX_CHARACTERS && silent.hasNext()) {
-      Deque<Line> oldest = silent.next();
+      Deque<LogLine> oldest = silent.next();
       while (characters > MAX_CHARACTERS && !oldest.isEmpty()) {
-        characters -= oldest.remove().costs();
+        characters -= costs(oldest.remove());
       }
       if (oldest.isEmpty()) {
         silent.remove();
@@ -68,10 +58,10 @@ public final class JobLog {
   }
 
   /** Returns the newest lines of a job, sorted by time with the oldest first. */
-  public synchronized List<Line> newest(JobId job, int limit) {
-    List<Line> all =
+  public synchronized List<LogLine> newest(JobId job, int limit) {
+    List<LogLine> all =
         jobs.getOrDefault(job, new ArrayDeque<>()).stream()
-            .sorted(Comparator.comparingLong(Line::atMillis))
+            .sorted(Comparator.comparingLong(LogLine::atMillis))
             .toList();
     return all.subList(Math.max(0, all.size() - limit), all.size());
   }

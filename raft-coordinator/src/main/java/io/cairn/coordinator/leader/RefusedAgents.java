@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -30,13 +31,6 @@ public final class RefusedAgents {
 
   private record Row(String why, long firstNanos, long lastNanos) {}
 
-  /**
-   * A refused agent.
-   *
-   * @param why the reason for the refusal, followed by a colon and the remedy
-   */
-  public record Refusal(String agent, long forMillis, String why) {}
-
   RefusedAgents(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
@@ -58,9 +52,9 @@ public final class RefusedAgents {
   }
 
   /** Returns the refused agents that are not registered at present. */
-  public List<Refusal> of(ClusterState state) {
+  public List<ReplicaInfo.RefusedAgent> of(ClusterState state) {
     long now = nanoClock.getAsLong();
-    List<Refusal> refused = new ArrayList<>();
+    List<ReplicaInfo.RefusedAgent> refused = new ArrayList<>();
     rows.forEach(
         (id, row) -> {
           AgentState known = state.agent(id);
@@ -70,7 +64,7 @@ public final class RefusedAgents {
                   : known.status() == AgentStatus.LOST;
           if (missed) {
             long forMillis = TimeUnit.NANOSECONDS.toMillis(now - row.firstNanos());
-            refused.add(new Refusal(id.value(), forMillis, row.why()));
+            refused.add(new ReplicaInfo.RefusedAgent(id.value(), forMillis, row.why()));
           }
         });
     return refused;

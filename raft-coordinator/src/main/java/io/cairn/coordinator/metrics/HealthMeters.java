@@ -1,16 +1,17 @@
 package io.cairn.coordinator.metrics;
 
+import io.cairn.admin.answer.JobHealth;
+import io.cairn.admin.answer.JobHealth.Count;
+import io.cairn.admin.answer.JobTrouble;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.health.CopyStatus;
 import io.cairn.coordinator.health.CopyTroubles;
-import io.cairn.coordinator.health.JobTroubles;
 import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.Standby;
-import io.cairn.coordinator.progress.JobHealth;
-import io.cairn.coordinator.progress.JobHealth.Count;
+import io.cairn.coordinator.progress.HealthFigures;
 import io.cairn.coordinator.progress.JobProgress;
 import io.cairn.coordinator.progress.Trouble;
 import io.cairn.coordinator.progress.Watermarks;
@@ -55,7 +56,7 @@ public final class HealthMeters {
     CopyStatus copies(ClusterState state, JobState job);
 
     /** Returns the warnings about a job's standbys and its move. */
-    List<JobTroubles.TroubleJson> copyTroubles(JobState job);
+    List<JobTrouble> copyTroubles(JobState job);
   }
 
   private enum Gauge {
@@ -103,7 +104,7 @@ public final class HealthMeters {
     for (JobState job : JobMeters.shown(state)) {
       if (!job.status().isEnded()) {
         JobProgress progress = reports.of(job);
-        JobHealth health = JobHealth.of(progress);
+        JobHealth health = HealthFigures.of(progress);
         Tags tags = JobMeters.tags(job);
         sinks(progress, health, tags);
         records(progress, health, tags);
@@ -180,7 +181,7 @@ public final class HealthMeters {
     add(Gauge.JOB_MOVE_MISSING_BYTES, tags, move == null ? 0 : (double) move.missingBytes());
   }
 
-  private void copyAlarms(List<JobTroubles.TroubleJson> warnings, Tags tags) {
+  private void copyAlarms(List<JobTrouble> warnings, Tags tags) {
     for (AlarmKind kind : CopyTroubles.KINDS) {
       boolean raised = warnings.stream().anyMatch(warning -> warning.kind().equals(kind.word()));
       add(Gauge.JOB_ALARM, tags.and("kind", kind.word()), raised ? 1 : 0);

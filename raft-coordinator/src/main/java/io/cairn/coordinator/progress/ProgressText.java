@@ -1,5 +1,6 @@
 package io.cairn.coordinator.progress;
 
+import io.cairn.admin.answer.JobHealth;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,8 +1,9 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.progress.JobHealth.Count;
-import io.cairn.coordinator.progress.JobHealth.Sink;
-import io.cairn.coordinator.progress.JobHealth.UnreachableInput;
+import io.cairn.admin.answer.JobHealth;
+import io.cairn.admin.answer.JobHealth.Count;
+import io.cairn.admin.answer.JobHealth.Sink;
+import io.cairn.admin.answer.JobHealth.UnreachableInput;
 import io.cairn.coordinator.progress.Trouble.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class TroubleRules {
 
   private TroubleRules(JobProgress job, List<Trouble> known) {
     this.job = job;
-    this.health = JobHealth.of(job);
+    this.health = HealthFigures.of(job);
     this.known = known;
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.admin.answer.LogLine;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -11,7 +12,6 @@ import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.FailedLinks;
-import io.cairn.coordinator.leader.JobLog;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.KeptSnapshots;
 import io.cairn.coordinator.leader.LiveProgress;
@@ -258,7 +258,7 @@ final class AgentSession {
           .log()
           .add(
               new JobId(line.getJobId()),
-              new JobLog.Line(
+              new LogLine(
                   line.getAtMillis(),
                   self.agent().toString(),
                   line.getTask(),

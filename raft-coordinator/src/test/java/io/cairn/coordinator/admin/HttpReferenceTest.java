@@ -9,10 +9,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
-import io.cairn.coordinator.admin.views.CheckpointJson;
-import io.cairn.coordinator.admin.views.ClusterJson;
-import io.cairn.coordinator.admin.views.JobJson;
-import io.cairn.coordinator.health.ReplicaComparison;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.MemberHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,12 +114,12 @@ class HttpReferenceTest {
   void theFileHasEachFieldOfAnAnswer() throws IOException {
     Map<String, Class<?>> views =
         Map.of(
-            "Job", JobJson.class,
-            "Checkpoint", CheckpointJson.class,
-            "CheckpointTask", CheckpointJson.TaskJson.class,
-            "Agent", ClusterJson.AgentJson.class,
-            "Cluster", ClusterJson.class,
-            "MemberHealth", ReplicaComparison.MemberHealth.class);
+            "Job", JobInfo.class,
+            "Checkpoint", CheckpointInfo.class,
+            "CheckpointTask", CheckpointInfo.Task.class,
+            "Agent", AgentInfo.class,
+            "Cluster", ClusterInfo.class,
+            "MemberHealth", MemberHealth.class);
     for (Map.Entry<String, Class<?>> view : views.entrySet()) {
       Set<String> described = new TreeSet<>();
       api.schema(view.getKey()).path("properties").fieldNames().forEachRemaining(described::add);

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.LogLine;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
-import io.cairn.coordinator.leader.JobLog;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -93,7 +93,7 @@ final class JobGraphAnswersTest {
   @Test
   void aCoordinatorThatDoesNotLeadNeverAnswersWithAnEmptyLog() throws Exception {
     long job = admin.run(1);
-    admin.progress.log().add(new JobId(job), new JobLog.Line(1, "a1", "in/0", "INFO", "hello", 0));
+    admin.progress.log().add(new JobId(job), new LogLine(1, "a1", "in/0", "INFO", "hello", 0));
     assertEquals("hello", admin.get("jobs/flights/logs").json().at("/lines/0/text").asText());
     admin.replica.loseLeadership();
     admin.progress.clear();

@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.inspection.TapEntry;
 import io.cairn.coordinator.leader.JobCheck;
@@ -266,7 +267,7 @@ class OpenApiTest {
                           each.number(),
                           new JobPlans.Answer(
                               List.of(),
-                              Json.of(graph).toString(),
+                              Json.of(GraphInfos.of(graph)).toString(),
                               "",
                               List.of(new JobCheck.Finding("source", 1, "can read")),
                               "")));

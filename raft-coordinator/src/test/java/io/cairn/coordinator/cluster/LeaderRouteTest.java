@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Caller;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Limits;
-import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;

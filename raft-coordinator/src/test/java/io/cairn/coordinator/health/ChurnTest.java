@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.cairn.admin.answer.Churn;
 import io.cairn.coordinator.alarm.Ages;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
@@ -40,7 +41,8 @@ class ChurnTest {
       state = StateMachine.apply(state, batch).next();
       ages = ages.at(state, 0);
     }
-    return Churn.of(state, ages.at(state, 1_000 * (seconds[seconds.length - 1] - last)), lateness);
+    return ChurnCheck.of(
+        state, ages.at(state, 1_000 * (seconds[seconds.length - 1] - last)), lateness);
   }
 
   @Test
@@ -69,7 +71,8 @@ class ChurnTest {
             + " coordinators more CPU and dedicated disks",
         churn.what());
     assertEquals(
-        "busy processors or disks, or a bad network: messages arrive 1.8 s late", churn.cause());
+        "busy processors or disks, or a bad network: messages arrive 1.8 s late",
+        ChurnCheck.cause(churn));
     assertNull(afterLeadersAt(1, 60, 70, 80, 90, 100, 170));
   }
 }

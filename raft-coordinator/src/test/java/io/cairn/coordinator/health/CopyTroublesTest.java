@@ -3,6 +3,7 @@ package io.cairn.coordinator.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.answer.JobTrouble;
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.admin.PlayedCopies;
 import io.cairn.coordinator.admin.views.ProgressQueries;
@@ -173,7 +174,7 @@ class CopyTroublesTest {
       nanos.set(TimeUnit.MILLISECONDS.toNanos(RAISE));
       assertEquals(
           List.of("standby-missing", "standby-behind"),
-          queries.allTroubles().stream().map(JobTroubles.TroubleJson::kind).toList());
+          queries.allTroubles().stream().map(JobTrouble::kind).toList());
       String page = metrics.page();
       String job = "{job=\"flights\",job_id=\"1\"";
       for (String line :

@@ -3,8 +3,8 @@ package io.cairn.coordinator.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.process.HostPort;
@@ -15,17 +15,17 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FoundingTest {
-  private static Optional<JsonNode> says(String json) throws Exception {
-    return Optional.of(new ObjectMapper().readTree(json));
+  private static Optional<ReplicaInfo> says(String json) throws Exception {
+    return Optional.of(Answers.read(json, ReplicaInfo.class));
   }
 
-  private static String obstacle(Map<String, Optional<JsonNode>> others) {
+  private static String obstacle(Map<String, Optional<ReplicaInfo>> others) {
     return Founding.obstacle(Set.of("h:1"), others).orElse("");
   }
 
   @Test
   void allMembersMustSayThatTheyHoldNothing() throws Exception {
-    Optional<JsonNode> empty = says("{\"id\":\"c2\",\"empty\":true,\"members\":[\"h:1\"]}");
+    Optional<ReplicaInfo> empty = says("{\"id\":\"c2\",\"empty\":true,\"members\":[\"h:1\"]}");
     assertEquals("", obstacle(Map.of()));
     assertEquals("", obstacle(Map.of("c2", empty)));
     String silent = obstacle(Map.of("c2", empty, "c3", Optional.empty()));

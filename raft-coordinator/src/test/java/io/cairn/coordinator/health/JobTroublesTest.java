@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.RankedAlarms;
@@ -70,7 +71,7 @@ final class JobTroublesTest {
 
   private static List<Alarm> alarms(String status) throws Exception {
     ClusterMember member = new ClusterMember("c1", ANY, ANY, ANY);
-    JsonNode told = new ObjectMapper().readTree(status);
+    ReplicaInfo told = Answers.read(status, ReplicaInfo.class);
     return JobTroubles.alarms(List.of(new ReplicaComparison.Answer(member, told, "")), 100_000);
   }
 

@@ -2,7 +2,8 @@ package io.cairn.coordinator.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.replication.ClusterMember;
@@ -15,7 +16,7 @@ final class LinksTest {
 
   private static ReplicaComparison.Answer answer(String status) throws Exception {
     return new ReplicaComparison.Answer(
-        new ClusterMember("c1", ANY, ANY, ANY), new ObjectMapper().readTree(status), "");
+        new ClusterMember("c1", ANY, ANY, ANY), Answers.read(status, ReplicaInfo.class), "");
   }
 
   @Test

@@ -2,9 +2,9 @@ package io.cairn.coordinator.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.cairn.coordinator.health.ReplicaComparison.MemberHealth;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.MemberHealth;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.health.ReplicaComparison.Verdict;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.process.HostPort;
@@ -16,7 +16,7 @@ class MemberAlarmsTest {
   private static final HostPort ANY = new HostPort("127.0.0.1", 1);
 
   private static MemberHealth member(String id, String role, Verdict verdict) {
-    return new MemberHealth(id, "h:1", "h:2", "h:3", role, verdict, 1, 1, 1, 0, "", "");
+    return new MemberHealth(id, "h:1", "h:2", "h:3", role, verdict.name(), 1, 1, 1, 0, "", "");
   }
 
   /** The first leads, unless it is silent. */
@@ -37,7 +37,7 @@ class MemberAlarmsTest {
       throws Exception {
     List<ReplicaComparison.Answer> answers = new ArrayList<>();
     for (int i = 0; i < troubles.length; i++) {
-      JsonNode status = new ObjectMapper().readTree(troubles[i]);
+      ReplicaInfo status = Answers.read(troubles[i], ReplicaInfo.class);
       ClusterMember member = new ClusterMember(members.get(i).id(), ANY, ANY, ANY);
       answers.add(new ReplicaComparison.Answer(member, status, ""));
     }
@@ -105,7 +105,7 @@ class MemberAlarmsTest {
     List<ReplicaComparison.Answer> answers = new ArrayList<>();
     for (int i = 0; i < ahead.length; i++) {
       ClusterMember member = new ClusterMember(members.get(i).id(), ANY, ANY, ANY);
-      JsonNode status = new ObjectMapper().createObjectNode();
+      ReplicaInfo status = Answers.read("{}", ReplicaInfo.class);
       answers.add(new ReplicaComparison.Answer(member, status, "", ahead[i]));
     }
     return String.join(

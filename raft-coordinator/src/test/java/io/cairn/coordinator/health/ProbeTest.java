@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
@@ -57,7 +58,7 @@ class ProbeTest {
     assertNull(probe.trouble());
     pass(2);
     probe.ask();
-    assertEquals(new Probe.Trouble(2_000, "connection refused"), probe.trouble());
+    assertEquals(new ReplicaInfo.Trouble(2_000, "connection refused"), probe.trouble());
   }
 
   @Test
@@ -68,7 +69,7 @@ class ProbeTest {
     there[0] = false;
     probe.ask();
     probe.ask();
-    assertEquals(new Probe.Trouble(0, "its file _owner is gone"), probe.trouble());
+    assertEquals(new ReplicaInfo.Trouble(0, "its file _owner is gone"), probe.trouble());
   }
 
   @Test
@@ -77,7 +78,7 @@ class ProbeTest {
     Path directory = root.resolve("data");
     Probe probe = Probe.ofDisk(directory, nanos::get);
     probe.ask();
-    assertEquals(new Probe.Trouble(0, "NoSuchFileException"), probe.trouble());
+    assertEquals(new ReplicaInfo.Trouble(0, "NoSuchFileException"), probe.trouble());
     Files.createDirectory(directory);
     probe.ask();
     assertNull(probe.trouble());

@@ -2,8 +2,9 @@ package io.cairn.coordinator.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.MemberHealth;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.admin.SilentGroup;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.cluster.Cluster;
@@ -38,8 +39,9 @@ class ReplicaComparisonTest {
     status = group.status();
   }
 
-  private ReplicaComparison.MemberHealth judged(String json) throws Exception {
-    JsonNode answer = new ObjectMapper().readTree(json.formatted(status.appliedIndex(), hash()));
+  private MemberHealth judged(String json) throws Exception {
+    ReplicaInfo answer =
+        Answers.read(json.formatted(status.appliedIndex(), hash()), ReplicaInfo.class);
     return new ReplicaComparison(cluster, status)
         .judge(List.of(new ReplicaComparison.Answer(self, answer, "")))
         .get(0);
@@ -50,7 +52,7 @@ class ReplicaComparisonTest {
   }
 
   private void assertJudged(ReplicaComparison.Verdict verdict, String json) throws Exception {
-    assertEquals(verdict, judged(json).verdict(), json);
+    assertEquals(verdict.name(), judged(json).verdict(), json);
   }
 
   @Test
@@ -74,11 +76,11 @@ class ReplicaComparisonTest {
     assertJudged(ReplicaComparison.Verdict.EMPTY, json("{'id':'c1','clusterId':''}"));
     assertJudged(ReplicaComparison.Verdict.FOREIGN, json("{'id':'c1','clusterId':'k2'}"));
     assertJudged(ReplicaComparison.Verdict.FOREIGN, json("{'id':'c7','clusterId':'k1'}"));
-    ReplicaComparison.MemberHealth silent =
+    MemberHealth silent =
         new ReplicaComparison(cluster, status)
             .judge(List.of(new ReplicaComparison.Answer(self, null, "no answer at h:3")))
             .get(0);
-    assertEquals(ReplicaComparison.Verdict.UNREACHABLE, silent.verdict());
+    assertEquals("UNREACHABLE", silent.verdict());
     assertEquals("no answer at h:3", silent.detail());
   }
 

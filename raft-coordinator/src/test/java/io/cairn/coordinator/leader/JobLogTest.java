@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.admin.answer.LogLine;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,11 +11,11 @@ class JobLogTest {
   private final JobLog log = new JobLog();
 
   private void add(long job, long atMillis, String text) {
-    log.add(new JobId(job), new JobLog.Line(atMillis, "a1", "count/0", "INFO", text, 0));
+    log.add(new JobId(job), new LogLine(atMillis, "a1", "count/0", "INFO", text, 0));
   }
 
   private List<String> newest(long job, int limit) {
-    return log.newest(new JobId(job), limit).stream().map(JobLog.Line::text).toList();
+    return log.newest(new JobId(job), limit).stream().map(LogLine::text).toList();
   }
 
   @Test

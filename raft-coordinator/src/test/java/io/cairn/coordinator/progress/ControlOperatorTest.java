@@ -2,6 +2,7 @@ package io.cairn.coordinator.progress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.admin.answer.JobFlow;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.Edge.Partitioning;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -52,7 +53,7 @@ class ControlOperatorTest {
     ran(ORDERS + 1, 400, 40, 10, null);
     ran(SUMS, 100, 0, 10, null);
     assertEquals(1_000, job.recordsPerSecond().orElseThrow());
-    assertEquals(new JobFlow.EdgePace("orders", "sums", 100.0), JobFlow.of(job).edges().get(2));
+    assertEquals(new JobFlow.EdgePace("orders", "sums", 100.0), FlowRates.of(job).edges().get(2));
     assertEquals("orders/0 is busy 95 % at 600 records/s", ProgressText.of(job));
   }
 

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.LiveProgress;
-import io.cairn.coordinator.leader.RefusedAgents;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
@@ -81,7 +81,7 @@ class WrongSecretTest {
               });
 
       Await.until("a refusal", () -> !progress.refusals().of(replica.state()).isEmpty());
-      RefusedAgents.Refusal refusal = progress.refusals().of(replica.state()).get(0);
+      ReplicaInfo.RefusedAgent refusal = progress.refusals().of(replica.state()).get(0);
       assertEquals("a7", refusal.agent());
       assertTrue(refusal.why().contains("agentSecret"), refusal::why);
     }

@@ -1,6 +1,8 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.output.OutputOptions;
 import io.cairn.cli.terminal.Look;
@@ -92,8 +94,10 @@ public final class AdminOptions {
               + " ('cairn dev' prints such a line)");
     }
     try {
-      return AdminClient.parse(addresses, tls.context(config))
-          .forCommand(requestTimeout.find(System.getenv(), config.requestTimeout()))
+      return AdminClients.parse(addresses, tls.context(config))
+          .forCommand(
+              requestTimeout.find(System.getenv(), config.requestTimeout()),
+              RequestTimeoutOption.ADVICE)
           .as(token.find(System.getenv(), config.tokenFile()));
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, from + ": " + e.getMessage(), e);

@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

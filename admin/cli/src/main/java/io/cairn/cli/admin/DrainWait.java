@@ -2,6 +2,8 @@ package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;

@@ -2,6 +2,7 @@ package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminException;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.JobChange.Action;

@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.process.ExitCode;

@@ -1,6 +1,8 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;

@@ -3,6 +3,8 @@ package io.cairn.cli.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.agent.GraphJson;
 import io.cairn.agent.app.JobClassPath;
 import io.cairn.api.Job;

@@ -1,6 +1,8 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.process.HostPort;
 import java.util.concurrent.TimeUnit;
 
@@ -42,7 +44,7 @@ public final class LeaderFirst {
 
   private void find() throws InterruptedException {
     String admin = any.get("cluster?consistency=stale").path("leader").path("admin").asText("");
-    client = admin.isEmpty() ? any : any.preferring(HostPort.parse(admin));
+    client = admin.isEmpty() ? any : any.preferring(HostPort.parse(admin).toString());
     known = !admin.isEmpty();
     knownAt = System.nanoTime();
   }

@@ -3,6 +3,8 @@ package io.cairn.cli.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;

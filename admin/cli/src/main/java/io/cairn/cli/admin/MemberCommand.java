@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;

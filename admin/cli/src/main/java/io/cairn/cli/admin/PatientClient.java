@@ -1,6 +1,8 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

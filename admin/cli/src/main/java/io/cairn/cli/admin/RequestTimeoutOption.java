@@ -17,6 +17,13 @@ final class RequestTimeoutOption {
   static final String VARIABLE = "CAIRN_REQUEST_TIMEOUT";
   static final int MAX_SECONDS = 3_600;
 
+  /**
+   * The default timeout of a call from the command line. It is longer than the 2.9 s that a
+   * coordinator needs to report a missing leader. It is short enough that a command ends within 5
+   * s, including the start of the JVM.
+   */
+  static final Duration DEFAULT = Duration.ofMillis(3_300);
+
   /** The advice that is appended to the error message when no coordinator has responded in time. */
   static final String ADVICE = "; to wait longer, give " + NAME + " SECONDS or set " + VARIABLE;
 
@@ -40,9 +47,7 @@ final class RequestTimeoutOption {
       return parse(NAME, seconds);
     }
     String variable = environment.getOrDefault(VARIABLE, "");
-    return variable.isBlank()
-        ? configured.orElse(AdminClient.PERSON_BOUND)
-        : parse(VARIABLE, variable.strip());
+    return variable.isBlank() ? configured.orElse(DEFAULT) : parse(VARIABLE, variable.strip());
   }
 
   private static Duration parse(String source, String text) {

@@ -3,7 +3,7 @@
  * only a few calls to that API.
  *
  * <p>This package knows the API's paths and JSON, but not how a coordinator produces its responses.
- * Begin reading at {@link io.cairn.cli.admin.AdminClient}.
+ * Begin reading at {@link io.cairn.admin.AdminClient}.
  */
 @NullMarked
 package io.cairn.cli.admin;

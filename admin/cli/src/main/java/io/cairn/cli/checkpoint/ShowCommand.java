@@ -2,8 +2,8 @@ package io.cairn.cli.checkpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.CheckpointName;
 import io.cairn.process.ExitCode;

@@ -2,9 +2,9 @@ package io.cairn.cli.flink;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminClient;
-import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.JobLaunch;
 import io.cairn.cli.admin.JobSubmission;

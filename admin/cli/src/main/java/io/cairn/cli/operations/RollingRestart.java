@@ -1,8 +1,8 @@
 package io.cairn.cli.operations;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.DrainWait;
 import io.cairn.cli.admin.RequestBodies;

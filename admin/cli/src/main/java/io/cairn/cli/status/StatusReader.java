@@ -1,8 +1,8 @@
 package io.cairn.cli.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.admin.AdminClient;
-import io.cairn.cli.admin.AdminException;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.admin.Majority;
 import io.cairn.process.Daemons;
 import java.util.ArrayList;

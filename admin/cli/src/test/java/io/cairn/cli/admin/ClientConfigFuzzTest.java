@@ -3,6 +3,7 @@ package io.cairn.cli.admin;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.cairn.admin.AdminClient;
 import io.cairn.process.config.ConfigException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ final class ClientConfigFuzzTest {
 
   private static void parse(String addresses) {
     try {
-      AdminClient client = AdminClient.parse(addresses);
+      AdminClient client = AdminClients.parse(addresses);
       assertTrue(client != null);
     } catch (IllegalArgumentException refused) {
       mustBeOneLine(refused);

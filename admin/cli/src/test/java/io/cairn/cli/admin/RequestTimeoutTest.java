@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.cairn.admin.AdminClient;
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.CliException;
 import io.cairn.process.HostPort;
@@ -71,7 +72,7 @@ final class RequestTimeoutTest {
     assertEquals(10, option("--request-timeout=10").find(variable, configured).toSeconds());
     assertEquals(20, option().find(variable, configured).toSeconds());
     assertEquals(30, option().find(Map.of(), configured).toSeconds());
-    assertEquals(AdminClient.PERSON_BOUND, option().find(Map.of(), Optional.empty()));
+    assertEquals(RequestTimeoutOption.DEFAULT, option().find(Map.of(), Optional.empty()));
   }
 
   @Test
@@ -92,8 +93,8 @@ final class RequestTimeoutTest {
     try (RecordedApi hanging = new RecordedApi().hang();
         RecordedApi well = new RecordedApi().record("GET /api/v1/jobs", 200, "{\"jobs\":[]}")) {
       AdminClient client =
-          AdminClient.parse(hanging.address() + "," + well.address())
-              .forCommand(Duration.ofSeconds(90));
+          AdminClients.parse(hanging.address() + "," + well.address())
+              .forCommand(Duration.ofSeconds(90), RequestTimeoutOption.ADVICE);
       assertTrue(client.get("jobs").has("jobs"));
     }
   }
@@ -116,11 +117,13 @@ final class RequestTimeoutTest {
     try {
       List<HostPort> address = List.of(new HostPort("127.0.0.1", server.getAddress().getPort()));
       // The server's own first handshake is slow too, and that does count.
-      AdminClient.of(address, context(keys, new SecureRandom()))
-          .forCommand(Duration.ofMinutes(1))
+      AdminClients.of(address, context(keys, new SecureRandom()))
+          .forCommand(Duration.ofMinutes(1), RequestTimeoutOption.ADVICE)
           .get("jobs");
       StallingRandom random = new StallingRandom();
-      AdminClient client = AdminClient.of(address, context(keys, random)).forCommand(TIMEOUT);
+      AdminClient client =
+          AdminClients.of(address, context(keys, random))
+              .forCommand(TIMEOUT, RequestTimeoutOption.ADVICE);
       random.stalls.set(true);
       assertTrue(client.get("jobs").has("jobs"));
       assertFalse(random.stalls.get(), "the handshake was not held up");

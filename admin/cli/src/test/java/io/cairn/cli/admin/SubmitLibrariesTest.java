@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.Answers;
 import io.cairn.cli.CairnMain;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
@@ -123,7 +124,7 @@ class SubmitLibrariesTest {
       assertEquals(ExitCode.OK, submit(api, "lib", "lib/a.jar"), err::toString);
       assertEquals(1, bodies(api, UPLOAD).size());
       assertTrue(bodies(api, UPLOAD).get(0).contains("Shop.java"));
-      JsonNode sent = AdminClient.json(bodies(api, "POST /api/v1/jobs").get(0));
+      JsonNode sent = Answers.parse(bodies(api, "POST /api/v1/jobs").get(0));
       assertEquals("from-library", sent.at("/graph/operators/0/id").asText());
       assertEquals(List.of("a.jar", "b.jar"), sent.path("libraries").findValuesAsText("name"));
       assertEquals(

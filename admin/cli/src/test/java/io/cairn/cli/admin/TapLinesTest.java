@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.Answers;
 import io.cairn.cli.output.Format;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,7 +21,7 @@ class TapLinesTest {
   private static String printed(Format format) throws Exception {
     StringWriter text = new StringWriter();
     TapLines lines = new TapLines("a", format);
-    for (JsonNode entry : ExactNumbers.mapper().readTree(ENTRIES)) {
+    for (JsonNode entry : Answers.parse(ENTRIES)) {
       lines.print(new PrintWriter(text), entry);
     }
     return text.toString();
@@ -43,8 +44,7 @@ class TapLinesTest {
   void jsonHasOneExactObjectOnEachLine() throws Exception {
     String json = printed(Format.JSON);
     assertEquals(
-        ExactNumbers.mapper().readTree(ENTRIES),
-        ExactNumbers.mapper().readTree("[" + json.strip().replace('\n', ',') + "]"));
+        Answers.parse(ENTRIES), Answers.parse("[" + json.strip().replace('\n', ',') + "]"));
     for (String text : List.of(json, printed(Format.YAML))) {
       assertFalse(text.contains("\u001b") || text.contains("\u009b"), text);
     }
@@ -52,7 +52,7 @@ class TapLinesTest {
 
   @Test
   void anOrdinaryNumberStaysADouble() throws Exception {
-    JsonNode numbers = ExactNumbers.mapper().readTree("[0.1, 1.0E-4, 1.2E7, 3.0, 12.50]");
+    JsonNode numbers = Answers.parse("[0.1, 1.0E-4, 1.2E7, 3.0, 12.50]");
     assertEquals("[0.1,1.0E-4,1.2E7,3.0,12.50]", numbers.toString());
     assertEquals(4, numbers.valueStream().filter(JsonNode::isDouble).count());
   }

@@ -1,8 +1,8 @@
 package io.cairn.cli.chaos;
 
+import io.cairn.admin.AdminException;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.TypedJars;
 import io.cairn.cli.flink.FlinkOptions;
 import io.cairn.cli.flink.ProgramTemplate;

@@ -2,8 +2,8 @@ package io.cairn.cli.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.cairn.cli.admin.AdminClient;
-import io.cairn.cli.admin.AdminException;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.VisibleText;

@@ -1,7 +1,7 @@
 package io.cairn.cli.demo;
 
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.terminal.Colours;
 import io.cairn.cli.terminal.Words;
 import io.cairn.examples.flights.BadLinePolicy;

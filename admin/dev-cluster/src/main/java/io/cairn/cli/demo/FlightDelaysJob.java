@@ -29,7 +29,7 @@ public final class FlightDelaysJob {
    * Submits the job with the given arguments, and adds the arguments for its input, output and
    * parallelism.
    *
-   * @throws io.cairn.cli.admin.AdminException if the cluster refuses the job or does not respond
+   * @throws io.cairn.admin.AdminException if the cluster refuses the job or does not respond
    */
   public static void submit(LocalCluster cluster, Map<String, String> arguments, Path input)
       throws IOException, InterruptedException {

@@ -1,7 +1,7 @@
 package io.cairn.cli.dev;
 
+import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.demo.FlightDelaysJob;
 import io.cairn.cli.demo.InputFile;
 import io.cairn.examples.flights.BadLinePolicy;

@@ -1,7 +1,7 @@
 package io.cairn.demo.kafka;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.admin.AdminException;
+import io.cairn.admin.AdminException;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.demo.kafka.Totals.Total;

@@ -2,8 +2,9 @@ package io.cairn.chaos.faults.containers;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Network.Ipam;
+import io.cairn.admin.AdminClient;
 import io.cairn.chaos.Await;
-import io.cairn.cli.admin.AdminClient;
+import io.cairn.cli.admin.AdminClients;
 import io.cairn.process.HostPort;
 import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.LogLinks;
@@ -182,7 +183,7 @@ final class ContainerCluster implements AutoCloseable {
 
   /** A client of these coordinators, from the machine, which reaches the containers' network. */
   static AdminClient admin(List<String> of) {
-    return AdminClient.of(of.stream().map(name -> new HostPort(host(name), ADMIN_PORT)).toList());
+    return AdminClients.of(of.stream().map(name -> new HostPort(host(name), ADMIN_PORT)).toList());
   }
 
   /** SIGKILL; returns when the container has ended by it. */

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.cairn.admin.AdminClient;
 import io.cairn.chaos.Await;
 import io.cairn.chaos.ExampleFiles;
 import io.cairn.chaos.Leaders;
-import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.hdfs.HadoopFiles;
 import io.cairn.examples.flights.verdict.CommittedOutput;

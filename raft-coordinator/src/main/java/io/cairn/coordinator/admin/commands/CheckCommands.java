@@ -1,5 +1,8 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.Listing;
+import io.cairn.admin.answer.OperatorCheck;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
@@ -21,7 +24,6 @@ import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -46,8 +48,6 @@ public final class CheckCommands {
   private final JobPlans plans;
   private final LibraryCommands libraries;
   private final LeaderRoute route;
-
-  private record OperatorJson(String operator, String result, String detail) {}
 
   public CheckCommands(
       ReplicatedState replica, JobPlans plans, LibraryCommands libraries, LeaderRoute route) {
@@ -109,7 +109,7 @@ public final class CheckCommands {
     Outcome outcome = rehearsal.outcomes().get(0);
     return outcome instanceof Outcome.Accepted
         ? askAgent(spec, check, TRIES).thenApply(CheckCommands::reply)
-        : CompletableFuture.completedFuture(Command.reply(outcome, ""));
+        : CompletableFuture.completedFuture(Command.reply(outcome, id -> new Accepted()));
   }
 
   private CompletableFuture<JobPlans.Answer> askAgent(
@@ -138,12 +138,11 @@ public final class CheckCommands {
           "format-level",
           "an agent of an older release cannot check jobs; upgrade all agents");
     }
-    return Reply.ok(
-        Map.of("operators", answer.checks().stream().map(CheckCommands::json).toList()));
+    return Reply.ok(new Listing.Checks(answer.checks().stream().map(CheckCommands::json).toList()));
   }
 
-  private static OperatorJson json(JobCheck.Finding finding) {
+  private static OperatorCheck json(JobCheck.Finding finding) {
     int result = finding.result() > 0 && finding.result() < RESULTS.size() ? finding.result() : 0;
-    return new OperatorJson(finding.operator(), RESULTS.get(result), finding.detail());
+    return new OperatorCheck(finding.operator(), RESULTS.get(result), finding.detail());
   }
 }

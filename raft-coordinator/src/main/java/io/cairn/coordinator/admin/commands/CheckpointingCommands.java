@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin.commands;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -44,7 +45,7 @@ public final class CheckpointingCommands {
     return command.propose(
         new Event.CheckpointRequest(
             command.job().id(), CheckpointKind.MANUAL, requestId, full, "", ""),
-        "checkpointId");
+        Accepted.Checkpoint::new);
   }
 
   private record Abort(@OptionalField String reason) {}
@@ -88,7 +89,7 @@ public final class CheckpointingCommands {
     return command.propose(
         new Event.SettingsChanged(
             body.requestId(), command.job().id(), body.who(), now, new TreeMap<>(to)),
-        "changeId");
+        Accepted.Settings::new);
   }
 
   /**
@@ -122,7 +123,7 @@ public final class CheckpointingCommands {
             false,
             name,
             body.who()),
-        "checkpointId");
+        Accepted.Checkpoint::new);
   }
 
   public static CompletableFuture<Reply> deleteSavepoint(Command command) {
@@ -130,6 +131,6 @@ public final class CheckpointingCommands {
     String name = command.call().segment(3);
     return command.propose(
         new Event.SavepointDeleted(body.requestId(), command.job().id(), name, body.who()),
-        "checkpointId");
+        Accepted.Checkpoint::new);
   }
 }

@@ -1,19 +1,20 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;
-import io.cairn.coordinator.http.Problem;
+import io.cairn.coordinator.http.Problems;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 
 /**
  * A user's command that has reached the leader through {@link LeaderRoute}. The leader turns the
@@ -29,26 +30,26 @@ public record Command(Call call, Body body, Term term, ReplicatedState replica) 
 
   /** Proposes the event, and returns its outcome as a reply. */
   CompletableFuture<Reply> propose(Event event) {
-    return propose(event, "");
+    return propose(event, id -> new Accepted());
   }
 
   /**
-   * Proposes the event. The state machine allocates an id for it, such as that of a new job. The
-   * reply holds this id in the field that {@code idField} names.
+   * Proposes the event. The state machine allocates an id for it, such as that of a new job. {@code
+   * answer} builds the reply from this id.
    */
-  CompletableFuture<Reply> propose(Event event, String idField) {
+  CompletableFuture<Reply> propose(Event event, LongFunction<Record> answer) {
     return FormatGate.open(replica, event)
         .thenCompose(level -> replica.propose(term, List.of(event)))
-        .thenApply(outcomes -> reply(outcomes.get(0), idField));
+        .thenApply(outcomes -> reply(outcomes.get(0), answer));
   }
 
   /** Translates the outcome of an event into a reply. */
-  static Reply reply(Outcome outcome, String idField) {
+  static Reply reply(Outcome outcome, LongFunction<Record> answer) {
     if (outcome instanceof Outcome.Accepted accepted) {
-      return Reply.ok(idField.isEmpty() ? Map.of() : Map.of(idField, accepted.id()));
+      return Reply.ok(answer.apply(accepted.id()));
     }
     if (!(outcome instanceof Outcome.Rejected rejected)) {
-      return Reply.of(Problem.of(409, "ignored", outcome.reason()));
+      return Reply.of(Problems.of(409, "ignored", outcome.reason()));
     }
     int status =
         switch (rejected.code()) {
@@ -59,6 +60,6 @@ public record Command(Call call, Body body, Term term, ReplicatedState replica) 
           case NOT_BOOTSTRAPPED -> 503;
         };
     String code = rejected.code().name().toLowerCase(Locale.ROOT).replace('_', '-');
-    return Reply.of(Problem.of(status, code, rejected.reason()));
+    return Reply.of(Problems.of(status, code, rejected.reason()));
   }
 }

@@ -1,12 +1,12 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -135,7 +135,7 @@ public final class JarReceiver {
         chunk.release();
         to.write(bytes, bytes.length);
         if (last) {
-          answer.complete(Reply.ok(Map.of("sha256", to.finish(naming))));
+          answer.complete(Reply.ok(new Accepted.Upload(to.finish(naming))));
           return;
         }
         speed.took(bytes.length);

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -9,8 +10,8 @@ import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
-import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Problems;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.process.security.Principal;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class JobCommands {
                 .resolve(spec.libraries())
                 .thenApply(found -> new Event.SubmitJob(requestId, spec.withLibraries(found), wish))
                 .thenCompose(event -> FormatGate.fitted(command.replica(), event))
-                .thenCompose(event -> command.propose(event, "jobId")));
+                .thenCompose(event -> command.propose(event, Accepted.Job::new)));
   }
 
   /**
@@ -90,7 +91,7 @@ public final class JobCommands {
             body.requestId(), job.id(), to.parallelism(), to.operators(), body.who());
     Optional<Reply> advice =
         RescaleAdvice.of(job.spec().graph(), event)
-            .map(text -> Reply.of(Problem.of(400, "invalid", text)));
+            .map(text -> Reply.of(Problems.of(400, "invalid", text)));
     return command
         .propose(event)
         .thenApply(reply -> reply.status() == 400 ? advice.orElse(reply) : reply);
@@ -114,7 +115,8 @@ public final class JobCommands {
     boolean failed = job.status() == JobStatus.FAILED || job.status() == JobStatus.CANCELLED;
     RestoreWish same = RestoreWish.continuing(List.of());
     return failed && from.isNone()
-        ? command.propose(new Event.SubmitJob(body.requestId(), job.spec(), same), "jobId")
+        ? command.propose(
+            new Event.SubmitJob(body.requestId(), job.spec(), same), Accepted.Job::new)
         : command.propose(restart);
   }
 }

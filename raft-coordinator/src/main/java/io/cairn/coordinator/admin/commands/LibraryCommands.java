@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.Listing;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.checkpoint.state.LibraryUse;
 import io.cairn.coordinator.codec.RequiredLevel;
@@ -15,7 +16,6 @@ import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -79,7 +79,7 @@ public final class LibraryCommands {
                   .filter(library -> files.find(library, use, use::staysUsable).isEmpty())
                   .map(Library::sha256)
                   .toList();
-          return Reply.ok(Map.of("missing", missing));
+          return Reply.ok(new Listing.MissingLibraries(missing));
         });
   }
 

@@ -1,5 +1,7 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.cluster.PeerClient;
@@ -7,8 +9,8 @@ import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Failures;
-import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Problems;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.MembershipChanges;
@@ -16,7 +18,6 @@ import io.cairn.coordinator.replication.MembershipChanges.Order;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.HostPort;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +95,7 @@ public final class MemberCommands {
     }
     String ours = cluster.replica().state().clusterId();
     return peers
-        .get(member.admin(), "replica", ANSWER)
+        .get(member.admin(), "replica", ReplicaInfo.class, ANSWER)
         .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
         .handle(
             (view, failure) -> {
@@ -121,7 +122,7 @@ public final class MemberCommands {
   private CompletableFuture<Reply> transfer(String from, String to) {
     String self = cluster.members().selfId();
     if (to.equals(self) || !(from.isEmpty() || from.equals(self))) {
-      return CompletableFuture.completedFuture(Reply.ok(Map.of("leader", self)));
+      return CompletableFuture.completedFuture(Reply.ok(new Accepted.Transfer(self)));
     }
     Optional<HostPort> raft = cluster.members().member(to).map(ClusterMember::raft);
     if (raft.isEmpty() && !to.isEmpty()) {
@@ -143,14 +144,14 @@ public final class MemberCommands {
     String self = cluster.members().selfId();
     Optional<String> leader = cluster.replica().leadership().leaderId();
     if (leader.isPresent() && !leader.get().equals(self)) {
-      answer.complete(Reply.ok(Map.of("leader", leader.get())));
+      answer.complete(Reply.ok(new Accepted.Transfer(leader.get())));
     } else if (System.nanoTime() < deadline) {
       CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor)
           .execute(() -> awaitOther(answer, deadline));
     } else {
       answer.complete(
           Reply.of(
-              Problem.of(
+              Problems.of(
                   409, "transfer-failed", "the other replica did not take over from " + self)));
     }
   }
@@ -162,9 +163,9 @@ public final class MemberCommands {
         term ->
             change
                 .apply(term)
-                .thenApply(done -> Reply.ok(Map.of("state", "DONE")))
+                .thenApply(done -> Reply.ok(new Accepted.Membership("DONE")))
                 .completeOnTimeout(
-                    Reply.accepted(Map.of("state", "IN_PROGRESS")),
+                    Reply.accepted(new Accepted.Membership("IN_PROGRESS")),
                     WAIT_MILLIS,
                     TimeUnit.MILLISECONDS));
   }

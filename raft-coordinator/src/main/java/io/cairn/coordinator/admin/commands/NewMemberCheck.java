@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
@@ -28,7 +28,11 @@ final class NewMemberCheck {
    * @param silence why the member did not answer
    */
   static Optional<GroupChangeException> refusal(
-      ClusterMember member, String ours, boolean joining, @Nullable JsonNode view, String silence) {
+      ClusterMember member,
+      String ours,
+      boolean joining,
+      @Nullable ReplicaInfo view,
+      String silence) {
     if (view == null) {
       return refused(
           Reason.UNREACHABLE,
@@ -41,8 +45,8 @@ final class NewMemberCheck {
               + "); start the new coordinator first, with bootstrap: false and an empty"
               + " data directory");
     }
-    String id = view.path("id").asText();
-    String raft = view.path("raft").asText();
+    String id = view.id();
+    String raft = view.raft();
     if (!id.equals(member.id()) || !raft.equals(member.raft().toString())) {
       return refused(
           Reason.CONFLICT,
@@ -57,9 +61,9 @@ final class NewMemberCheck {
               + " with "
               + member.raft());
     }
-    String theirs = view.path("clusterId").asText();
+    String theirs = view.clusterId();
     boolean ourLog = theirs.equals(ours) || (joining && theirs.isEmpty());
-    if (!view.path("empty").asBoolean(false) && !ourLog) {
+    if (!view.empty() && !ourLog) {
       return refused(
           Reason.CONFLICT,
           member.id()

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.OrphanInfo;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
@@ -35,29 +36,35 @@ public final class Orphans {
     return route.workOnLeader(call, term -> sweep.run().thenApply(swept -> Reply.ok(view(swept))));
   }
 
-  private record PlanJson(
-      int count, long bytes, List<Orphan> delete, List<Kept> keep, List<SpaceJson> space) {}
-
-  private record SpaceJson(long jobId, long liveBytes, long stateBytes, double amplification) {}
-
-  private record RunJson(int count, long bytes, int left, List<Orphan> deleted, List<Kept> keep) {}
-
-  private static PlanJson view(OrphanPlan plan) {
-    List<SpaceJson> space =
+  private static OrphanInfo view(OrphanPlan plan) {
+    List<OrphanInfo.Space> space =
         plan.space().stream()
-            .map(of -> new SpaceJson(of.job(), of.liveBytes(), of.stateBytes(), of.amplification()))
+            .map(
+                of ->
+                    new OrphanInfo.Space(
+                        of.job(), of.liveBytes(), of.stateBytes(), of.amplification()))
             .toList();
-    return new PlanJson(
-        plan.delete().size(), plan.bytes(), first(plan.delete()), first(plan.keep()), space);
+    return new OrphanInfo(
+        plan.delete().size(), plan.bytes(), orphans(plan.delete()), kept(plan.keep()), space);
   }
 
-  private static RunJson view(OrphanSweep.Swept run) {
+  private static OrphanInfo.Deletion view(OrphanSweep.Swept run) {
     long bytes = run.deleted().stream().mapToLong(Orphan::bytes).sum();
-    return new RunJson(
-        run.deleted().size(), bytes, run.left(), first(run.deleted()), first(run.kept()));
+    return new OrphanInfo.Deletion(
+        run.deleted().size(), bytes, run.left(), orphans(run.deleted()), kept(run.kept()));
   }
 
-  private static <T> List<T> first(List<T> rows) {
-    return rows.stream().limit(Limits.MAX_ROWS).toList();
+  private static List<OrphanInfo.Orphan> orphans(List<Orphan> rows) {
+    return rows.stream()
+        .limit(Limits.MAX_ROWS)
+        .map(row -> new OrphanInfo.Orphan(row.path(), row.why().name(), row.bytes(), row.detail()))
+        .toList();
+  }
+
+  private static List<OrphanInfo.Kept> kept(List<Kept> rows) {
+    return rows.stream()
+        .limit(Limits.MAX_ROWS)
+        .map(row -> new OrphanInfo.Kept(row.path(), row.bytes(), row.reason()))
+        .toList();
   }
 }

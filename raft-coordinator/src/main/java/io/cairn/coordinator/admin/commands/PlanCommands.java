@@ -1,10 +1,14 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.PlanInfo;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.EmbeddedList;
+import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.JobPlans;
@@ -80,10 +84,10 @@ public final class PlanCommands {
       throw ProblemException.of(400, "invalid-job", answer.refusal());
     }
     if (answer.graph().isEmpty()) {
-      return Reply.ok(Map.of("entryClasses", answer.entryClasses()));
+      return Reply.ok(new PlanInfo(null, new EmbeddedList<>(answer.entryClasses())));
     }
     Body graph = new Body(answer.graph(), Principal.ANYBODY);
-    return Reply.ok(
-        Map.of("graph", JobCommands.checked(() -> graph.as(Submission.Graph.class).checked())));
+    JobGraph checked = JobCommands.checked(() -> graph.as(Submission.Graph.class).checked());
+    return Reply.ok(new PlanInfo(GraphInfos.of(checked), List.of()));
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
@@ -81,7 +82,9 @@ public final class RestoreCommands {
         .thenCompose(
             event ->
                 route.onLeader(
-                    call, term -> new Command(call, body, term, replica).propose(event, "jobId")));
+                    call,
+                    term ->
+                        new Command(call, body, term, replica).propose(event, Accepted.Job::new)));
   }
 
   private Event.RestoreJob prepare(String requestId, Wish wish, ForeignLocation place) {

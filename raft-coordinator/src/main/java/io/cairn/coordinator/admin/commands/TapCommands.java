@@ -3,9 +3,10 @@ package io.cairn.coordinator.admin.commands;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.TapInfo;
+import io.cairn.admin.answer.TapPage;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -20,7 +21,6 @@ import io.cairn.coordinator.inspection.TapEntry;
 import io.cairn.coordinator.inspection.TapRequest;
 import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.replication.ReplicatedState;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -73,10 +73,14 @@ public final class TapCommands {
                 "a job can have %d taps, and a cluster %d; wait until another one has ended"
                     .formatted(Taps.MAX_IN_JOB, Taps.MAX_IN_CLUSTER));
           }
-          return describe(job, id, request)
-              .put("rate", request.rate())
-              .put("forMillis", request.forMillis())
-              .put("limit", request.limit());
+          return new TapInfo(
+              id,
+              job.id().value(),
+              job.spec().name(),
+              request.operator(),
+              request.rate(),
+              request.forMillis(),
+              request.limit());
         });
   }
 
@@ -88,13 +92,16 @@ public final class TapCommands {
         call,
         (state, job) -> {
           Taps.Page page = taps.read(job.id(), id, after, state).orElseThrow(TapCommands::gone);
-          ObjectNode answer = describe(job, id, page.request()).put("next", page.next());
-          ArrayNode entries = answer.putArray("entries");
-          page.entries().forEach(entry -> fill(entries.addObject(), entry, page.request()));
-          if (page.end() != Taps.End.NONE) {
-            answer.put("ended", page.end().name()).put("reason", page.reason());
-          }
-          return answer;
+          boolean open = page.end() == Taps.End.NONE;
+          return new TapPage(
+              id,
+              job.id().value(),
+              job.spec().name(),
+              page.request().operator(),
+              page.next(),
+              page.entries().stream().map(entry -> view(entry, page.request())).toList(),
+              open ? null : page.end().name(),
+              open ? null : page.reason());
         });
   }
 
@@ -105,7 +112,7 @@ public final class TapCommands {
         call,
         (state, job) -> {
           taps.close(job.id(), call.segment(3));
-          return Map.of();
+          return new Accepted();
         });
   }
 
@@ -154,33 +161,21 @@ public final class TapCommands {
             + " s; open a new one");
   }
 
-  private static ObjectNode describe(JobState job, String id, TapRequest request) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("tap", id)
-        .put("jobId", job.id().value())
-        .put("job", job.spec().name())
-        .put("operator", request.operator());
-  }
-
-  private static void fill(ObjectNode json, TapEntry entry, TapRequest request) {
-    json.put("at", entry.atMillis());
-    if (entry.kind() != TapEntry.Kind.NOTICE) {
-      json.put("task", request.operator() + "/" + entry.instance());
-    }
-    if (!entry.sideOutput().isEmpty()) {
-      json.put("sideOutput", entry.sideOutput());
-    }
-    entry.timestampMillis().ifPresent(millis -> json.put("timestamp", millis));
-    switch (entry.kind()) {
-      case JSON ->
-          AgentJson.parse(entry.content())
-              .ifPresentOrElse(
-                  value -> json.set("value", value), () -> json.put("text", entry.content()));
-      case TEXT -> json.put("text", entry.content());
-      case CUT_TEXT -> json.put("text", entry.content()).put("cut", true);
-      case TROUBLE -> json.put("trouble", entry.content());
-      case NOTICE -> json.put("notice", entry.content());
-    }
+  private static TapPage.Entry view(TapEntry entry, TapRequest request) {
+    TapEntry.Kind kind = entry.kind();
+    boolean notice = kind == TapEntry.Kind.NOTICE;
+    boolean trouble = kind == TapEntry.Kind.TROUBLE;
+    JsonNode value =
+        kind == TapEntry.Kind.JSON ? AgentJson.parse(entry.content()).orElse(null) : null;
+    return new TapPage.Entry(
+        entry.atMillis(),
+        notice ? null : request.operator() + "/" + entry.instance(),
+        entry.sideOutput(),
+        entry.timestampMillis().isPresent() ? entry.timestampMillis().getAsLong() : null,
+        value,
+        value != null || notice || trouble ? null : entry.content(),
+        kind == TapEntry.Kind.CUT_TEXT,
+        trouble ? entry.content() : null,
+        notice ? entry.content() : null);
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin.commands;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -77,6 +78,8 @@ public final class UpgradeCommands {
                 .resolve(spec.libraries())
                 .thenApply(found -> request.withSpec(spec.withLibraries(found)))
                 .thenCompose(
-                    to -> command.propose(new Event.UpgradeJob(requestId, job.id(), to), "id")));
+                    to ->
+                        command.propose(
+                            new Event.UpgradeJob(requestId, job.id(), to), Accepted.Upgrade::new)));
   }
 }

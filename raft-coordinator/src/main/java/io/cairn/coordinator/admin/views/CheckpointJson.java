@@ -1,8 +1,7 @@
 package io.cairn.coordinator.admin.views;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.cairn.coordinator.admin.views.JobJson.CountsJson;
+import io.cairn.admin.answer.CheckpointHistory;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
@@ -16,151 +15,42 @@ import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.leader.LiveProgress;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A checkpoint as the HTTP API shows it. An <em>attempt</em> is one run of a job, and each restart
- * begins a new attempt.
- *
- * @param base the earlier checkpoint that this incremental checkpoint builds on, or 0 for a full
- *     checkpoint
- * @param requestedAt the time of the request, in milliseconds since 1970 by the leader's clock
- * @param durationMillis the time from the request to the end of the checkpoint. For an unfinished
- *     checkpoint, it is the time so far
- * @param acks the number of tasks that have acknowledged
- * @param local the number of tasks whose snapshot is on their agent's disk
- * @param taskCount the number of tasks of the job
- * @param uploadedBytes the bytes that were uploaded by the tasks that have acknowledged. If the
- *     leader answers, the bytes of running uploads are included too
- * @param maxAlignMillis the longest barrier alignment among the tasks that have acknowledged
- * @param maxLocalMillis the longest time that one of those tasks needed from the barrier until its
- *     snapshot was on the local disk
- * @param maxUploadMillis the longest upload among those tasks
- * @param overtakenBytes the size of the in-flight records that an unaligned checkpoint stores with
- *     the state
- * @param reason why the checkpoint was aborted, as text; empty if it was not aborted
- * @param cause why the checkpoint was aborted, as separate fields; absent if it was not aborted
- * @param savepoint the savepoint's name; absent if the checkpoint is not a savepoint
- * @param salvage why the job's attempt ended before all acks had arrived; absent if that did not
- *     happen. The cluster then tries to finish the checkpoint from the snapshots that the tasks had
- *     already taken
- * @param slowest the task that the checkpoint is waiting for, or waited for longest; absent if
- *     unknown
- * @param flink the same values under Flink's field names
- * @param tasks the number of tasks, if this checkpoint is part of a list. In the answer about a
- *     single checkpoint, it is a list with one {@link TaskJson} per task
- */
-public record CheckpointJson(
-    long id,
-    String kind,
-    String state,
-    long attempt,
-    long base,
-    long requestedAt,
-    long durationMillis,
-    int acks,
-    int local,
-    int taskCount,
-    long uploadedBytes,
-    long stateBytes,
-    long maxAlignMillis,
-    long maxLocalMillis,
-    long maxUploadMillis,
-    long overtakenBytes,
-    String reason,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CauseJson cause,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String savepoint,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String salvage,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestJson slowest,
-    @JsonUnwrapped FlinkNames flink,
-    Object tasks) {
+/** Describes checkpoints for the HTTP API. */
+final class CheckpointJson {
+  private CheckpointJson() {}
 
-  /**
-   * The cause of an abort.
-   *
-   * @param task the task that caused the abort, or null if no single task did
-   * @param who the person who aborted the checkpoint; empty if no person did
-   */
-  record CauseJson(
-      String reason,
-      String detail,
-      @Nullable Integer task,
-      @Nullable String operator,
-      @Nullable Integer instance,
-      String who) {
-    static CauseJson of(JobGraph graph, AbortCause cause) {
-      boolean named = cause.hasTask() && graph.hasTask(cause.task());
-      return new CauseJson(
-          cause.reason().name(),
-          cause.detail(),
-          named ? cause.task() : null,
-          named ? graph.operatorOf(cause.task()).id() : null,
-          named ? graph.instanceOf(cause.task()) : null,
-          cause.who());
-    }
+  private static CheckpointInfo.Cause cause(JobGraph graph, AbortCause cause) {
+    boolean named = cause.hasTask() && graph.hasTask(cause.task());
+    return new CheckpointInfo.Cause(
+        cause.reason().name(),
+        cause.detail(),
+        named ? cause.task() : null,
+        named ? graph.operatorOf(cause.task()).id() : null,
+        named ? graph.instanceOf(cause.task()) : null,
+        cause.who());
   }
 
-  /**
-   * One task's progress in the checkpoint.
-   *
-   * @param since when the task entered its current phase, in milliseconds since 1970 by the
-   *     leader's clock; null once the task has acknowledged
-   * @param barrierDelayMillis how long the task itself delayed the barrier; see {@link
-   *     BarrierDelays}
-   * @param aligning which barriers the task is still waiting for. Only the leader knows this
-   */
-  public record TaskJson(
-      int task,
-      String operator,
-      int instance,
-      String agent,
-      String phase,
-      @Nullable Long since,
-      long barrierDelayMillis,
-      long alignMillis,
-      long localMillis,
-      long uploadMillis,
-      long uploadedBytes,
-      long stateBytes,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AligningJson aligning,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) String trouble) {}
-
-  /**
-   * The barrier alignment of a task.
-   *
-   * @param blockedChannels the input channels whose barrier has arrived; they are not read until
-   *     all barriers have arrived
-   * @param inputChannels the number of all input channels
-   * @param awaited the first upstream task whose barrier is missing, as {@code OPERATOR/INSTANCE}
-   */
-  record AligningJson(int blockedChannels, int inputChannels, String awaited) {}
-
-  /**
-   * The answer of {@code GET /jobs/{job}/checkpoints}.
-   *
-   * @param checkpoints the checkpoints, newest first. Each element is either a {@link
-   *     CheckpointJson} or its serialized form from the cache
-   */
-  record CheckpointListJson(
-      CountsJson counts, CheckpointSummary summary, List<Object> checkpoints) {
-    static CheckpointListJson of(
-        ClusterState state, JobState job, LiveProgress live, JsonCache kept, int limit) {
-      List<Object> rows = new ArrayList<>();
-      for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
-        if (rows.size() == limit) {
-          break;
-        }
-        Inputs inputs = Inputs.of(job, checkpoint, false);
-        rows.add(
-            isSettled(checkpoint)
-                ? kept.of(SETTLED, "row of " + checkpoint.id() + " of " + job.id(), inputs)
-                : CheckpointJson.of(inputs, state.elapsedMillis(), live));
+  static CheckpointHistory history(
+      ClusterState state, JobState job, LiveProgress live, JsonCache kept, int limit) {
+    List<Object> rows = new ArrayList<>();
+    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+      if (rows.size() == limit) {
+        break;
       }
-      return new CheckpointListJson(CountsJson.of(job), CheckpointSummary.of(job), rows);
+      Inputs inputs = Inputs.of(job, checkpoint, false);
+      rows.add(
+          isSettled(checkpoint)
+              ? kept.of(SETTLED, "row of " + checkpoint.id() + " of " + job.id(), inputs)
+              : CheckpointJson.of(inputs, state.elapsedMillis(), live));
     }
+    return new CheckpointHistory(
+        JobJson.counts(job), CheckpointSummary.of(job), new EmbeddedList<>(rows));
   }
 
   /**
@@ -217,7 +107,7 @@ public record CheckpointJson(
   }
 
   /** Returns the current view of a checkpoint. */
-  static CheckpointJson of(Inputs inputs, long elapsedMillis, LiveProgress live) {
+  static CheckpointInfo of(Inputs inputs, long elapsedMillis, LiveProgress live) {
     CheckpointState checkpoint = inputs.checkpoint();
     boolean unfinished = checkpoint.status().isUnfinished();
     long durationMillis =
@@ -228,7 +118,7 @@ public record CheckpointJson(
         checkpoint.tally().stats().uploadedBytes()
             + (unfinished ? underWay(inputs.job(), checkpoint, live) : 0);
     SnapshotStats slowest = checkpoint.tally().stats();
-    return new CheckpointJson(
+    return new CheckpointInfo(
         checkpoint.id().value(),
         checkpoint.kind().name(),
         checkpoint.shownStatus().name(),
@@ -246,12 +136,13 @@ public record CheckpointJson(
         slowest.uploadMillis(),
         slowest.overtakenBytes(),
         reason(checkpoint),
-        checkpoint.cause() == null ? null : CauseJson.of(inputs.graph(), checkpoint.cause()),
+        checkpoint.cause() == null ? null : cause(inputs.graph(), checkpoint.cause()),
         checkpoint.savepoint() == null ? null : checkpoint.savepoint().name(),
         checkpoint.salvage().isEmpty() ? null : checkpoint.salvage(),
         SlowestJson.of(inputs),
         FlinkNames.of(checkpoint, durationMillis, uploadedBytes, reason(checkpoint)),
-        inputs.detailed() ? rows(inputs, live) : checkpoint.taskCount());
+        // In a list of checkpoints, the field has the number of tasks instead of the tasks.
+        inputs.detailed() ? rows(inputs, live) : new EmbeddedList<>(checkpoint.taskCount()));
   }
 
   private static String reason(CheckpointState checkpoint) {
@@ -272,11 +163,11 @@ public record CheckpointJson(
     return bytes;
   }
 
-  private static List<TaskJson> rows(Inputs inputs, LiveProgress live) {
+  private static List<CheckpointInfo.Task> rows(Inputs inputs, LiveProgress live) {
     JobGraph graph = inputs.graph();
     CheckpointState checkpoint = inputs.checkpoint();
     BarrierDelays delays = new BarrierDelays(graph, checkpoint);
-    List<TaskJson> rows = new ArrayList<>();
+    List<CheckpointInfo.Task> rows = new ArrayList<>();
     for (int task = 0; task < checkpoint.taskCount(); task++) {
       TaskProgress progress = checkpoint.tasks().get(task);
       if (progress != null || checkpoint.status().isUnfinished()) {
@@ -288,7 +179,7 @@ public record CheckpointJson(
     return rows;
   }
 
-  private static TaskJson row(
+  private static CheckpointInfo.Task row(
       Inputs inputs,
       JobGraph graph,
       int task,
@@ -299,7 +190,7 @@ public record CheckpointJson(
     CheckpointState checkpoint = inputs.checkpoint();
     boolean acked = progress != null && progress.isAcked();
     SnapshotStats stats = progress == null ? SnapshotStats.NONE : progress.stats();
-    return new TaskJson(
+    return new CheckpointInfo.Task(
         task,
         graph.operatorOf(task).id(),
         graph.instanceOf(task),
@@ -316,13 +207,13 @@ public record CheckpointJson(
         acked ? "" : live.trouble(job, checkpoint.id(), task));
   }
 
-  private static @Nullable AligningJson aligning(
+  private static CheckpointInfo.@Nullable Aligning aligning(
       JobId job, JobGraph graph, CheckpointId checkpoint, int task, LiveProgress live) {
     return live.alignment(job, checkpoint, task)
         .filter(alignment -> graph.hasTask(alignment.awaitedTask()))
         .map(
             alignment ->
-                new AligningJson(
+                new CheckpointInfo.Aligning(
                     alignment.blockedChannels(),
                     alignment.inputChannels(),
                     graph.taskName(alignment.awaitedTask())))

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin.views;
 
+import io.cairn.admin.answer.ClusterEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -137,7 +138,7 @@ public final class EventStream implements AutoCloseable {
       if (writing.get()) {
         return true;
       }
-      Observed.Change change = now.since(sent);
+      ClusterEvent change = now.since(sent);
       if (change != null) {
         sent = now;
         write("id: " + change.index() + "\ndata: " + Json.of(change) + "\n\n", nanos);
@@ -186,44 +187,23 @@ public final class EventStream implements AutoCloseable {
    */
   private record Observed(ClusterState state, long index, long term, String leader) {
 
-    /**
-     * The content of one event.
-     *
-     * @param index the log index
-     * @param cluster whether the agents or the leader have changed
-     * @param jobs the jobs that have changed
-     */
-    record Change(long index, long term, String leader, boolean cluster, List<JobChange> jobs) {}
-
-    /** A job and its checkpoints in progress, oldest first. */
-    record JobChange(
-        long id,
-        String name,
-        String state,
-        long attempt,
-        long lastCompleted,
-        List<Progress> running) {
-      static JobChange of(JobState job) {
-        return new JobChange(
-            job.id().value(),
-            job.spec().name(),
-            job.status().name(),
-            job.attemptNumber().value(),
-            job.newestCompleted().value(),
-            job.unfinished().stream().map(Progress::of).toList());
-      }
+    static ClusterEvent.JobChange change(JobState job) {
+      return new ClusterEvent.JobChange(
+          job.id().value(),
+          job.spec().name(),
+          job.status().name(),
+          job.attemptNumber().value(),
+          job.newestCompleted().value(),
+          job.unfinished().stream().map(Observed::progress).toList());
     }
 
-    /** The progress of a checkpoint. */
-    record Progress(long id, String state, int acks, int local, int taskCount) {
-      static Progress of(CheckpointState checkpoint) {
-        return new Progress(
-            checkpoint.id().value(),
-            checkpoint.status().name(),
-            checkpoint.acks(),
-            checkpoint.tally().local(),
-            checkpoint.taskCount());
-      }
+    static ClusterEvent.Progress progress(CheckpointState checkpoint) {
+      return new ClusterEvent.Progress(
+          checkpoint.id().value(),
+          checkpoint.status().name(),
+          checkpoint.acks(),
+          checkpoint.tally().local(),
+          checkpoint.taskCount());
     }
 
     static Observed of(ReplicatedState replica) {
@@ -237,11 +217,11 @@ public final class EventStream implements AutoCloseable {
      * Returns the changes since an earlier state, or null if there are none. If {@code before} is
      * null, everything counts as changed.
      */
-    @Nullable Change since(@Nullable Observed before) {
-      List<JobChange> jobs = new ArrayList<>();
+    @Nullable ClusterEvent since(@Nullable Observed before) {
+      List<ClusterEvent.JobChange> jobs = new ArrayList<>();
       for (JobState job : state.jobs().values()) {
         if (before == null || isOther(before.state.job(job.id()), job)) {
-          jobs.add(JobChange.of(job));
+          jobs.add(change(job));
         }
       }
       boolean cluster =
@@ -249,7 +229,9 @@ public final class EventStream implements AutoCloseable {
               || before.term != term
               || !before.leader.equals(leader)
               || before.state.agents().sum() != state.agents().sum();
-      return cluster || !jobs.isEmpty() ? new Change(index, term, leader, cluster, jobs) : null;
+      return cluster || !jobs.isEmpty()
+          ? new ClusterEvent(index, term, leader, cluster, jobs)
+          : null;
     }
 
     // Comparing by identity is safe. At worst, an unchanged job is sent once more.

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.admin.views;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import io.cairn.coordinator.checkpoint.graph.Edge;
+import io.cairn.admin.answer.CheckpointCounts;
+import io.cairn.admin.answer.JobCopyInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -23,196 +23,82 @@ import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.http.EmbeddedList;
+import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A job as the HTTP API shows it. An <em>attempt</em> is one run of the job, and each restart
- * begins a new attempt. The job's <em>placement</em> says which agent runs each task.
- *
- * @param since when the field {@code state} last changed, in milliseconds since 1970; absent if
- *     unknown
- * @param attempt the number of the newest attempt, or 0 before the first
- * @param runningTasks the number of tasks that have reported RUNNING
- * @param reason why the job last failed, restarted or ended; empty if none of this has happened.
- *     The text is kept when the job runs again
- * @param waitsFor what the next attempt waits for, and the remedy; absent if it waits for nothing
- * @param lastCompleted the newest completed checkpoint, or 0 if there is none
- * @param lastCompletedAt when that checkpoint completed, in milliseconds since 1970; absent if
- *     there is none
- * @param running the ids of the unfinished checkpoints, ascending
- * @param checkpointing whether periodic checkpoints are ON, OFF or PAUSED
- * @param pace how often periodic checkpoints are due, and why; absent if none are taken
- * @param origin the savepoint or checkpoint that the job started from; absent if the job started
- *     without state. If that checkpoint belongs to another cluster, the origin also names that
- *     cluster's blob store
- * @param rescale the pending rescale; absent if there is none
- * @param scaling what automatic scaling makes of the job's load; absent if it is switched off
- * @param upgrade the newest upgrade; absent if there has been none
- * @param standby the job's standbys; only in the answer about a single job that wants standbys
- * @param move the progress of a drain or a rescale that is copying state or waiting for slots; only
- *     in the answer about a single job
- * @param operators the operators in graph order, with their current parallelism. An operator can
- *     have a fixed parallelism, which a rescale does not change. Operators that are connected to
- *     such an operator by forward edges are shown as fixed too
- * @param edges the edges of the graph; only in the answer about a single job
- * @param placement a list of {@link PlacementJson}; only in the answer about a single job. The list
- *     is empty before the first attempt
- * @param slots the number of slots that the job needs
- * @param reasonAt when the event in {@code reason} happened, in milliseconds since 1970. It is
- *     absent if there is no reason, or if an older release recorded the reason without a time
- */
-public record JobJson(
-    long id,
-    String name,
-    String state,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long since,
-    long attempt,
-    int tasks,
-    int slots,
-    int runningTasks,
-    long restarts,
-    String reason,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long reasonAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String waitsFor,
-    long lastCompleted,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long lastCompletedAt,
-    List<Long> running,
-    CountsJson counts,
-    String checkpointing,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PaceJson pace,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OriginJson origin,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScaleJson rescale,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScalingJson scaling,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UpgradeJson upgrade,
-    @JsonInclude(JsonInclude.Include.NON_NULL) CopiesJson.@Nullable StandbysJson standby,
-    @JsonInclude(JsonInclude.Include.NON_NULL) CopiesJson.@Nullable MoveJson move,
-    List<OperatorNode> operators,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Edge> edges,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Json placement) {
+/** Describes jobs for the HTTP API. */
+final class JobJson {
+  private JobJson() {}
 
-  /** The counts of a job's checkpoints. The last four fields use Flink's names. */
-  record CountsJson(
-      long completed,
-      long aborted,
-      int inProgress,
-      long failed,
-      @JsonProperty("in_progress") int inProgressToo,
-      long total,
-      long restored) {
-    static CountsJson of(JobState job) {
-      int open = job.unfinished().size();
-      return new CountsJson(
-          job.counters().completed(),
-          job.counters().aborted(),
-          open,
-          job.counters().aborted(),
-          open,
-          job.counters().lastCheckpoint().value(),
-          job.counters().restores().count());
-    }
+  static CheckpointCounts counts(JobState job) {
+    int open = job.unfinished().size();
+    return new CheckpointCounts(
+        job.counters().completed(),
+        job.counters().aborted(),
+        open,
+        job.counters().aborted(),
+        open,
+        job.counters().lastCheckpoint().value(),
+        job.counters().restores().count());
   }
 
-  record OriginJson(
-      long jobId,
-      long checkpointId,
-      List<String> dropped,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String store) {
-    static @Nullable OriginJson of(JobState job) {
-      ForeignCheckpoint foreign = job.savepoints().foreign();
-      if (foreign != null) {
-        return new OriginJson(
-            foreign.job().value(), foreign.checkpoint().value(), List.of(), foreign.store());
-      }
-      RestoreOrigin origin = job.savepoints().origin();
-      return origin == null
-          ? null
-          : new OriginJson(
-              origin.job().value(),
-              origin.savepoint().value(),
-              List.copyOf(origin.dropped()),
-              null);
+  private static JobInfo.@Nullable Origin origin(JobState job) {
+    ForeignCheckpoint foreign = job.savepoints().foreign();
+    if (foreign != null) {
+      return new JobInfo.Origin(
+          foreign.job().value(), foreign.checkpoint().value(), List.of(), foreign.store());
     }
+    RestoreOrigin origin = job.savepoints().origin();
+    return origin == null
+        ? null
+        : new JobInfo.Origin(
+            origin.job().value(), origin.savepoint().value(), List.copyOf(origin.dropped()), null);
   }
 
-  /**
-   * How often periodic checkpoints are due, and the consequences of that interval.
-   *
-   * @param costPercent the share of the job's time that checkpoints cost; absent until a checkpoint
-   *     has completed
-   * @param replayMillis at most this many milliseconds' worth of input is processed again after a
-   *     failure; absent until a checkpoint has completed
-   * @param reason a summary in one line
-   */
-  record PaceJson(
-      long everyMillis,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long replayMillis,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double costPercent,
-      String reason) {
-    static @Nullable PaceJson of(JobState job, long elapsedMillis) {
-      if (job.status().isEnded() || job.schedule().mode() != CheckpointSchedule.Mode.ON) {
-        return null;
-      }
-      Pace pace = Pace.of(job, elapsedMillis);
-      return new PaceJson(
-          pace.everyMillis(),
-          pace.measured() ? pace.replayMillis() : null,
-          pace.measured() ? Math.round(pace.costPercent() * 100) / 100.0 : null,
-          pace.summary());
+  private static JobInfo.@Nullable Pace pace(JobState job, long elapsedMillis) {
+    if (job.status().isEnded() || job.schedule().mode() != CheckpointSchedule.Mode.ON) {
+      return null;
     }
+    Pace pace = Pace.of(job, elapsedMillis);
+    return new JobInfo.Pace(
+        pace.everyMillis(),
+        pace.measured() ? pace.replayMillis() : null,
+        pace.measured() ? Math.round(pace.costPercent() * 100) / 100.0 : null,
+        pace.summary());
   }
 
-  /**
-   * A rescale that has not finished. A rescale first takes a checkpoint, and then deploys the job
-   * from that checkpoint with the new parallelism.
-   *
-   * @param phase CUT until that checkpoint has completed, which includes the time in which state is
-   *     copied, and then DEPLOYING
-   * @param operators the new parallelism of each operator
-   * @param who the user who asked for the rescale; empty in the phase DEPLOYING
-   */
-  record ScaleJson(String phase, SortedMap<String, Integer> operators, String who) {
-    static @Nullable ScaleJson of(JobState job) {
-      JobScale.Wish wish = job.scale().wish();
-      if (job.status().isEnded() || (wish == null && !job.scale().unproven())) {
-        return null;
-      }
-      JobGraph now = job.spec().graph();
-      JobGraph wanted = wish == null ? now : now.withParallelism(wish.parallelism());
-      TreeMap<String, Integer> operators = new TreeMap<>();
-      wanted.operators().forEach(node -> operators.put(node.id(), node.parallelism()));
-      return new ScaleJson(
-          wish == null ? "DEPLOYING" : "CUT", operators, wish == null ? "" : wish.who());
+  private static JobInfo.@Nullable Rescale rescale(JobState job) {
+    JobScale.Wish wish = job.scale().wish();
+    if (job.status().isEnded() || (wish == null && !job.scale().unproven())) {
+      return null;
     }
+    JobGraph now = job.spec().graph();
+    JobGraph wanted = wish == null ? now : now.withParallelism(wish.parallelism());
+    TreeMap<String, Integer> operators = new TreeMap<>();
+    wanted.operators().forEach(node -> operators.put(node.id(), node.parallelism()));
+    return new JobInfo.Rescale(
+        wish == null ? "DEPLOYING" : "CUT", operators, wish == null ? "" : wish.who());
   }
 
-  /**
-   * The state of automatic scaling.
-   *
-   * @param reason why the job has its parallelism, or gets another one, in one line
-   */
-  record ScalingJson(long minParallelism, long maxParallelism, boolean adviceOnly, String reason) {
-    static @Nullable ScalingJson of(JobState job) {
-      CheckpointPolicy policy = job.policy();
-      if (job.status().isEnded() || !policy.isScaled()) {
-        return null;
-      }
-      String reason = job.scaling().reason();
-      return new ScalingJson(
-          policy.get(Setting.MIN_PARALLELISM),
-          policy.get(Setting.MAX_PARALLELISM),
-          policy.get(Setting.SCALING_ADVICE_ONLY) == 1,
-          reason.isEmpty() ? "measuring the load" : reason);
+  private static JobInfo.@Nullable Scaling scaling(JobState job) {
+    CheckpointPolicy policy = job.policy();
+    if (job.status().isEnded() || !policy.isScaled()) {
+      return null;
     }
+    String reason = job.scaling().reason();
+    return new JobInfo.Scaling(
+        policy.get(Setting.MIN_PARALLELISM),
+        policy.get(Setting.MAX_PARALLELISM),
+        policy.get(Setting.SCALING_ADVICE_ONLY) == 1,
+        reason.isEmpty() ? "measuring the load" : reason);
   }
-
-  record PlacementJson(int task, String operator, int instance, String agent, String phase) {}
 
   /** Builds the cacheable JSON of a job. */
   static final JsonCache.View<Inputs> VIEW = new JsonCache.View<>(inputs -> of(inputs, null));
@@ -270,12 +156,12 @@ public record JobJson(
   }
 
   /** Builds a job's JSON. The copies come from heartbeats, so JSON with them must not be cached. */
-  static JobJson of(Inputs inputs, @Nullable CopiesJson copies) {
+  static JobInfo of(Inputs inputs, @Nullable JobCopyInfo copies) {
     JobState job = inputs.job();
     ClusterState state = inputs.state();
     Set<String> fixed = job.spec().graph().fixedOperators();
     long since = job.counters().statusSinceWallMillis();
-    return new JobJson(
+    return new JobInfo(
         job.id().value(),
         job.spec().name(),
         job.status().name(),
@@ -291,20 +177,22 @@ public record JobJson(
         job.newestCompleted().value(),
         completedAt(job),
         job.unfinished().stream().map((CheckpointState c) -> c.id().value()).toList(),
-        CountsJson.of(job),
+        counts(job),
         job.schedule().mode().name(),
-        PaceJson.of(job, state == null ? 0 : state.elapsedMillis()),
-        OriginJson.of(job),
-        ScaleJson.of(job),
-        ScalingJson.of(job),
+        pace(job, state == null ? 0 : state.elapsedMillis()),
+        origin(job),
+        rescale(job),
+        scaling(job),
         UpgradeJson.of(job),
         copies == null ? null : copies.standby(),
         copies == null ? null : copies.move(),
         job.spec().graph().operators().stream()
-            .map(node -> node.withFixed(fixed.contains(node.id())))
+            .map(node -> GraphInfos.operator(node.withFixed(fixed.contains(node.id()))))
             .toList(),
-        inputs.placement() == null ? null : job.spec().graph().edges(),
-        inputs.placement());
+        inputs.placement() == null
+            ? List.of()
+            : new EmbeddedList<>(GraphInfos.edges(job.spec().graph())),
+        inputs.placement() == null ? List.of() : new EmbeddedList<>(inputs.placement()));
   }
 
   private static @Nullable Long completedAt(JobState job) {
@@ -323,8 +211,8 @@ public record JobJson(
     return job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
   }
 
-  private static List<PlacementJson> placementOf(PlacementInputs placed) {
-    List<PlacementJson> views = new ArrayList<>();
+  private static List<JobInfo.Task> placementOf(PlacementInputs placed) {
+    List<JobInfo.Task> views = new ArrayList<>();
     JobGraph graph = placed.graph();
     List<Placement> placement = placed.placement();
     HashedMap<Integer, AttemptTask> tasks = placed.tasks();
@@ -339,7 +227,7 @@ public record JobJson(
         continue;
       }
       views.add(
-          new PlacementJson(
+          new JobInfo.Task(
               task,
               graph.operatorOf(task).id(),
               graph.instanceOf(task),

@@ -1,7 +1,8 @@
 package io.cairn.coordinator.admin.views;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.JobPace;
+import io.cairn.admin.answer.Listing;
+import io.cairn.admin.answer.RecentProgress;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -61,38 +63,6 @@ public final class JobPaces {
   private final Kept plain = new Kept(false);
   private final Kept withRecent = new Kept(true);
 
-  /**
-   * The progress of one job.
-   *
-   * @param told the summary in one line, as in {@link ProgressJson}
-   * @param recordsPerSecond the rate at which the job's sources emit records; absent while unknown
-   * @param busiest the task that is busy for the largest share of its time; absent while unknown
-   * @param left the lag of the job's sources, in a unit that they choose; absent if they do not
-   *     report it
-   * @param fallsBehind whether input arrives faster than the job reads it
-   * @param behindMillis how far the job's watermark is behind the wall clock; absent without a
-   *     watermark
-   * @param aheadMillis how far the highest watermark of any task is ahead of the wall clock; absent
-   *     if no watermark is ahead
-   * @param delayed whether a problem delays the job's output; {@code told} then describes the
-   *     problem
-   * @param recent the recent history; only if it was requested
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record JobPaceJson(
-      long id,
-      String told,
-      @Nullable Double recordsPerSecond,
-      @Nullable String busiest,
-      @Nullable Integer busyPercent,
-      @Nullable Long left,
-      @Nullable Long caughtUpInMillis,
-      boolean fallsBehind,
-      @Nullable Long behindMillis,
-      @Nullable Long aheadMillis,
-      boolean delayed,
-      @Nullable RecentJson recent) {}
-
   /** A reply that is cached for one second. */
   private final class Kept {
     private final boolean curves;
@@ -107,7 +77,7 @@ public final class JobPaces {
       long now = nanoClock.getAsLong();
       Reply made = reply;
       if (made == null || now - madeAt >= KEPT_NANOS) {
-        made = Reply.ok(Map.of("jobs", jobs(curves)));
+        made = Reply.ok(new Listing.Paces(jobs(curves)));
         reply = made;
         madeAt = now;
       }
@@ -148,7 +118,7 @@ public final class JobPaces {
   }
 
   /** Returns the recent history of one job, for its charts. */
-  public RecentJson recent(JobId job) {
+  public RecentProgress recent(JobId job) {
     return RecentJson.of(recent.of(job), 1, recent.millisAgo());
   }
 
@@ -171,22 +141,20 @@ public final class JobPaces {
     var unused =
         leader
             .peers()
-            .get(from.admin(), "movement", LEADER_ANSWERS)
+            .get(from.admin(), "movement", Listing.Paces.class, LEADER_ANSWERS)
             .thenAccept(
                 answer -> {
                   Map<JobId, RecentPaces.Point> now = new HashMap<>();
-                  answer
-                      .path("jobs")
-                      .forEach(job -> now.put(new JobId(job.path("id").asLong()), point(job)));
+                  answer.jobs().forEach(job -> now.put(new JobId(job.id()), point(job)));
                   recent.add(now);
                 });
   }
 
-  private static RecentPaces.Point point(JsonNode job) {
+  private static RecentPaces.Point point(JobPace job) {
     return new RecentPaces.Point(
-        job.path("recordsPerSecond").asDouble(-1),
-        job.path("left").asLong(-1),
-        job.path("busyPercent").asInt(0));
+        Objects.requireNonNullElse(job.recordsPerSecond(), -1.0),
+        Objects.requireNonNullElse(job.left(), -1L),
+        Objects.requireNonNullElse(job.busyPercent(), 0));
   }
 
   private RecentPaces.Point point(JobState job) {
@@ -211,18 +179,18 @@ public final class JobPaces {
     return live;
   }
 
-  private List<JobPaceJson> jobs(boolean curves) {
-    List<JobPaceJson> jobs = new ArrayList<>();
+  private List<JobPace> jobs(boolean curves) {
+    List<JobPace> jobs = new ArrayList<>();
     long agoMillis = recent.millisAgo();
     for (JobState job : live()) {
-      RecentJson past = curves ? RecentJson.of(recent.of(job.id()), TOGETHER, agoMillis) : null;
+      RecentProgress past = curves ? RecentJson.of(recent.of(job.id()), TOGETHER, agoMillis) : null;
       jobs.add(view(job.id(), progressQueries.of(job), progressQueries.troubles(job), past));
     }
     return jobs;
   }
 
-  private static JobPaceJson view(
-      JobId id, JobProgress job, List<Trouble> troubles, @Nullable RecentJson past) {
+  private static JobPace view(
+      JobId id, JobProgress job, List<Trouble> troubles, @Nullable RecentProgress past) {
     int busiest = job.busiest();
     TaskPace pace = job.tasks().get(busiest);
     TaskCounters.Input input = job.input();
@@ -230,7 +198,7 @@ public final class JobPaces {
     OptionalLong caughtUp = job.caughtUpInMillis();
     OptionalLong time = WatermarkText.millis(job);
     long ahead = Watermarks.aheadMillis(job, System.currentTimeMillis());
-    return new JobPaceJson(
+    return new JobPace(
         id.value(),
         ProgressText.of(job, troubles),
         rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,

@@ -1,5 +1,8 @@
 package io.cairn.coordinator.admin.views;
 
+import io.cairn.admin.answer.JobTrouble;
+import io.cairn.admin.answer.RecentProgress;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -10,7 +13,6 @@ import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.health.CopyStatus;
 import io.cairn.coordinator.health.CopyTroubles;
 import io.cairn.coordinator.health.JobTroubles;
-import io.cairn.coordinator.health.StandstillAlarms.StandstillJson;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.Reply;
@@ -55,7 +57,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
   private final LongSupplier nanoClock;
   private final JobTroubles troubles = new JobTroubles();
   private final CopyTroubles copyTroubles = new CopyTroubles();
-  private List<StandstillJson> last = List.of();
+  private List<ReplicaInfo.Standstill> last = List.of();
   private long lookedAt;
 
   public ProgressQueries(
@@ -69,7 +71,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
   }
 
   /** Answers {@code GET /jobs/{job}/movement}. {@code recent} supplies the job's recent history. */
-  public CompletableFuture<Reply> progress(Call call, Function<JobId, RecentJson> recent) {
+  public CompletableFuture<Reply> progress(Call call, Function<JobId, RecentProgress> recent) {
     return route.onLeader(
         call,
         term -> {
@@ -105,7 +107,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
    * Returns the jobs that have work but make no progress. The list is empty unless this coordinator
    * is the leader.
    */
-  public synchronized List<StandstillJson> standstills() {
+  public synchronized List<ReplicaInfo.Standstill> standstills() {
     judge();
     return last;
   }
@@ -114,9 +116,9 @@ public final class ProgressQueries implements HealthMeters.Reports {
    * Returns the problems of all jobs with their output, their standbys and their moves. The list is
    * empty unless this coordinator is the leader.
    */
-  public synchronized List<JobTroubles.TroubleJson> allTroubles() {
+  public synchronized List<JobTrouble> allTroubles() {
     judge();
-    List<JobTroubles.TroubleJson> all = new ArrayList<>(troubles.all(replica.state(), nowMillis()));
+    List<JobTrouble> all = new ArrayList<>(troubles.all(replica.state(), nowMillis()));
     all.addAll(copyTroubles.all(replica.state(), nowMillis()));
     return all;
   }
@@ -133,7 +135,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
   }
 
   @Override
-  public synchronized List<JobTroubles.TroubleJson> copyTroubles(JobState job) {
+  public synchronized List<JobTrouble> copyTroubles(JobState job) {
     judge();
     return copyTroubles.of(job, nowMillis());
   }
@@ -158,15 +160,17 @@ public final class ProgressQueries implements HealthMeters.Reports {
     }
   }
 
-  private List<StandstillJson> look() {
-    List<StandstillJson> found = new ArrayList<>();
+  private List<ReplicaInfo.Standstill> look() {
+    List<ReplicaInfo.Standstill> found = new ArrayList<>();
     for (JobState job : replica.state().jobs().values()) {
       if (job.status() == JobStatus.RUNNING && found.size() < MOST) {
         of(job)
             .standstill()
             .ifPresent(
                 still ->
-                    found.add(new StandstillJson(job.spec().name(), still.millis(), still.why())));
+                    found.add(
+                        new ReplicaInfo.Standstill(
+                            job.spec().name(), still.millis(), still.why())));
       }
     }
     return found;

@@ -1,5 +1,11 @@
 package io.cairn.coordinator.admin.views;
 
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.BadRecordRule;
+import io.cairn.admin.answer.Churn;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.JobCopyInfo;
+import io.cairn.admin.answer.Listing;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -8,9 +14,10 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.cluster.AgeWatch;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.LeaderRoute;
-import io.cairn.coordinator.health.Churn;
+import io.cairn.coordinator.health.ChurnCheck;
 import io.cairn.coordinator.health.CopyStatus;
 import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.http.Limits;
@@ -20,7 +27,6 @@ import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -56,11 +62,11 @@ public final class Reads {
   }
 
   public CompletableFuture<Reply> agents(Call call) {
-    return read(call, state -> Reply.ok(Map.of("agents", agents(state))));
+    return read(call, state -> Reply.ok(new Listing.Agents(agents(state))));
   }
 
-  private Json agents(ClusterState state) {
-    return kept.of(ClusterJson.AGENTS, "", ClusterJson.AgentInputs.of(state));
+  private List<AgentInfo> agents(ClusterState state) {
+    return new EmbeddedList<>(kept.of(ClusterJson.AGENTS, "", ClusterJson.AgentInputs.of(state)));
   }
 
   public CompletableFuture<Reply> leaders(Call call) {
@@ -69,7 +75,7 @@ public final class Reads {
   }
 
   public CompletableFuture<Reply> jobs(Call call) {
-    return read(call, state -> Reply.ok(Map.of("jobs", jobs(state))));
+    return read(call, state -> Reply.ok(new Listing.Jobs(new EmbeddedList<>(jobs(state)))));
   }
 
   private List<Json> jobs(ClusterState state) {
@@ -132,17 +138,17 @@ public final class Reads {
     return read(
         call,
         state -> {
-          List<CopiesJson> rows = new ArrayList<>();
+          List<JobCopyInfo> rows = new ArrayList<>();
           for (JobState job : state.jobs().values()) {
             if (CopyStatus.concerns(state, job)) {
               rows.add(copies(state, job, 1));
             }
           }
-          return Reply.ok(Map.of("jobs", rows));
+          return Reply.ok(new Listing.Copies(rows));
         });
   }
 
-  private CopiesJson copies(ClusterState state, JobState job, int chains) {
+  private JobCopyInfo copies(ClusterState state, JobState job, int chains) {
     return CopiesJson.of(state, job, CopyStatus.of(state, job, live.copies()), chains);
   }
 
@@ -157,8 +163,7 @@ public final class Reads {
   }
 
   public CompletableFuture<Reply> badRecords(Call call) {
-    return read(
-        call, state -> Reply.ok(Map.of("overrides", JobLookup.asked(state, call).badRecords())));
+    return read(call, state -> Reply.ok(badRecords(JobLookup.asked(state, call))));
   }
 
   /**
@@ -170,12 +175,12 @@ public final class Reads {
     return read(
         call,
         state ->
-            Reply.ok(Map.of("lines", live.log().newest(JobLookup.asked(state, call).id(), limit))));
+            Reply.ok(
+                new Listing.Logs(live.log().newest(JobLookup.asked(state, call).id(), limit))));
   }
 
   public CompletableFuture<Reply> savepoints(Call call) {
-    return read(
-        call, state -> Reply.ok(SavepointJson.SavepointListJson.of(JobLookup.asked(state, call))));
+    return read(call, state -> Reply.ok(SavepointJson.of(JobLookup.asked(state, call))));
   }
 
   public CompletableFuture<Reply> checkpoints(Call call) {
@@ -184,7 +189,7 @@ public final class Reads {
         call,
         state -> {
           JobState job = JobLookup.asked(state, call);
-          return Reply.ok(CheckpointJson.CheckpointListJson.of(state, job, live, kept, limit));
+          return Reply.ok(CheckpointJson.history(state, job, live, kept, limit));
         });
   }
 
@@ -221,12 +226,12 @@ public final class Reads {
    * exactly, so that users can compare replicas. The loop therefore tries again if the index
    * changed while the state was read.
    */
-  private ClusterJson clusterView() {
+  private ClusterInfo clusterView() {
     while (true) {
       long index = replica.appliedIndex();
       ClusterState state = replica.state();
       if (index == replica.appliedIndex()) {
-        Churn churn = Churn.of(state, ages.of(state), replica.lateness());
+        Churn churn = ChurnCheck.of(state, ages.of(state), replica.lateness());
         return ClusterJson.of(state, index, cluster, churn, agents(state));
       }
     }
@@ -240,5 +245,14 @@ public final class Reads {
     return state
         .orTimeout(Limits.consensus(replica).toMillis(), TimeUnit.MILLISECONDS)
         .thenApplyAsync(view, readers);
+  }
+
+  private static Listing.BadRecords badRecords(JobState job) {
+    return new Listing.BadRecords(
+        job.badRecords().stream()
+            .map(
+                one ->
+                    new BadRecordRule(one.operator(), one.action().name(), one.limit(), one.who()))
+            .toList());
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin.views;
 
+import io.cairn.admin.answer.SettingsInfo;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -11,32 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/**
- * The answer of {@code GET /jobs/{job}/settings}.
- *
- * @param job the job's id
- * @param checkpointing ON, OFF or PAUSED
- * @param settings the settings in force
- * @param submitted the settings with which the job was submitted
- * @param history the changes of this job's settings, newest first
- */
-record SettingsJson(
-    long job,
-    String checkpointing,
-    Map<String, Object> settings,
-    Map<String, Object> submitted,
-    List<ChangeJson> history) {
+/** Describes a job's settings and their changes for the HTTP API. */
+final class SettingsJson {
+  private SettingsJson() {}
 
-  /**
-   * A change of settings. {@code at} is its time in milliseconds since 1970, by the leader's clock.
-   */
-  record ChangeJson(
-      long id, long at, String who, String requestId, List<DifferenceJson> differences) {}
-
-  record DifferenceJson(String setting, Object from, Object to) {}
-
-  static SettingsJson of(ClusterState state, JobState job, int limit) {
-    List<ChangeJson> history = new ArrayList<>();
+  static SettingsInfo of(ClusterState state, JobState job, int limit) {
+    List<SettingsInfo.Change> history = new ArrayList<>();
     for (SettingsChange change : state.settings().changes().descendingValues()) {
       if (history.size() == limit) {
         break;
@@ -45,7 +26,7 @@ record SettingsJson(
         history.add(view(change));
       }
     }
-    return new SettingsJson(
+    return new SettingsInfo(
         job.id().value(),
         job.schedule().mode().name(),
         values(job.schedule().settings()),
@@ -53,15 +34,15 @@ record SettingsJson(
         history);
   }
 
-  private static ChangeJson view(SettingsChange change) {
-    List<DifferenceJson> differences = new ArrayList<>();
+  private static SettingsInfo.Change view(SettingsChange change) {
+    List<SettingsInfo.Difference> differences = new ArrayList<>();
     for (SettingsChange.Difference difference : change.differences()) {
       Setting setting = difference.setting();
       differences.add(
-          new DifferenceJson(
+          new SettingsInfo.Difference(
               setting.shown(), value(setting, difference.from()), value(setting, difference.to())));
     }
-    return new ChangeJson(
+    return new SettingsInfo.Change(
         change.number(), change.wallMillis(), change.who(), change.requestId(), differences);
   }
 

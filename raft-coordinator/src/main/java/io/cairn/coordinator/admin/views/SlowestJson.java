@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin.views;
 
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
@@ -7,15 +8,10 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The task that a checkpoint is waiting for. For a finished checkpoint, it is the task that took
- * longest.
- *
- * @param agent the task's agent; empty if the placement is no longer known
- * @param part the stage that the task is in, or the stage that took longest
- * @param millis how long that stage took, or 0 while it is still running
- */
-record SlowestJson(int task, String operator, int instance, String agent, Stage part, long millis) {
+/** Finds the task that a checkpoint is waiting for, or that took longest. */
+final class SlowestJson {
+  private SlowestJson() {}
+
   /** The stages of a task's snapshot, in order. */
   enum Stage {
     /** The task is still waiting for a barrier. */
@@ -31,7 +27,7 @@ record SlowestJson(int task, String operator, int instance, String agent, Stage 
   /**
    * Returns the slowest task, or null if nothing is known about the checkpoint's tasks any more.
    */
-  static @Nullable SlowestJson of(CheckpointJson.Inputs inputs) {
+  static CheckpointInfo.@Nullable Slowest of(CheckpointJson.Inputs inputs) {
     CheckpointState checkpoint = inputs.checkpoint();
     boolean unfinished = checkpoint.status().isUnfinished();
     int slowest = -1;
@@ -50,12 +46,12 @@ record SlowestJson(int task, String operator, int instance, String agent, Stage 
     }
     TaskProgress progress = checkpoint.tasks().get(slowest);
     Stage part = unfinished ? doing(progress) : longest(progress);
-    return new SlowestJson(
+    return new CheckpointInfo.Slowest(
         slowest,
         graph.operatorOf(slowest).id(),
         graph.instanceOf(slowest),
         inputs.agentOf(slowest),
-        part,
+        part.name(),
         unfinished || progress == null ? 0 : millis(progress.stats(), part));
   }
 

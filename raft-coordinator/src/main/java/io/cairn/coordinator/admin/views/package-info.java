@@ -3,8 +3,8 @@
  * of server-sent events.
  *
  * <p>This package only reads. It must not propose events to the Raft log, and must not depend on
- * {@code admin.commands}. The Java records named {@code ...Json} are serialized directly. Their
- * field names are therefore part of the HTTP API and must not be changed.
+ * {@code admin.commands}. The classes named {@code ...Json} build the records of {@link
+ * io.cairn.admin.answer}, which clients read.
  *
  * <p>Begin with {@link io.cairn.coordinator.admin.views.Reads}.
  */

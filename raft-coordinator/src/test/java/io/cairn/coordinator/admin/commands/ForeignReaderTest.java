@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;

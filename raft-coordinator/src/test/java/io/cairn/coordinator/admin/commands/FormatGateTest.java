@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -23,7 +24,6 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.http.Failures;
-import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import java.util.List;

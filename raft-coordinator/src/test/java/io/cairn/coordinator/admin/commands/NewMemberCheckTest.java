@@ -2,7 +2,8 @@ package io.cairn.coordinator.admin.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.process.HostPort;
@@ -14,7 +15,7 @@ class NewMemberCheckTest {
 
   private static String judged(String view) throws Exception {
     return NewMemberCheck.refusal(
-            C4, "k1", false, new ObjectMapper().readTree(view.replace('\'', '"')), "")
+            C4, "k1", false, Answers.read(view.replace('\'', '"'), ReplicaInfo.class), "")
         .map(GroupChangeException::reason)
         .map(Enum::name)
         .orElse("");

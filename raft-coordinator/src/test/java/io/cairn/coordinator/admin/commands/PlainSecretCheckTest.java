@@ -3,10 +3,10 @@ package io.cairn.coordinator.admin.commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.http.Failures;
-import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;

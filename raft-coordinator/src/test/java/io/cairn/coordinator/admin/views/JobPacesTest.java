@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.RecentProgress;
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.progress.RecentPaces;
@@ -102,12 +103,12 @@ class JobPacesTest {
       recent.add(Map.of(JOB, new RecentPaces.Point(i, i == RecentPaces.POINTS ? -1 : i, i % 50)));
     }
     List<RecentPaces.Point> points = recent.of(JOB);
-    RecentJson whole = RecentJson.of(points, 1, 3);
+    RecentProgress whole = RecentJson.of(points, 1, 3);
     assertEquals(
         IntStream.rangeClosed(1, RecentPaces.POINTS).mapToObj(Long::valueOf).toList(),
         whole.recordsPerSecond());
     assertEquals(null, whole.left().get(RecentPaces.POINTS - 1));
-    RecentJson half = RecentJson.of(points.subList(1, points.size()), 2, 3);
+    RecentProgress half = RecentJson.of(points.subList(1, points.size()), 2, 3);
     assertEquals(RecentPaces.POINTS / 2 - 1, half.recordsPerSecond().size());
     assertEquals(2 * RecentPaces.EVERY_MILLIS, half.everyMillis());
     recent.add(Map.of());

@@ -1,0 +1,43 @@
+package io.cairn.admin;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/**
+ * Selects the state that a job starts from.
+ *
+ * @param fresh whether the job starts without state
+ * @param savepoint the savepoint to start from, given as {@code JOB/NAME} or as a directory
+ *     relative to the blob store's root. If it is empty and an earlier job had the same name, the
+ *     new job starts from that job's newest checkpoint.
+ * @param dropState the state that is not restored. Each element is either an operator's id, which
+ *     drops all states of that operator, or {@code OPERATOR/STATE}, which drops one state.
+ */
+public record Restore(boolean fresh, String savepoint, List<String> dropState) {
+  /** Starts the job without state. */
+  public static final Restore FRESH = new Restore(true, "", List.of());
+
+  /**
+   * Starts the job from the newest checkpoint of the last job with the same name, if there is one.
+   */
+  public static final Restore CONTINUE = new Restore("", List.of());
+
+  /** Copies the list. */
+  public Restore {
+    dropState = List.copyOf(dropState);
+  }
+
+  /** Starts the job with state. */
+  public Restore(String savepoint, List<String> dropState) {
+    this(false, savepoint, dropState);
+  }
+
+  void into(ObjectNode field) {
+    if (fresh) {
+      field.put("fresh", true);
+    } else {
+      dropState.forEach(
+          Calls.putUnlessEmpty(field, "savepoint", savepoint).putArray("dropState")::add);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.cairn.admin.answer;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+/** The answer to a command. The nested records are the answers that say more than yes. */
+@JsonInclude(NON_NULL)
+public record Accepted() {
+  /** The id of a new job. It is 0 if a restart has kept the job's id. */
+  public record Job(long jobId) {}
+
+  /** The id of a checkpoint or savepoint. */
+  public record Checkpoint(long checkpointId) {}
+
+  /** The id of a change of settings. */
+  public record Settings(long changeId) {}
+
+  /** The id of an upgrade. */
+  public record Upgrade(long id) {}
+
+  /** The hash under which a jar is stored. */
+  public record Upload(String sha256) {}
+
+  /** The leader after a transfer of leadership. */
+  public record Transfer(String leader) {}
+
+  /** The state of a change of the membership: DONE or IN_PROGRESS. */
+  public record Membership(String state) {
+    /** Returns whether the change is done. If it is not, repeat the request. */
+    public boolean done() {
+      return state.equals("DONE");
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.cairn.admin.answer;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An agent. Each start of the agent's process is a new <em>incarnation</em>, and only the newest
+ * one is shown.
+ *
+ * @param since when the agent registered, in milliseconds since 1970. For a LOST agent, it is the
+ *     time when the agent was lost
+ * @param zone the failure domain that the agent names; absent if it names none
+ * @param usedSlots the number of slots that are taken. From format level 8 on, a whole operator
+ *     chain takes only one slot
+ * @param tasks the number of tasks that run on the agent or are being deployed there
+ */
+public record AgentInfo(
+    String id,
+    long incarnation,
+    String state,
+    String host,
+    int port,
+    @JsonInclude(NON_EMPTY) String zone,
+    int slots,
+    int usedSlots,
+    int tasks,
+    @JsonInclude(NON_DEFAULT) long since,
+    @JsonInclude(NON_NULL) @Nullable Drain drain) {
+  /** Who asked for an agent to be drained, and when, in milliseconds since 1970. */
+  public record Drain(String who, long since) {}
+}

@@ -1,0 +1,16 @@
+package io.cairn.admin.answer;
+
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * The code and the arguments of a job, with the field names of a submission.
+ *
+ * @param inputEnded whether the job has read all its input, so that no job can continue from it
+ */
+public record DefinitionInfo(
+    String jarSha256,
+    String entryClass,
+    SortedMap<String, String> arguments,
+    List<LibraryRef> libraries,
+    boolean inputEnded) {}

@@ -1,0 +1,48 @@
+package io.cairn.admin.answer;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+
+/**
+ * The graph of a job, as it is submitted and as {@code POST /plans} returns it.
+ *
+ * @param keyGroups the number of key groups; 0 in a submission selects the cluster's default
+ */
+public record GraphInfo(
+    List<Operator> operators, List<Edge> edges, @JsonInclude(NON_DEFAULT) int keyGroups) {
+  /**
+   * An operator.
+   *
+   * @param kind SOURCE, TRANSFORM or SINK
+   * @param fixed whether a rescale must keep its parallelism
+   * @param maxParallelism the highest parallelism at which its code can run, or 0 for no limit
+   */
+  public record Operator(
+      String id,
+      String kind,
+      int parallelism,
+      @JsonInclude(NON_DEFAULT) boolean fixed,
+      @JsonInclude(NON_DEFAULT) int maxParallelism) {
+    /** Returns a copy with another parallelism. */
+    public Operator withParallelism(int tasks) {
+      return new Operator(id, kind, tasks, fixed, maxParallelism);
+    }
+  }
+
+  /**
+   * An edge between two operators.
+   *
+   * @param partitioning FORWARD, HASH or REBALANCE
+   * @param unchained whether operator chaining is turned off for this forward edge
+   * @param side the side output at which the edge begins; empty for the main output
+   */
+  public record Edge(
+      String from,
+      String to,
+      String partitioning,
+      @JsonInclude(NON_DEFAULT) boolean unchained,
+      @JsonInclude(NON_EMPTY) String side) {}
+}

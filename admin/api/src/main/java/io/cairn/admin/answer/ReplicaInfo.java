@@ -1,0 +1,90 @@
+package io.cairn.admin.answer;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer of {@code GET /replica}, which is what one coordinator knows about itself. The
+ * coordinators fetch it from each other to check the cluster's health.
+ *
+ * @param clusterId empty until the replica has applied the first entry of the log
+ * @param empty whether the replica's log is empty
+ * @param leader the leader's id; empty if none is known
+ * @param formatLevel the highest format level that this coordinator can read
+ * @param waitsLongerMillis by how much the coordinator has extended its timeouts because of
+ *     overload
+ * @param wallMillis the coordinator's clock, in milliseconds since 1970
+ * @param voters the Raft addresses of the voters
+ * @param members the Raft addresses of all members
+ * @param asked the state at the log index that the request named
+ */
+public record ReplicaInfo(
+    String id,
+    String raft,
+    String clusterId,
+    boolean empty,
+    String leader,
+    long term,
+    long appliedIndex,
+    long lastLogIndex,
+    String stateHash,
+    int formatLevel,
+    long waitsLongerMillis,
+    long wallMillis,
+    @JsonUnwrapped Observations observations,
+    List<String> voters,
+    List<String> members,
+    @JsonUnwrapped @Nullable Asked asked) {
+  /** The hash of the state at a log index. The hash is null if the replica does not know it. */
+  public record Asked(long askedIndex, @Nullable String askedHash) {}
+
+  /**
+   * The facts that only this coordinator can observe. Only the leader knows those about jobs and
+   * agents.
+   */
+  public record Observations(
+      @Nullable Trouble storeTrouble,
+      @Nullable Trouble diskTrouble,
+      List<Standstill> standstills,
+      List<JobTrouble> jobTroubles,
+      List<FailedLink> failedLinks,
+      List<RefusedAgent> refusedAgents,
+      List<UploadTrouble> uploadTroubles,
+      List<ExpiredPeer> expiredPeers) {}
+
+  /**
+   * A problem with the coordinator's disk or with the blob store.
+   *
+   * @param forMillis how long it has lasted; this is a duration because the clocks of coordinators
+   *     may differ
+   * @param why the description, for people
+   */
+  public record Trouble(long forMillis, String why) {}
+
+  /**
+   * A stalled job.
+   *
+   * @param why an explanation that begins with the name of the task that causes the stall
+   */
+  public record Standstill(String job, long forMillis, String why) {}
+
+  /**
+   * A failed connection between two agents. {@code address} is where the agent {@code from} tried
+   * to reach the agent {@code to}.
+   */
+  public record FailedLink(String from, String to, String address, long forMillis, String why) {}
+
+  /**
+   * A refused agent.
+   *
+   * @param why the reason for the refusal, followed by a colon and the remedy
+   */
+  public record RefusedAgent(String agent, long forMillis, String why) {}
+
+  /** The upload error of one job. */
+  public record UploadTrouble(String job, String why) {}
+
+  /** A peer with an expired certificate. */
+  public record ExpiredPeer(String kind, String id, String end) {}
+}
