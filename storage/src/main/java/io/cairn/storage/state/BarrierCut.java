@@ -35,6 +35,7 @@ import org.rocksdb.WriteOptions;
  * from flushing the writes that were made after the barrier. Once the cut is captured, flushing
  * those writes is safe for two reasons. RocksDB only appends to a manifest, so the recorded part
  * does not change. Also, file deletion stays disabled until the recorded files have been linked.
+ * That keeps the recorded manifest too, even if RocksDB begins a new one meanwhile.
  *
  * <p>RocksDB's own checkpoint feature is not suitable. It flushes all memtables first, so it would
  * include writes made after the barrier.

@@ -100,6 +100,13 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
     return CurrentKey.prefixOf(key, key.length, group);
   }
 
+  /** Waits until the reads that other threads have begun have ended. */
+  @SuppressWarnings("LockNotBeforeTry") // Nothing happens between the two calls.
+  void awaitReads() {
+    open.writeLock().lock();
+    open.writeLock().unlock();
+  }
+
   /** Waits for reads in progress, and rejects all later reads. */
   @Override
   public void close() {

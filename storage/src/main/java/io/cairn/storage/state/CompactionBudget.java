@@ -33,11 +33,11 @@ record CompactionBudget(long fileBytes) {
   private static final double FILES_PER_SECOND = 0.25;
 
   /**
-   * The same rate while leftovers of a rescale are removed, 10 MiB a second and at least one file.
-   * It is higher because the next rescale has to do the rest of that work while the job stands
-   * still.
+   * The same rate while leftovers of a rescale or deleted rows are removed, 10 MiB a second and at
+   * least one file. It is higher because the next rescale has to remove the remaining leftovers
+   * while the job stands still, and because a purge reads much more than it writes.
    */
-  private static final double CLIPPING_FILES_PER_SECOND = 0.625;
+  private static final double CLEANING_FILES_PER_SECOND = 0.625;
 
   /** That growth ends at 128 MiB. */
   private static final int MAX_FILES_BY_TIME = 8;
@@ -72,14 +72,14 @@ record CompactionBudget(long fileBytes) {
    * @param compactions the number of running compactions, which share the budget equally
    * @param flushedBytes the bytes that the task has flushed since the last checkpoint barrier
    * @param elapsed the time since the last snapshot
-   * @param clipping whether leftovers of a rescale are being removed
+   * @param cleaning whether leftovers of a rescale or deleted rows are being removed
    */
   long bytes(
       List<List<Level>> families,
       int compactions,
       long flushedBytes,
       Duration elapsed,
-      boolean clipping) {
+      boolean cleaning) {
     long size = 0;
     long draining = 0;
     int behind = 0;
@@ -103,8 +103,8 @@ record CompactionBudget(long fileBytes) {
     double usual = Math.max(byWrites, files(FILES_PER_SECOND, elapsed) * fileBytes);
     double byBacklog = usual * Math.pow(2, behind / DOUBLES_EVERY);
     double byDrain = (double) draining * compactions / SNAPSHOTS_PER_DRAIN;
-    double clipped = clipping ? Math.max(1, files(CLIPPING_FILES_PER_SECOND, elapsed)) : 0;
-    return (long) Math.max(byBacklog, Math.max(byDrain, clipped * fileBytes));
+    double cleaned = cleaning ? Math.max(1, files(CLEANING_FILES_PER_SECOND, elapsed)) : 0;
+    return (long) Math.max(byBacklog, Math.max(byDrain, cleaned * fileBytes));
   }
 
   private static double files(double perSecond, Duration elapsed) {

@@ -8,6 +8,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -85,15 +86,34 @@ final class CompactionOutput {
   /**
    * Deletes some files that were replaced before the last barrier. RocksDB keeps such files until
    * every compaction that was running has ended, and a throttled compaction can run for hours.
+   *
+   * <p>RocksDB also keeps these files open, so their space is freed only if they are truncated. A
+   * file that a snapshot still links to must stay whole, and is tried again after the next barrier.
    */
   void deleteUnused() throws IOException {
     Iterator<String> names = unused.iterator();
     for (int deleted = 0; deleted < MAX_DELETED_AT_ONCE && names.hasNext(); ) {
       String name = names.next();
-      deleted += Files.deleteIfExists(directory.resolve(name)) ? 1 : 0;
       names.remove();
+      Path file = directory.resolve(name);
+      try {
+        if (hasOtherLinks(file)) {
+          continue;
+        }
+        try (FileChannel content = FileChannel.open(file, StandardOpenOption.WRITE)) {
+          Files.delete(file);
+          content.truncate(0);
+        }
+        deleted++;
+      } catch (NoSuchFileException e) {
+        // RocksDB has deleted and closed the file itself.
+      }
       replaced.remove(name);
     }
+  }
+
+  private static boolean hasOtherLinks(Path file) throws IOException {
+    return (int) Files.getAttribute(file, "unix:nlink") > 1;
   }
 
   /**

@@ -97,6 +97,18 @@ final class CompactionPicker {
     return picker.mergeAll().or(picker::closeGap).or(picker::mergeSimilar).or(picker::drain);
   }
 
+  /** Returns a drain of level 0, however few files it has. No level may be busy. */
+  static Optional<Compaction> drainNow(List<Level> levels, long fileBytes) {
+    CompactionPicker picker = new CompactionPicker(levels, fileBytes);
+    return picker.flushed.isEmpty() ? Optional.empty() : picker.drainFlushed();
+  }
+
+  /** Returns a merge of all runs beneath level 0, whatever their sizes. No level may be busy. */
+  static Optional<Compaction> mergeAllNow(List<Level> levels, long fileBytes) {
+    CompactionPicker picker = new CompactionPicker(levels, fileBytes);
+    return picker.runs.isEmpty() ? Optional.empty() : picker.merge(picker.runs);
+  }
+
   /**
    * Returns the size of the output files for a column family of the given size. A checkpoint
    * uploads whole files, and those of many tasks at once, so smaller files make its duration more
@@ -183,6 +195,10 @@ final class CompactionPicker {
         || Level.runs(flushed) < Math.max(minDrainedFiles(), maxRuns() - idle.size())) {
       return Optional.empty();
     }
+    return drainFlushed();
+  }
+
+  private Optional<Compaction> drainFlushed() {
     List<Level> inputs = new ArrayList<>(flushed);
     for (Level next : idle) {
       long bytes = Level.totalBytes(inputs);

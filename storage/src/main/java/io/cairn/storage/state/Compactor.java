@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * <p>RocksDB's automatic compactions cannot be paced like that. They share a few threads with all
  * other tasks, and may write a single file of any size. This class therefore chooses compactions
  * with {@link CompactionPicker}, and runs each on a thread of its own. It also removes the rows
- * that a rescale has left behind, with {@link FamilyClip}.
+ * that a rescale has left behind, with {@link FamilyClip}, and purges {@link DeletedRows}.
  *
  * <p>A control thread starts the compactions and sets their rate. This object's lock guards all
  * fields that are not final. The task's thread calls the methods, unless noted otherwise.
@@ -58,12 +57,6 @@ final class Compactor {
    * database is left to RocksDB, because a checkpoint can upload all of it in a few seconds.
    */
   private static final int LARGE_FILES = 8;
-
-  /**
-   * The number of sorted runs at which RocksDB slows writes down and starts compactions itself. It
-   * is above {@link CompactionBudget#UNLIMITED_AT_RUNS}, so pacing never causes that.
-   */
-  private static final int ROCKSDB_ACTS_AT_RUNS = 88;
 
   /** The most compactions of one column family at a time: a drain and three nested merges. */
   private static final int MAX_PER_FAMILY = 4;
@@ -99,6 +92,7 @@ final class Compactor {
 
   private final Map<String, ColumnFamilyHandle> families = new TreeMap<>();
   private final Set<String> unclipped = new HashSet<>();
+  private final Map<String, Purpose> purges = new HashMap<>();
   private final List<Job> running = new ArrayList<>();
   private List<List<Level>> levels = List.of();
   private long version = -1;
@@ -118,8 +112,34 @@ final class Compactor {
   private boolean awaitsFirstSnapshot;
   private boolean closed;
 
+  /** Any thread may read this field without the lock. */
+  private volatile Load load = new Load(0, 0);
+
+  private enum Purpose {
+    ORDINARY,
+    CLIP,
+    /** The first step of a purge, which empties level 0 because a long merge must not read it. */
+    DRAIN_FOR_PURGE,
+    PURGE
+  }
+
   /** The work of one thread. A job without a compaction clips its column family. */
-  private record Job(String family, Optional<Compaction> compaction) {}
+  private record Job(
+      String family, Purpose purpose, Optional<Compaction> compaction, long inputBytes) {
+
+    static Job of(String family, Purpose purpose, Compaction compaction, List<SstFile> files) {
+      Set<String> inputs = Set.copyOf(compaction.inputs());
+      long bytes =
+          files.stream()
+              .filter(file -> inputs.contains(file.name()))
+              .mapToLong(SstFile::bytes)
+              .sum();
+      return new Job(family, purpose, Optional.of(compaction), bytes);
+    }
+  }
+
+  /** The number of running compactions, and the size of the files that they replace. */
+  record Load(int compactions, long inputBytes) {}
 
   Compactor(RocksDB db, Path directory, StateSettings settings, CompactionThrottle throttle) {
     this.db = db;
@@ -147,29 +167,7 @@ final class Compactor {
     control.start();
   }
 
-  /** Changes options so that RocksDB leaves the compactions to this class. */
-  static void takeOver(ColumnFamilyOptions options) {
-    options
-        .setLevel0FileNumCompactionTrigger(ROCKSDB_ACTS_AT_RUNS)
-        .setLevel0SlowdownWritesTrigger(ROCKSDB_ACTS_AT_RUNS)
-        // Either of these two would start a full compaction every 30 days.
-        .setPeriodicCompactionSeconds(0)
-        .setTtl(0);
-  }
-
-  /** Makes the same changes for a column family that is open already. */
-  static void takeOver(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
-    db.setOptions(
-        family,
-        MutableColumnFamilyOptions.builder()
-            .setLevel0FileNumCompactionTrigger(ROCKSDB_ACTS_AT_RUNS)
-            .setLevel0SlowdownWritesTrigger(ROCKSDB_ACTS_AT_RUNS)
-            .setPeriodicCompactionSeconds(0)
-            .setTtl(0)
-            .build());
-  }
-
-  /** Begins to compact a column family that has been taken over. */
+  /** Begins to compact a column family whose {@link RunLimits} are paced. */
   synchronized void add(ColumnFamilyHandle family) throws RocksDBException {
     String name = new String(family.getName(), StandardCharsets.UTF_8);
     families.put(name, family);
@@ -186,7 +184,19 @@ final class Compactor {
   synchronized void remove(String name) {
     families.remove(name);
     unclipped.remove(name);
+    purges.remove(name);
     awaitJobs(job -> job.family().equals(name));
+  }
+
+  /** Purges a column family, unless one of its compactions is running. */
+  synchronized void purge(ColumnFamilyHandle family) throws RocksDBException {
+    purges.put(new String(family.getName(), StandardCharsets.UTF_8), Purpose.DRAIN_FOR_PURGE);
+    version = -1;
+  }
+
+  /** Returns the current load. This method does not block. */
+  Load load() {
+    return load;
   }
 
   /** Tells the control thread that a flush is about to begin. This method does not block. */
@@ -197,7 +207,7 @@ final class Compactor {
 
   /**
    * Tells that a snapshot begins. The task must not be reading, and the previous snapshot must have
-   * ended.
+   * ended. The reads that other threads have begun must end before the snapshot's cut does.
    */
   synchronized void barrier() {
     output.barrier();
@@ -271,7 +281,9 @@ final class Compactor {
       List<Job> due = dueJobs();
       pace(flushing, due);
       due.forEach(this::begin);
-      output.deleteUnused();
+      if (!cutting.get()) {
+        output.deleteUnused();
+      }
       return Optional.of(flushing || !running.isEmpty() ? BUSY_POLL : IDLE_POLL);
     } catch (IOException | RocksDBException | RuntimeException e) {
       LOG.warn("compactions in {} are not paced for now: {}", directory, e.toString());
@@ -311,9 +323,20 @@ final class Compactor {
 
   private void pick(String family, List<SstFile> files, Set<String> busy, List<Job> due) {
     List<Job> own = running.stream().filter(job -> job.family().equals(family)).toList();
+    Purpose purge = purges.remove(family);
     if (unclipped.remove(family) && FamilyClip.hasLeftovers(files, range)) {
-      due.add(new Job(family, Optional.empty()));
+      due.add(new Job(family, Purpose.CLIP, Optional.empty(), FamilyClip.edgeBytes(files, range)));
       return;
+    }
+    if (purge != null && own.isEmpty()) {
+      List<Level> idle = Level.of(files, busy);
+      Optional<Compaction> drain =
+          purge == Purpose.PURGE ? Optional.empty() : CompactionPicker.drainNow(idle, fileBytes);
+      Optional<Compaction> next = drain.or(() -> CompactionPicker.mergeAllNow(idle, fileBytes));
+      if (next.isPresent()) {
+        due.add(Job.of(family, drain.isPresent() ? purge : Purpose.PURGE, next.get(), files));
+        return;
+      }
     }
     if (own.stream().anyMatch(job -> job.compaction().isEmpty())) {
       return;
@@ -324,7 +347,7 @@ final class Compactor {
         return;
       }
       busy.addAll(next.get().inputs());
-      due.add(new Job(family, next));
+      due.add(Job.of(family, Purpose.ORDINARY, next.get(), files));
     }
   }
 
@@ -336,10 +359,10 @@ final class Compactor {
       return;
     }
     Duration elapsed = Duration.ofNanos(System.nanoTime() - snapshotNanos);
-    boolean clipping = jobs.stream().anyMatch(job -> job.compaction().isEmpty());
+    boolean cleaning = jobs.stream().anyMatch(job -> job.purpose() != Purpose.ORDINARY);
     long flushed = output.flushedBytes(cutting.get());
     long budget =
-        new CompactionBudget(fileBytes).bytes(levels, jobs.size(), flushed, elapsed, clipping);
+        new CompactionBudget(fileBytes).bytes(levels, jobs.size(), flushed, elapsed, cleaning);
     // The files that the last snapshot left out go into the next one too. They may take only half
     // of the budget beyond its first two files, because otherwise they might never be completed.
     budget -= Math.min(Math.max(0, budget / 2 - fileBytes), output.unfinishedBytes());
@@ -359,6 +382,11 @@ final class Compactor {
     thread.setDaemon(true);
     thread.start();
     running.add(job);
+    measureLoad();
+  }
+
+  private void measureLoad() {
+    load = new Load(running.size(), running.stream().mapToLong(Job::inputBytes).sum());
   }
 
   private void run(Job job, ColumnFamilyHandle family) {
@@ -384,7 +412,11 @@ final class Compactor {
    */
   private synchronized void ended(Job job, Optional<Exception> failure) {
     running.remove(job);
+    measureLoad();
     version = -1;
+    if (failure.isEmpty() && job.purpose() == Purpose.DRAIN_FOR_PURGE) {
+      purges.put(job.family(), Purpose.PURGE);
+    }
     if (failure.isPresent() && !closed && families.containsKey(job.family())) {
       LOG.warn(
           "a compaction of state {} in {} has failed: {}",

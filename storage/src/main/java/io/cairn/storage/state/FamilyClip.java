@@ -113,6 +113,14 @@ final class FamilyClip {
         || files.stream().anyMatch(Edge.above(range)::isCrossedBy);
   }
 
+  /** Returns the size of the files that have leftovers. */
+  static long edgeBytes(List<SstFile> files, KeyGroupRange range) {
+    return files.stream()
+        .filter(file -> hasLeftovers(List.of(file), range))
+        .mapToLong(SstFile::bytes)
+        .sum();
+  }
+
   /** Removes the leftovers on both sides of the key groups. */
   void clip(KeyGroupRange range) throws RocksDBException {
     clip(Edge.below(range));

@@ -341,6 +341,8 @@ public final class KeyedStateStore implements AutoCloseable {
     if (database != null && rows.isEmpty()) {
       Files.createDirectory(snapshotDirectory);
       cut = database.cut();
+      // After the cut, the compactor frees the files that were replaced before it.
+      blocks.forEach(BlockRows::awaitReads);
     }
     newestSnapshot = new PendingSnapshot(snapshotDirectory, sealed, cut, ssts, writer);
     return newestSnapshot;

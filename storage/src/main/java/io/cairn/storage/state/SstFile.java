@@ -1,6 +1,9 @@
 package io.cairn.storage.state;
 
+import java.io.File;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
@@ -37,6 +40,12 @@ record SstFile(
   /** Returns the live files of one column family. */
   static List<SstFile> live(RocksDB db, String family) {
     return live(db).stream().filter(file -> file.family.equals(family)).toList();
+  }
+
+  /** Returns the size of all SST files in the directory of a database that is not open. */
+  static long bytesIn(Path directory) {
+    File[] files = directory.toFile().listFiles((parent, name) -> name.endsWith(SUFFIX));
+    return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
   }
 
   private static SstFile of(LiveFileMetaData file) {

@@ -1,6 +1,5 @@
 package io.cairn.storage.state;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
-import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -44,13 +42,14 @@ final class StateDatabase implements AutoCloseable {
 
   private static final String LIVE_BYTES = "rocksdb.live-sst-files-size";
 
-  private final Opening options;
+  private final DatabaseOptions options;
   private final StateSettings settings;
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
   private final RocksDB db;
   private final Path directory;
   private final StoredSchemas schemas;
   private final Memtables memtables;
+  private final DeletedRows deletedRows;
   private final WritePressure pressure;
   private final AtomicLong rowCacheBudget;
   private final List<ColumnFamilyHandle> handles;
@@ -60,28 +59,12 @@ final class StateDatabase implements AutoCloseable {
   /** Runs the compactions of a large database. RocksDB itself compacts a small one. */
   private @Nullable Compactor compactor;
 
-  /** The options that a database is opened with. They must stay open as long as the database. */
-  private record Opening(DBOptions db, ColumnFamilyOptions family, CompactionThrottle throttle) {
-    static Opening of(StateSettings settings, int levels) {
-      CompactionThrottle throttle = new CompactionThrottle(settings.compactedFileBytes());
-      DBOptions db = settings.resources().newDbOptions();
-      if (settings.isPaced()) {
-        db.setRateLimiter(throttle.limiter());
-      }
-      return new Opening(
-          db, settings.resources().newFamilyOptions().setNumLevels(levels), throttle);
-    }
-
-    void close() {
-      family.close();
-      db.close();
-      throttle.close();
-    }
-  }
+  private @Nullable UnpacedPurge purge;
+  private RunLimits limits = new RunLimits(false, 0);
 
   private StateDatabase(
       Path directory,
-      Opening options,
+      DatabaseOptions options,
       RocksDB db,
       List<ColumnFamilyHandle> handles,
       StateSettings settings) {
@@ -93,6 +76,7 @@ final class StateDatabase implements AutoCloseable {
     this.rowCacheBudget = settings.resources().rowCacheBudget();
     this.schemas = new StoredSchemas(db, handles.get(0), writeOptions);
     this.memtables = new Memtables(db, handles);
+    this.deletedRows = new DeletedRows(db, directory, settings);
     this.pressure = new WritePressure(settings.resources(), memtables);
   }
 
@@ -104,22 +88,16 @@ final class StateDatabase implements AutoCloseable {
   /** Opens a database. If rows are given, the database must be new and is filled with them. */
   static StateDatabase open(Path directory, StateSettings settings, Optional<SmallRows> rows)
       throws IOException {
-    if (!settings.isPaced()) {
-      try {
-        return open(directory, settings, Opening.of(settings, StateResources.UNPACED_LEVELS), rows);
-      } catch (IOException e) {
-        // The state may come from a cluster that has paced its compactions, and so has more levels.
-        if (!(e.getCause() instanceof RocksDBException refused && isInvalidArgument(refused))) {
-          throw e;
-        }
-      }
+    boolean large = Compactor.isNeeded(SstFile.bytesIn(directory), settings);
+    RunLimits usual = new RunLimits(large, 0);
+    StateDatabase database = openWith(usual, directory, settings, rows);
+    RunLimits needed = usual.forFiles(SstFile.live(database.db));
+    if (!needed.equals(usual)) {
+      // Changing the limits of the open database would not end the compaction that they have begun.
+      database.close();
+      database = openWith(needed, directory, settings, rows);
     }
-    boolean large = Compactor.isNeeded(sstBytes(directory), settings);
-    Opening options = Opening.of(settings, CompactionPicker.LEVELS);
-    if (large) {
-      Compactor.takeOver(options.family());
-    }
-    StateDatabase database = open(directory, settings, options, rows);
+    database.limits = needed;
     try {
       if (large) {
         database.startCompactor(/* restored= */ true);
@@ -132,25 +110,40 @@ final class StateDatabase implements AutoCloseable {
     }
   }
 
+  private static StateDatabase openWith(
+      RunLimits limits, Path directory, StateSettings settings, Optional<SmallRows> rows)
+      throws IOException {
+    if (!settings.isPaced()) {
+      try {
+        int levels = StateResources.UNPACED_LEVELS;
+        return open(directory, settings, DatabaseOptions.of(settings, levels, limits), rows);
+      } catch (IOException e) {
+        // The state may come from a cluster that has paced its compactions, and so has more levels.
+        if (!(e.getCause() instanceof RocksDBException refused && isInvalidArgument(refused))) {
+          throw e;
+        }
+      }
+    }
+    return open(
+        directory, settings, DatabaseOptions.of(settings, CompactionPicker.LEVELS, limits), rows);
+  }
+
   /** Opens a database without any compactions, for callers that will close it again soon. */
   static StateDatabase openWithoutCompaction(Path directory, StateSettings settings)
       throws IOException {
-    Opening options = Opening.of(settings, CompactionPicker.LEVELS);
+    DatabaseOptions options =
+        DatabaseOptions.of(settings, CompactionPicker.LEVELS, new RunLimits(false, 0));
     options.family().setDisableAutoCompactions(true);
     return open(directory, settings, options, Optional.empty());
   }
 
   private static StateDatabase open(
-      Path directory, StateSettings settings, Opening options, Optional<SmallRows> rows)
+      Path directory, StateSettings settings, DatabaseOptions options, Optional<SmallRows> rows)
       throws IOException {
     StateDatabase database;
     try {
       Files.createDirectories(directory);
-      List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-      descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.family()));
-      for (byte[] name : rows.isPresent() ? rows.get().stateNames() : familyNames(directory)) {
-        descriptors.add(new ColumnFamilyDescriptor(name, options.family()));
-      }
+      List<ColumnFamilyDescriptor> descriptors = options.families(directory, rows);
       List<ColumnFamilyHandle> handles = new ArrayList<>();
       RocksDB db = RocksDB.open(options.db(), directory.toString(), descriptors, handles);
       database = new StateDatabase(directory, options, db, handles, settings);
@@ -180,29 +173,36 @@ final class StateDatabase implements AutoCloseable {
     return e.getStatus() != null && e.getStatus().getCode() == Status.Code.InvalidArgument;
   }
 
-  private static long sstBytes(Path directory) {
-    File[] files = directory.toFile().listFiles((parent, name) -> name.endsWith(SstFile.SUFFIX));
-    return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
-  }
-
-  /** Hands the compactions to a {@link Compactor} once the database has become large. */
+  /**
+   * Hands the compactions to a {@link Compactor} once the database has become large, and returns to
+   * the usual limits once the inherited runs have been compacted.
+   */
   private void beforeFlush() {
     try {
       if (compactor == null
           && Compactor.isNeeded(db.getAggregatedLongProperty(LIVE_BYTES), settings)) {
-        for (ColumnFamilyHandle handle : handles) {
-          Compactor.takeOver(db, handle);
-        }
-        Compactor.takeOver(options.family());
+        setLimits(limits.forCompactor());
         startCompactor(/* restored= */ false);
+      }
+      if (limits.inherited() > 0 && limits.forFiles(SstFile.live(db)).inherited() == 0) {
+        setLimits(new RunLimits(limits.paced(), 0));
       }
     } catch (RocksDBException e) {
       // RocksDB could not write its options file. The next flush tries again.
-      LOG.warn("compactions in {} are not paced yet: {}", directory, e.getMessage());
+      LOG.warn(
+          "the options for compactions in {} cannot be changed yet: {}", directory, e.getMessage());
     }
     if (compactor != null) {
       compactor.flushing();
     }
+  }
+
+  private void setLimits(RunLimits changed) throws RocksDBException {
+    for (ColumnFamilyHandle handle : handles) {
+      changed.applyTo(db, handle);
+    }
+    changed.applyTo(options.family());
+    limits = changed;
   }
 
   private void startCompactor(boolean restored) throws RocksDBException {
@@ -212,18 +212,6 @@ final class StateDatabase implements AutoCloseable {
     }
     created.start(restored);
     compactor = created;
-  }
-
-  private static List<byte[]> familyNames(Path directory) throws RocksDBException {
-    List<byte[]> names = new ArrayList<>();
-    try (Options listing = new Options()) {
-      for (byte[] name : RocksDB.listColumnFamilies(listing, directory.toString())) {
-        if (!Arrays.equals(name, RocksDB.DEFAULT_COLUMN_FAMILY)) {
-          names.add(name);
-        }
-      }
-    }
-    return names;
   }
 
   /**
@@ -274,6 +262,9 @@ final class StateDatabase implements AutoCloseable {
       db.dropColumnFamily(dropped);
       if (compactor != null) {
         compactor.remove(name);
+      }
+      if (purge != null) {
+        purge.awaitEnd(dropped);
       }
       handles.remove(dropped);
       dropped.close();
@@ -385,11 +376,20 @@ final class StateDatabase implements AutoCloseable {
 
   StateMetrics metrics() {
     try {
-      return new StateMetrics(
-          db.getAggregatedLongProperty(LIVE_BYTES),
-          writeBufferBytes(),
-          db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"),
-          db.getLongProperty("rocksdb.num-running-compactions"));
+      // RocksDB counts only the compactions that it has chosen itself.
+      long pendingBytes = db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes");
+      long running = db.getLongProperty("rocksdb.num-running-compactions");
+      if (compactor != null) {
+        Compactor.Load load = compactor.load();
+        pendingBytes += load.inputBytes();
+        running += load.compactions();
+      }
+      if (purge != null && purge.isRunning()) {
+        pendingBytes += purge.inputBytes();
+        running++;
+      }
+      long fileBytes = db.getAggregatedLongProperty(LIVE_BYTES);
+      return new StateMetrics(fileBytes, writeBufferBytes(), pendingBytes, running);
     } catch (RocksDBException e) {
       return StateMetrics.NONE; // A task must not fail because of its metrics.
     }
@@ -438,6 +438,7 @@ final class StateDatabase implements AutoCloseable {
       compactor.barrier();
     }
     try {
+      purgeDeletedRows();
       memtables.freeze();
       newestCut = new BarrierCut(db, directory, compactor);
     } catch (RocksDBException e) {
@@ -445,6 +446,17 @@ final class StateDatabase implements AutoCloseable {
     }
     pressure.keepApart(newestCut);
     return newestCut;
+  }
+
+  private void purgeDeletedRows() throws RocksDBException {
+    // The default family has only a few rows, and their keys do not begin with a key group.
+    for (ColumnFamilyHandle family : deletedRows.atSnapshot(handles.subList(1, handles.size()))) {
+      if (compactor != null) {
+        compactor.purge(family);
+      } else if (purge == null || !purge.isRunning()) {
+        purge = UnpacedPurge.begin(db, family, options.family().numLevels());
+      }
+    }
   }
 
   /**
@@ -459,6 +471,10 @@ final class StateDatabase implements AutoCloseable {
     }
     if (compactor != null) {
       compactor.close();
+    }
+    if (purge != null) {
+      db.cancelAllBackgroundWork(false);
+      handles.forEach(purge::awaitEnd);
     }
     pressure.close();
     memtables.close();

@@ -5,7 +5,8 @@ package io.cairn.storage.state;
  *
  * @param fileBytes the size of the live SST files
  * @param memoryBytes the size of the memtables, which hold the rows that are not in files yet
- * @param pendingCompactionBytes RocksDB's estimate of how much data is waiting for compaction
+ * @param pendingCompactionBytes the size of the files that paced compactions and purges are
+ *     replacing, plus RocksDB's estimate of how much data is waiting for its own compactions
  * @param runningCompactions the number of compactions in progress
  */
 public record StateMetrics(

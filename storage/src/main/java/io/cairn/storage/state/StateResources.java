@@ -67,15 +67,6 @@ public final class StateResources implements AutoCloseable {
   static final int MERGE_ALL_AT_PERCENT = 110;
 
   /**
-   * The number of level-0 files at which RocksDB slows down writes. It is far above {@link
-   * #MAX_SORTED_RUNS}, where compaction starts, because compaction normally catches up even at the
-   * full write rate.
-   */
-  private static final int SLOW_DOWN_AT_FILES = 64;
-
-  private static final int STOP_AT_FILES = 96;
-
-  /**
    * The amount of memory that a memtable allocates at a time. The first allocation happens at the
    * first write. With this size, 100 tasks that have 4 states each start with 25 MiB of memtables.
    * With RocksDB's default of 1 MiB, they would start with 400 MiB.
@@ -125,10 +116,21 @@ public final class StateResources implements AutoCloseable {
   private static final long DELAYED_BYTES_PER_SECOND = 16L << 20;
 
   /**
-   * The disk space that RocksDB preallocates for its manifest file. RocksDB's default is 4 MiB,
-   * although a manifest has only a few hundred bytes.
+   * The size below which RocksDB keeps appending to its manifest. The manifest records every flush
+   * and compaction, and each checkpoint uploads all of it. With RocksDB's default of 1 GiB,
+   * checkpoints would therefore grow with the age of their task.
    */
-  private static final long MANIFEST_BYTES = 64L << 10;
+  private static final long MANIFEST_BYTES = 4L << 10;
+
+  /**
+   * The percentage by which a manifest may outgrow the list of the live files. RocksDB then writes
+   * that list into a new manifest, which costs three syncs. With this value, a task does that about
+   * every tenth snapshot, and less often if it has many files.
+   */
+  private static final int MANIFEST_GROWTH_PERCENT = 100;
+
+  /** The size at which RocksDB begins a new file for its warnings. It keeps one older file. */
+  private static final long INFO_LOG_BYTES = 1L << 20;
 
   /**
    * The fraction of the block cache that is reserved for Bloom filters and indexes, because every
@@ -272,7 +274,10 @@ public final class StateResources implements AutoCloseable {
   }
 
   DBOptions newDbOptions() {
-    return new DBOptions()
+    // RocksDB's Java API has no setter for this option.
+    Properties growth = new Properties();
+    growth.setProperty("max_manifest_space_amp_pct", Integer.toString(MANIFEST_GROWTH_PERCENT));
+    return DBOptions.getDBOptionsFromProps(growth)
         .setCreateIfMissing(true)
         .setCreateMissingColumnFamilies(true)
         .setWriteBufferManager(writeBuffers)
@@ -284,6 +289,8 @@ public final class StateResources implements AutoCloseable {
         .setMaxFileOpeningThreads(1)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setKeepLogFileNum(2)
+        .setMaxLogFileSize(INFO_LOG_BYTES)
+        .setMaxManifestFileSize(MANIFEST_BYTES)
         .setManifestPreallocationSize(MANIFEST_BYTES)
         .setStatsDumpPeriodSec(0)
         .setUseFsync(false);
@@ -300,9 +307,6 @@ public final class StateResources implements AutoCloseable {
         .setMaxWriteBufferNumber(MAX_MEMTABLES)
         .setCompactionStyle(CompactionStyle.UNIVERSAL)
         .setCompactionOptionsUniversal(merging)
-        .setLevel0FileNumCompactionTrigger(MAX_SORTED_RUNS)
-        .setLevel0SlowdownWritesTrigger(SLOW_DOWN_AT_FILES)
-        .setLevel0StopWritesTrigger(STOP_AT_FILES)
         .setTargetFileSizeBase(TARGET_FILE_BYTES)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setTableFormatConfig(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,26 @@ class CompactionOutputTest {
     output.barrier();
     output.deleteUnused();
     assertFalse(Files.exists(file));
+  }
+
+  @Test
+  void aReplacedFileFreesItsSpaceWhileItIsOpenButNotWhileASnapshotHasIt() throws IOException {
+    SstFile old = new SstFile("1.sst", "v", 5, 3, 0, 0, false, new byte[0], new byte[0]);
+    Path file = Files.write(directory.resolve(old.name()), new byte[3]);
+    Path inSnapshot = Files.createLink(snapshots.resolve(old.name()), file);
+    CompactionOutput output = new CompactionOutput(directory, List.of(old));
+    try (FileChannel heldByRocksDb = FileChannel.open(file)) {
+      output.observe(List.of());
+      output.barrier();
+      output.deleteUnused();
+      assertEquals(3, Files.size(inSnapshot));
+      assertEquals(Set.of(), snapshot(output), "a replaced file is not uploaded ahead");
+      Files.delete(inSnapshot);
+      output.barrier();
+      output.deleteUnused();
+      assertEquals(0, heldByRocksDb.size());
+      assertFalse(Files.exists(file));
+    }
   }
 
   @Test

@@ -84,6 +84,20 @@ class PacedCompactionTest {
   }
 
   @Test
+  void theMetricsCountPacedCompactions() throws IOException {
+    try (UploadedTask task = filled(settings)) {
+      StateMetrics metrics = StateMetrics.NONE;
+      for (int i = 0; metrics.runningCompactions() == 0; i++) {
+        assertTrue(i < MAX_CHECKPOINTS, "no compaction was counted");
+        write(task);
+        task.snapshot();
+        metrics = task.store.metrics();
+      }
+      assertTrue(metrics.pendingCompactionBytes() > FILE_BYTES, metrics.toString());
+    }
+  }
+
+  @Test
   void aSnapshotWithFilesAheadRestoresAndGoesOn() throws IOException {
     Path restored = directory.resolve("restored");
     List<SnapshotFile> ahead;

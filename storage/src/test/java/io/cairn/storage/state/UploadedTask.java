@@ -49,6 +49,11 @@ final class UploadedTask implements AutoCloseable {
     values.put(value(seed));
   }
 
+  void delete(int key) {
+    store.setCurrentKey(bytes(key));
+    values.clear();
+  }
+
   /** Checks that the task has exactly its share of the keys, each with the value of its seed. */
   void assertHolds(Map<Integer, Long> seeds) {
     assertEquals(seeds.keySet().stream().filter(this::owns).count(), store.countKeys("v"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -35,6 +36,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.CompressionType;
 import org.rocksdb.EnvOptions;
@@ -85,6 +88,32 @@ class StoredRowsTest {
           at = ByteBuffer.wrap(rows.key()).getInt();
         }
       }
+    }
+  }
+
+  /** File names have six digits at first. A task that flushes often reaches seven within days. */
+  @ParameterizedTest
+  @ValueSource(longs = {999_990, (1L << 32) - 10})
+  void readsFilesWhoseNumbersPassALimit(long number) throws Exception {
+    RocksLibrary.load();
+    Path database = Files.createDirectories(directory.resolve("db"));
+    try (Options options = new Options().setCreateIfMissing(true)) {
+      RocksDB.open(options, database.toString()).close();
+    }
+    // RocksDB deletes a file that its manifest does not list, and continues after its number.
+    Files.createFile(database.resolve(number + ".sst"));
+    NavigableMap<String, String> expected = randomDatabase(database, new Random(1));
+    assertTrue(
+        Stream.of(database.toFile().list((parent, name) -> name.endsWith(".sst")))
+            .anyMatch(name -> Long.parseLong(name.replace(".sst", "")) > number + 10));
+    try (BlobStore store = new InMemoryBlobStore();
+        SnapshotReader reader = new SnapshotReader(store, "job", BlockCopies.none())) {
+      StoredRows stored = new StoredRows(reader, "t/0", upload(store, directory));
+      Map<String, String> read = new TreeMap<>();
+      for (RowCursor rows = stored.rows("default", new byte[0], END, 1 << 20); rows.next(); ) {
+        read.put(hex(rows.key()), hex(rows.value()));
+      }
+      assertEquals(expected, read);
     }
   }
 
