@@ -11,8 +11,25 @@ import org.rocksdb.WALRecoveryMode;
  * corrupt record in its write-ahead log, which would lose committed entries. With these options,
  * RocksDB fails to open instead. An incomplete last record is still tolerated, because that is
  * normal after the process has been killed.
+ *
+ * <p>The options also bound the files that would otherwise grow with the age of the process.
  */
 public final class LogOptions {
+  /**
+   * The size of the write-ahead logs at which RocksDB flushes its memtables, so that it can delete
+   * those logs. Truncating the Raft log does not shorten them, and a starting coordinator reads
+   * them whole. With jraft's limit of 1 GiB, a start would therefore get slower for months.
+   */
+  static final long MAX_WRITE_AHEAD_BYTES = 64L << 20;
+
+  /** The size at which RocksDB begins a new manifest. A flush adds a few hundred bytes. */
+  private static final long MANIFEST_BYTES = 256L << 10;
+
+  /** The size of a file of RocksDB's own messages. It writes statistics every ten minutes. */
+  private static final long INFO_LOG_BYTES = 2L << 20;
+
+  private static final int INFO_LOG_FILES = 4;
+
   private static boolean installed;
 
   private LogOptions() {}
@@ -30,6 +47,10 @@ public final class LogOptions {
     RocksLibrary.load();
     DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
     options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
+    options.setMaxTotalWalSize(MAX_WRITE_AHEAD_BYTES);
+    options.setMaxManifestFileSize(MANIFEST_BYTES);
+    options.setMaxLogFileSize(INFO_LOG_BYTES);
+    options.setKeepLogFileNum(INFO_LOG_FILES);
     StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);
     installed = true;
   }

@@ -10,11 +10,14 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.CopiedDirectory;
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,11 +57,15 @@ class GuardedLogStorageTest {
   }
 
   private void append(long from, long to, long term) {
+    append(from, to, term, 100);
+  }
+
+  private void append(long from, long to, long term, int bytes) {
     List<LogEntry> entries = new ArrayList<>();
     for (long index = from; index <= to; index++) {
       LogEntry entry = new LogEntry(EntryType.ENTRY_TYPE_DATA);
       entry.setId(new LogId(index, term));
-      entry.setData(ByteBuffer.wrap(new byte[100]));
+      entry.setData(ByteBuffer.wrap(new byte[bytes]));
       entries.add(entry);
     }
     assertEquals(entries.size(), log.appendEntries(entries));
@@ -74,6 +81,24 @@ class GuardedLogStorageTest {
     opened.shutdown();
     assertEquals(open, recorded.first().isEmpty());
     return recorded.first().map(Refusal::what).orElse("");
+  }
+
+  @Test
+  void theWriteAheadLogsDoNotGrowWithTheEntriesThatWereEverAppended() throws Exception {
+    int entryBytes = 1 << 20;
+    long entries = LogOptions.MAX_WRITE_AHEAD_BYTES / entryBytes * 3 / 2;
+    for (long last = 8; last <= entries; last += 8) {
+      append(last - 7, last, 1, entryBytes);
+    }
+    Await.until(
+        "the flushed write-ahead log is deleted",
+        () -> writeAheadBytes() < LogOptions.MAX_WRITE_AHEAD_BYTES);
+    assertEquals(entryBytes, log.getEntry(1).getData().remaining());
+  }
+
+  private long writeAheadBytes() {
+    File[] logs = files.log().toFile().listFiles((directory, name) -> name.endsWith(".log"));
+    return Arrays.stream(logs).mapToLong(File::length).sum();
   }
 
   @Test
