@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.cli.admin.JobSubmission;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterAccess;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.process.ExitCode;

@@ -2,6 +2,7 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.localcluster.Await;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.AgentMessage;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.hdfs.HdfsServers;
+import io.cairn.localcluster.Await;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.history.HistoryEvent;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.admin.AdminException;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Await;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package io.cairn.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.localcluster.Await;
 import io.cairn.process.FreePorts;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;

@@ -11,6 +11,7 @@ import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.verdict.Difference;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.cairn.chaos.pages.PlayedCluster;
 import io.cairn.chaos.pages.Plays;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.localcluster.Await;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.examples.wordcount.WordCount;
+import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
 import io.cairn.process.VisibleText;
 import io.cairn.process.failpoint.Failpoint;

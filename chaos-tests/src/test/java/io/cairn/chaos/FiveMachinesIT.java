@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.examples.flights.FlightDelays;
+import io.cairn.localcluster.Await;
 import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.nio.file.Files;

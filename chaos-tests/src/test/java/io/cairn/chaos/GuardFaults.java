@@ -5,6 +5,7 @@ import io.cairn.chaos.NightFaults.Injected;
 import io.cairn.chaos.NightFaults.Takes;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.Partition;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterTls;
 import io.cairn.process.history.HistoryReader;
 import io.cairn.process.security.Role;

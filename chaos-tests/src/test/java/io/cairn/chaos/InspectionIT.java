@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;

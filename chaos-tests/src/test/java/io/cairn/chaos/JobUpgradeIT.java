@@ -12,6 +12,7 @@ import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.localcluster.Await;
 import io.cairn.process.failpoint.Failpoint;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.cairn.chaos;
 
+import io.cairn.localcluster.Await;
 import io.cairn.process.failpoint.Failpoint;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Await;
 import io.cairn.process.failpoint.Failpoint;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.localcluster.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

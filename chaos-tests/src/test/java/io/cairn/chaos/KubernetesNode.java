@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.localcluster.Await;
 import io.cairn.process.launch.Finished;
 import io.cairn.process.launch.Launch;
 import io.cairn.process.launch.LogLinks;

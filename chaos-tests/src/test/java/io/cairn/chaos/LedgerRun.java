@@ -9,6 +9,7 @@ import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;

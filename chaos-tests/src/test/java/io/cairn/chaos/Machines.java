@@ -2,6 +2,7 @@ package io.cairn.chaos;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.cli.CairnMain;
+import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
 import java.io.IOException;
 import java.io.PrintWriter;

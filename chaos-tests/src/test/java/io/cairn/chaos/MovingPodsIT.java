@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.cli.CairnMain;
 import io.cairn.examples.flights.FlightDelays;
+import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import java.net.URI;
 import java.nio.file.Path;

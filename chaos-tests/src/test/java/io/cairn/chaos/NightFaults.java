@@ -9,6 +9,7 @@ import io.cairn.chaos.nemesis.Need;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.examples.wordcount.WordCount;
+import io.cairn.localcluster.Await;
 import io.cairn.process.launch.Signal;
 import io.cairn.process.security.Role;
 import java.nio.file.Path;

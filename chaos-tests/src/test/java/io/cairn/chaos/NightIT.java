@@ -9,6 +9,7 @@ import io.cairn.chaos.cluster.ChaosClusterPlan;
 import io.cairn.chaos.cluster.Prerequisites;
 import io.cairn.chaos.cluster.ProcessBackend;
 import io.cairn.chaos.nemesis.Need;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.process.ExitCode;
 import io.cairn.process.security.Role;

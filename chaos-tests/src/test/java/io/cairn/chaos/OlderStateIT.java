@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.cli.CairnMain;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
 import java.io.PrintWriter;

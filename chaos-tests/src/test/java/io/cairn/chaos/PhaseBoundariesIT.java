@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
+import io.cairn.localcluster.Await;
 import io.cairn.process.ExitCode;
 import io.cairn.protocol.v1.TaskPhase;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.workload.RegisterClients;
+import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;

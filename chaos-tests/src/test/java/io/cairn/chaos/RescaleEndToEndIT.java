@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Await;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.history.HistoryEvent;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.cairn.chaos;
 
+import io.cairn.localcluster.Await;
 import io.cairn.protocol.v1.SnapshotHandle;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminException;
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Await;
 import io.cairn.process.failpoint.Failpoint;
 import java.io.IOException;
 import java.net.URI;

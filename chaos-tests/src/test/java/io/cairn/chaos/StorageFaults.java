@@ -6,6 +6,7 @@ import io.cairn.chaos.NightFaults.Takes;
 import io.cairn.chaos.cluster.ProcessBackend;
 import io.cairn.chaos.faults.Shell;
 import io.cairn.chaos.faults.disk.SmallDisk;
+import io.cairn.localcluster.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

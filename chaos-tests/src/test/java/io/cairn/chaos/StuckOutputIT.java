@@ -14,6 +14,7 @@ import io.cairn.cli.CairnMain;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.jdbc.Database;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.servers.PostgresServer;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;

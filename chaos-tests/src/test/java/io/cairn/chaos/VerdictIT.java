@@ -13,6 +13,7 @@ import io.cairn.chaos.faults.net.Partition;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.wordcount.WordCount;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
 import java.net.URI;

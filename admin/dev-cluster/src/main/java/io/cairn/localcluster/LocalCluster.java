@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs coordinators, agents and their blob store as child processes on this machine. The children
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * <p>Only one thread may start, kill and restart processes. Any thread may call {@code close}, and
  * it may be called more than once. That is needed because a shutdown hook calls it too.
  */
-public final class LocalCluster implements Closeable {
+public final class LocalCluster implements JobHandle.Cluster, Closeable {
   private static final Duration STOP_BOUND = Duration.ofSeconds(5);
   private static final int HDFS_HEAP_MIB = 192;
   private static final int COORDINATOR_HEAP_MIB = 256;
@@ -50,6 +51,7 @@ public final class LocalCluster implements Closeable {
   private String store = "";
   private boolean closed;
   private volatile boolean interrupted;
+  private volatile @Nullable AdminClient admin;
 
   private LocalCluster(
       ClusterPlan plan,
@@ -187,6 +189,7 @@ public final class LocalCluster implements Closeable {
   public List<HostPort> startAddedCoordinator(String id) throws IOException {
     NodeConfigs.Member added = NodeConfigs.Member.of(id, surroundings.ofCoordinator(id));
     members.put(id, added);
+    admin = null;
     startCoordinator(id);
     return added.addresses().stream().map(Surroundings.Address::advertised).toList();
   }
@@ -288,6 +291,7 @@ public final class LocalCluster implements Closeable {
   }
 
   /** Returns the names of the processes that have ended and have not been restarted. */
+  @Override
   public synchronized List<String> dead() {
     return children.values().stream()
         .filter(child -> !child.alive())
@@ -394,9 +398,18 @@ public final class LocalCluster implements Closeable {
     return guard.access();
   }
 
-  /** Returns a client for this cluster's admin API. The client has the admin role. */
+  /**
+   * Returns a client for this cluster's admin API. The client has the admin role. Callers share one
+   * client, because each new one has its own threads and connections.
+   */
+  @Override
   public AdminClient admin() {
-    return guard.client(adminAddresses());
+    AdminClient known = admin;
+    if (known == null) {
+      known = guard.client(adminAddresses());
+      admin = known;
+    }
+    return known;
   }
 
   /**

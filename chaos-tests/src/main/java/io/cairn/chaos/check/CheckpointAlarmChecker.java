@@ -1,7 +1,8 @@
 package io.cairn.chaos.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.JobInfo;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ import java.util.Set;
  * class is not thread-safe.
  */
 public final class CheckpointAlarmChecker {
-  private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
+
   private static final long AT_LEAST_MILLIS = 10_000;
   private static final int INTERVALS = 3;
 
@@ -72,7 +73,10 @@ public final class CheckpointAlarmChecker {
    *     not checked
    */
   public void look(
-      long nowMillis, JsonNode jobs, JsonNode health, Map<Long, JsonNode> checkpoints) {
+      long nowMillis,
+      List<JobInfo> jobs,
+      HealthInfo health,
+      Map<Long, List<CheckpointInfo>> checkpoints) {
     looks++;
     if (unanswered) {
       long away = nowMillis - lookedAtMillis;
@@ -80,23 +84,21 @@ public final class CheckpointAlarmChecker {
     }
     unanswered = false;
     lookedAtMillis = nowMillis;
-    for (JsonNode job : jobs.path("jobs")) {
-      long id = job.path("id").asLong();
-      long completed = job.path("lastCompleted").asLong();
+    for (JobInfo job : jobs) {
+      long id = job.id();
+      long completed = job.lastCompleted();
       JobProgress before = this.jobs.get(id);
       boolean counts =
-          !ENDED.contains(job.path("state").asText())
-              && job.path("checkpointing").asText().equals("ON")
-              && checkpoints.containsKey(id);
+          !job.hasEnded() && job.checkpointing().equals("ON") && checkpoints.containsKey(id);
       if (before == null || before.completed() != completed || !counts) {
         this.jobs.put(id, new JobProgress(completed, nowMillis, -1, false));
         continue;
       }
       long stalledMillis = nowMillis - before.sinceMillis();
-      if (stalledMillis <= allowed(checkpoints.getOrDefault(id, MissingNode.getInstance()))) {
+      if (stalledMillis <= allowed(checkpoints.getOrDefault(id, List.of()))) {
         continue;
       }
-      if (hasCriticalAlarm(job.path("name").asText(), health)) {
+      if (hasCriticalAlarm(job.name(), health)) {
         alarmed++;
         this.jobs.put(id, before.withAlarmMissing(-1));
       } else if (before.alarmMissingMillis() < 0) {
@@ -104,8 +106,7 @@ public final class CheckpointAlarmChecker {
       } else if (!before.found() && nowMillis - before.alarmMissingMillis() > PATIENCE_MILLIS) {
         violations.add(
             "%s completed no checkpoint for %d ms, but at %d ms health said: %s"
-                .formatted(
-                    job.path("name").asText(), stalledMillis, nowMillis, health.path("alarms")));
+                .formatted(job.name(), stalledMillis, nowMillis, health.alarms()));
         this.jobs.put(id, new JobProgress(completed, before.sinceMillis(), nowMillis, true));
       }
     }
@@ -121,11 +122,11 @@ public final class CheckpointAlarmChecker {
     unanswered = true;
   }
 
-  private long allowed(JsonNode checkpoints) {
+  private long allowed(List<CheckpointInfo> checkpoints) {
     List<Long> durations = new ArrayList<>();
-    for (JsonNode checkpoint : checkpoints) {
-      if (Set.of("COMPLETED", "SUBSUMED").contains(checkpoint.path("state").asText())) {
-        durations.add(checkpoint.path("durationMillis").asLong());
+    for (CheckpointInfo checkpoint : checkpoints) {
+      if (Set.of("COMPLETED", "SUBSUMED").contains(checkpoint.state())) {
+        durations.add(checkpoint.durationMillis());
       }
     }
     Collections.sort(durations);
@@ -133,17 +134,9 @@ public final class CheckpointAlarmChecker {
     return Math.max(AT_LEAST_MILLIS, INTERVALS * Math.max(intervalMillis, usual));
   }
 
-  private static boolean hasCriticalAlarm(String job, JsonNode health) {
-    for (JsonNode alarm : health.path("alarms")) {
-      if (alarm.path("severity").asText().equals("critical")) {
-        for (JsonNode subject : alarm.path("subjects")) {
-          if (subject.asText().equals(job)) {
-            return true;
-          }
-        }
-      }
-    }
-    return false;
+  private static boolean hasCriticalAlarm(String job, HealthInfo health) {
+    return health.alarms().stream()
+        .anyMatch(alarm -> alarm.critical() && alarm.subjects().contains(job));
   }
 
   /** Returns the verdict on all answers so far. */

@@ -1,9 +1,9 @@
 package io.cairn.chaos.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.chaos.workload.ChaosJob;
 import io.cairn.cli.offline.StoredCheckpoint;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
@@ -50,7 +50,7 @@ public final class CheckpointReader {
   private final Path scratch;
   private final Set<String> damagedFiles;
   private final Map<Long, Audit> audits = new HashMap<>();
-  private final Map<Long, ChaosJob> jobs = new TreeMap<>();
+  private final Map<Long, JobHandle> jobs = new TreeMap<>();
   private final Set<String> done = new HashSet<>();
   private final Set<String> seen = new HashSet<>();
   private final List<String> violations = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class CheckpointReader {
   }
 
   /** Makes the reader restore this job's checkpoints and pass them to the audit. */
-  public synchronized void watch(ChaosJob job, Audit audit) {
+  public synchronized void watch(JobHandle job, Audit audit) {
     audits.put(job.id(), audit);
   }
 
@@ -79,10 +79,10 @@ public final class CheckpointReader {
    *
    * @param now the current jobs; the reader also remembers the jobs from earlier calls
    */
-  public void look(List<ChaosJob> now, String root, Map<String, String> hadoop) {
+  public void look(List<JobHandle> now, String root, Map<String, String> hadoop) {
     now.forEach(job -> jobs.put(job.id(), job));
     try (BlobStore store = BlobStores.open(URI.create(root), hadoop)) {
-      for (ChaosJob job : List.copyOf(jobs.values())) {
+      for (JobHandle job : List.copyOf(jobs.values())) {
         for (long checkpoint : unread(job)) {
           read(store, job, checkpoint);
         }
@@ -95,24 +95,24 @@ public final class CheckpointReader {
     }
   }
 
-  private List<Long> unread(ChaosJob job) throws InterruptedException {
+  private List<Long> unread(JobHandle job) throws InterruptedException {
     List<Long> unread = new ArrayList<>();
-    for (JsonNode row : job.checkpoints()) {
-      long id = row.path("id").asLong();
-      boolean completed = row.path("reason").asText().isEmpty();
-      if (RETAINED.contains(row.path("state").asText())) {
+    for (CheckpointInfo row : job.checkpoints()) {
+      long id = row.id();
+      boolean completed = row.reason().isEmpty();
+      if (RETAINED.contains(row.state())) {
         if (!done.contains(job.id() + "/" + id)) {
           unread.add(id);
         }
         seen.add(job.id() + "/" + id);
-      } else if (completed && row.path("state").asText().equals("SUBSUMED")) {
+      } else if (completed && row.state().equals("SUBSUMED")) {
         seen.add(job.id() + "/" + id);
       }
     }
     return unread;
   }
 
-  private void read(BlobStore store, ChaosJob job, long checkpoint)
+  private void read(BlobStore store, JobHandle job, long checkpoint)
       throws IOException, InterruptedException {
     String jobRoot = "jobs/" + job.id();
     String directory = jobRoot + "/checkpoints/" + checkpoint;
@@ -143,8 +143,8 @@ public final class CheckpointReader {
     done.add(job.id() + "/" + checkpoint);
   }
 
-  private static boolean retained(ChaosJob job, long checkpoint) throws InterruptedException {
-    return job.checkpoint(checkpoint).path("state").asText().equals("COMPLETED");
+  private static boolean retained(JobHandle job, long checkpoint) throws InterruptedException {
+    return job.checkpoint(checkpoint).state().equals("COMPLETED");
   }
 
   private static void verify(BlobStore store, StoredCheckpoint stored) throws IOException {
@@ -158,7 +158,7 @@ public final class CheckpointReader {
     }
   }
 
-  private Optional<String> audit(BlobStore store, ChaosJob job, StoredCheckpoint stored)
+  private Optional<String> audit(BlobStore store, JobHandle job, StoredCheckpoint stored)
       throws IOException {
     Audit audit;
     synchronized (this) {
@@ -199,14 +199,14 @@ public final class CheckpointReader {
   }
 
   /** Returns every job that has been passed to {@link #look}. */
-  public List<ChaosJob> jobs() {
+  public List<JobHandle> jobs() {
     return List.copyOf(jobs.values());
   }
 
   /** Returns the names of the retained checkpoints that have not been read. */
   public List<String> unread() throws InterruptedException {
     List<String> names = new ArrayList<>();
-    for (ChaosJob job : jobs.values()) {
+    for (JobHandle job : jobs.values()) {
       unread(job).forEach(id -> names.add(id + " of " + job.name()));
     }
     return names;

@@ -1,6 +1,7 @@
 package io.cairn.chaos.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.HealthInfo;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -104,26 +105,20 @@ public final class DeliveryAlarmChecker {
   }
 
   /** Checks an answer of {@code GET /health}. */
-  public synchronized void health(long nowMillis, JsonNode health) {
-    List<JsonNode> alarms = new ArrayList<>();
-    for (JsonNode alarm : health.path("alarms")) {
-      for (JsonNode subject : alarm.path("subjects")) {
-        if (subject.asText().equals(job)) {
-          alarms.add(alarm);
-        }
-      }
-    }
+  public synchronized void health(long nowMillis, HealthInfo health) {
+    List<AlarmInfo> alarms =
+        health.alarms().stream().filter(alarm -> alarm.subjects().contains(job)).toList();
     pauses.forEach((store, pause) -> judge(nowMillis, store, pause, alarms));
     if (lookedMillis - steadySinceMillis > STEADY_MILLIS
         && !staleReported
-        && alarms.stream().anyMatch(alarm -> SERVER_ALARMS.contains(alarm.path("kind").asText()))) {
+        && alarms.stream().anyMatch(alarm -> SERVER_ALARMS.contains(alarm.kind()))) {
       staleReported = true;
       violations.add(
           "delivery is steady, and at %d ms health said: %s".formatted(nowMillis, alarms));
     }
   }
 
-  private void judge(long nowMillis, String store, Pause pause, List<JsonNode> alarms) {
+  private void judge(long nowMillis, String store, Pause pause, List<AlarmInfo> alarms) {
     boolean named = alarms.stream().anyMatch(alarm -> names(alarm, pause.suspects));
     pause.alarmed |= named;
     if (named || !pause.counted || (pause.alarmed && !faultLasts)) {
@@ -143,7 +138,7 @@ public final class DeliveryAlarmChecker {
     }
   }
 
-  private static boolean names(JsonNode alarm, Set<String> addresses) {
+  private static boolean names(AlarmInfo alarm, Set<String> addresses) {
     String text = alarm.toString();
     return addresses.isEmpty()
         || addresses.stream()

@@ -1,12 +1,13 @@
 package io.cairn.chaos.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.HealthInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -53,20 +54,24 @@ public final class OutputAlarmChecker {
   }
 
   /** Checks an answer of {@code GET /health}. */
-  public void look(long nowMillis, JsonNode health) {
+  public void look(long nowMillis, HealthInfo health) {
     looks++;
     for (OutputChecker.Stall job : output.stalls(nowMillis)) {
       if (job.excused() || job.millis() > GAP_MILLIS) {
         steadySince.put(job.job(), nowMillis);
       }
       long steady = nowMillis - steadySince.computeIfAbsent(job.job(), first -> nowMillis);
-      JsonNode alarm = alarm(job.job(), health);
-      boolean stalls = alarm.path("kind").asText().equals(KIND);
+      Optional<AlarmInfo> alarm = alarm(job.job(), health);
+      boolean stalls = alarm.filter(one -> one.kind().equals(KIND)).isPresent();
       stallAlarms += stalls ? 1 : 0;
       if (stalls && steady > STEADY_MILLIS) {
-        find(job, "its output is steady, but at %d ms health said: %s", nowMillis, alarm);
+        find(
+            job,
+            "its output is steady, but at %d ms health said: %s",
+            nowMillis,
+            alarm.orElseThrow());
       }
-      if (!alarm.isMissingNode() || job.millis() <= job.allowedMillis()) {
+      if (alarm.isPresent() || job.millis() <= job.allowedMillis()) {
         alarmMissingSince.remove(job.job());
       } else if (nowMillis - alarmMissingSince.computeIfAbsent(job.job(), first -> nowMillis)
           > PATIENCE_MILLIS) {
@@ -83,22 +88,17 @@ public final class OutputAlarmChecker {
     alarmMissingSince.clear();
   }
 
-  private void find(OutputChecker.Stall job, String what, long nowMillis, JsonNode answer) {
+  private void find(OutputChecker.Stall job, String what, long nowMillis, Object answer) {
     if (found.add(job.job())) {
       violations.add(job.job() + ": " + what.formatted(nowMillis, answer));
     }
   }
 
-  /** Returns the job's critical alarm, or a missing node. A job has at most one critical alarm. */
-  private static JsonNode alarm(String job, JsonNode health) {
-    for (JsonNode alarm : health.path("alarms")) {
-      for (JsonNode subject : alarm.path("subjects")) {
-        if (alarm.path("severity").asText().equals("critical") && subject.asText().equals(job)) {
-          return alarm;
-        }
-      }
-    }
-    return MissingNode.getInstance();
+  /** Returns the job's critical alarm. A job has at most one. */
+  private static Optional<AlarmInfo> alarm(String job, HealthInfo health) {
+    return health.alarms().stream()
+        .filter(alarm -> alarm.critical() && alarm.subjects().contains(job))
+        .findFirst();
   }
 
   /** Returns the verdict on all answers so far. */

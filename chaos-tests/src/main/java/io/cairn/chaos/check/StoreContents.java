@@ -1,7 +1,8 @@
 package io.cairn.chaos.check;
 
-import io.cairn.chaos.workload.ChaosJob;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.cli.offline.StoredCheckpoint;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
@@ -31,15 +32,15 @@ public final class StoreContents {
    *
    * @param jobs all jobs of the run, including those that have ended
    */
-  public static Found read(BlobStore store, List<ChaosJob> jobs)
+  public static Found read(BlobStore store, List<JobHandle> jobs)
       throws IOException, InterruptedException {
     Set<String> needed = new TreeSet<>();
     Set<String> present = new TreeSet<>();
-    for (ChaosJob job : jobs) {
+    for (JobHandle job : jobs) {
       String root = "jobs/" + job.id();
-      for (var row : job.checkpoints()) {
-        if (row.path("state").asText().equals("COMPLETED")) {
-          needed.addAll(files(store, root, row.path("id").asLong()));
+      for (CheckpointInfo row : job.checkpoints()) {
+        if (row.state().equals("COMPLETED")) {
+          needed.addAll(files(store, root, row.id()));
         }
       }
       list(store, root + "/segments", present);

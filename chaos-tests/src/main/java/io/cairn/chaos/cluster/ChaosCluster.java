@@ -1,9 +1,9 @@
 package io.cairn.chaos.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.admin.AdminClient;
-import io.cairn.chaos.Await;
+import io.cairn.admin.NewMember;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
@@ -12,7 +12,9 @@ import io.cairn.chaos.nemesis.Cluster;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.cli.admin.AdminClients;
 import io.cairn.cli.hdfs.HdfsServers;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.HostPort;
 import io.cairn.process.launch.Signal;
@@ -36,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * local processes or containers, depending on the {@link Backend}. This class also owns the HDFS
  * servers, Kafka and PostgreSQL, if the run needs them.
  */
-public final class ChaosCluster implements Cluster, AutoCloseable {
+public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoCloseable {
   public static final Duration BOUND = Duration.ofMinutes(2);
 
   private static final int SLOTS = 24;
@@ -120,20 +123,17 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
   }
 
   private void learnMembers() {
-    Await.until(
-        BOUND,
-        () -> {
-          for (JsonNode member : processes.admin().get("cluster").path("members")) {
-            String id = member.path("id").asText();
-            List<HostPort> addresses = new ArrayList<>();
-            for (String each : List.of("raft", "session", "admin")) {
-              addresses.add(HostPort.parse(member.path(each).asText()));
-            }
-            members.put(id, addresses);
-          }
-          return members.size() == processes.coordinators().size();
-        },
-        () -> "all coordinators become members; the members are " + members.keySet());
+    List<ClusterInfo.Member> all =
+        Await.value(
+            BOUND,
+            () -> admin.cluster().members(),
+            found -> found.size() == processes.coordinators().size(),
+            "all coordinators become members");
+    for (ClusterInfo.Member member : all) {
+      members.put(
+          member.id(),
+          Stream.of(member.raft(), member.session(), member.admin()).map(HostPort::parse).toList());
+    }
     everStarted.addAll(members.keySet());
     admin = AdminClients.of(adminAddresses());
   }
@@ -178,6 +178,7 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
   }
 
   /** Returns the names of the processes that have exited without being killed by the harness. */
+  @Override
   public List<String> dead() {
     return processes.dead();
   }
@@ -204,15 +205,7 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
 
   @Override
   public String leader() {
-    String[] leader = {""};
-    Await.until(
-        BOUND,
-        () -> {
-          leader[0] = admin.get("cluster").path("leader").path("id").asText("");
-          return !leader[0].isEmpty();
-        },
-        () -> "a leader");
-    return leader[0];
+    return Await.value(BOUND, () -> admin.cluster().leaderId(), id -> !id.isEmpty(), "a leader");
   }
 
   @Override
@@ -322,22 +315,17 @@ public final class ChaosCluster implements Cluster, AutoCloseable {
     String added = "c" + (processes.coordinators().size() + addedCount);
     List<HostPort> addresses = processes.startAddedCoordinator(added);
     awaitReady(added);
-    var body =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("id", added)
-            .put("raft", addresses.get(0).toString())
-            .put("session", addresses.get(1).toString())
-            .put("admin", addresses.get(2).toString())
-            .put("who", "chaos");
-    String[] state = {""};
-    Await.until(
+    NewMember member =
+        new NewMember(
+            added,
+            addresses.get(0).toString(),
+            addresses.get(1).toString(),
+            addresses.get(2).toString());
+    Await.value(
         REPLACED_WITHIN,
-        () -> {
-          state[0] = admin.post("members/" + removed + "/replace", body).path("state").asText();
-          return state[0].equals("DONE");
-        },
-        () -> added + " replaces " + removed + "; last answer " + state[0]);
+        () -> admin.replaceMember(removed, member),
+        Accepted.Membership::done,
+        added + " replaces " + removed);
     members.remove(removed);
     members.put(added, addresses);
     everStarted.add(added);

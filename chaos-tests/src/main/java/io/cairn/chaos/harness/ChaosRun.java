@@ -18,10 +18,11 @@ import io.cairn.chaos.cluster.RunHistory;
 import io.cairn.chaos.nemesis.NamedNemesis;
 import io.cairn.chaos.nemesis.Nemeses;
 import io.cairn.chaos.nemesis.Nemesis;
-import io.cairn.chaos.workload.ChaosJob;
+import io.cairn.chaos.workload.ChaosJobs;
 import io.cairn.chaos.workload.Workload;
 import io.cairn.chaos.workload.WorkloadContext;
 import io.cairn.chaos.workload.Workloads;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;
 import java.io.IOException;
@@ -145,14 +146,14 @@ public final class ChaosRun {
       workload.start(context);
       workloads.add(workload);
     }
-    for (ChaosJob job : jobs()) {
+    for (JobHandle job : jobs()) {
       // After its second checkpoint, a job has state and uploads it incrementally.
-      job.awaitCompletedAbove(1);
+      ChaosJobs.awaitCompletedAbove(job, 1);
     }
   }
 
-  private List<ChaosJob> jobs() {
-    List<ChaosJob> jobs = new ArrayList<>();
+  private List<JobHandle> jobs() {
+    List<JobHandle> jobs = new ArrayList<>();
     workloads.forEach(workload -> jobs.addAll(workload.jobs()));
     return jobs;
   }
@@ -240,7 +241,7 @@ public final class ChaosRun {
   private List<Verdict> judge(List<Round> rounds, Map<String, List<HistoryEvent>> coordinators) {
     return List.of(
         FaultsHit.judge(asked(), rounds),
-        Liveness.judge(rounds, ChaosJob.BOUND.toMillis()),
+        Liveness.judge(rounds, ChaosJobs.BOUND.toMillis()),
         BlastRadiusChecker.judge(rounds),
         CheckpointDecisions.judge(coordinators),
         LeaderTerms.judge(coordinators));

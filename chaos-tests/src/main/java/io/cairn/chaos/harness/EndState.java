@@ -1,13 +1,14 @@
 package io.cairn.chaos.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.cairn.chaos.Await;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.OrphanInfo;
 import io.cairn.chaos.check.CheckpointReader;
 import io.cairn.chaos.check.StoreContents;
 import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.cluster.ChaosCluster;
-import io.cairn.chaos.workload.ChaosJob;
+import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
+import io.cairn.localcluster.Leaders;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import java.net.URI;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Checks the invariants that must hold at the end of a run, when all jobs have ended and all
@@ -51,23 +51,15 @@ final class EndState {
   }
 
   private Verdict health() {
-    JsonNode[] health = {JsonNodeFactory.instance.objectNode()};
-    List<String> wrong = new ArrayList<>();
+    String claim = "equal state hashes on all replicas";
     try {
-      Await.until(
-          BOUND,
-          () -> {
-            health[0] = cluster.admin().get("health");
-            return health[0].path("status").asText().equals("ok");
-          },
-          () -> "all replicas have the same state; health says " + health[0]);
+      HealthInfo health = Leaders.awaitEqualStates(BOUND, cluster.admin());
+      return Verdict.of(claim, health.members().size(), List.of())
+          .with("hash %s at index %d".formatted(health.stateHash(), health.index()));
     } catch (AssertionError e) {
-      wrong.add(String.valueOf(e.getMessage()));
+      return Verdict.of(
+          claim, cluster.coordinators().size(), List.of(String.valueOf(e.getMessage())));
     }
-    return Verdict.of("equal state hashes on all replicas", health[0].path("members").size(), wrong)
-        .with(
-            "hash %s at index %d"
-                .formatted(health[0].path("stateHash").asText(), health[0].path("index").asLong()));
   }
 
   private Verdict retained() {
@@ -93,10 +85,10 @@ final class EndState {
    * passes or times out.
    */
   private Verdict store() throws Exception {
-    JsonNode swept = sweep();
+    OrphanInfo.Deletion swept = sweep();
     Optional<Verdict>[] last = last();
     try (BlobStore store = BlobStores.open(URI.create(cluster.store()), cluster.hadoopSettings())) {
-      List<ChaosJob> jobs = reader.jobs();
+      List<JobHandle> jobs = reader.jobs();
       Await.until(
           BOUND,
           () -> {
@@ -109,9 +101,7 @@ final class EndState {
       return last[0].orElseGet(
           () -> Verdict.of("the blob store can be read", 0, List.of(String.valueOf(e))));
     }
-    return last[0]
-        .orElseThrow()
-        .with(swept.path("count").asLong() + " orphans were swept at the end");
+    return last[0].orElseThrow().with(swept.count() + " orphans were swept at the end");
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot create an array of a generic type.
@@ -120,16 +110,11 @@ final class EndState {
     return last;
   }
 
-  private JsonNode sweep() {
-    JsonNode[] swept = {JsonNodeFactory.instance.objectNode()};
-    var body = JsonNodeFactory.instance.objectNode().put("requestId", UUID.randomUUID().toString());
-    Await.until(
+  private OrphanInfo.Deletion sweep() {
+    return Await.value(
         BOUND,
-        () -> {
-          swept[0] = cluster.admin().postSlow("gc/run", body);
-          return swept[0].path("left").asLong() == 0;
-        },
-        () -> "a sweep leaves no orphans; the last answer was " + swept[0]);
-    return swept[0];
+        () -> cluster.admin().deleteOrphans(),
+        swept -> swept.left() == 0,
+        "a sweep leaves no orphans");
   }
 }

@@ -1,12 +1,12 @@
 package io.cairn.chaos.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.chaos.Await;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.chaos.cluster.ChaosCluster;
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.chaos.nemesis.BlastRadius;
 import io.cairn.chaos.nemesis.InjectionFailed;
-import io.cairn.chaos.workload.ChaosJob;
+import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.process.failpoint.Failpoint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class Moments {
    *
    * @throws InjectionFailed if the moment does not come within a minute
    */
-  String reach(String moment, List<ChaosJob> jobs, Random random) throws Exception {
+  String reach(String moment, List<JobHandle> jobs, Random random) throws Exception {
     try {
       if (moment.equals(TIME) || jobs.isEmpty()) {
         int millis = random.nextInt(LONGEST_WAIT_MILLIS);
@@ -81,7 +81,7 @@ final class Moments {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
         return "after " + millis + " ms";
       }
-      ChaosJob job = jobs.get(random.nextInt(jobs.size()));
+      JobHandle job = jobs.get(random.nextInt(jobs.size()));
       if (moment.equals(ACKS)) {
         return someAcks(job, random);
       }
@@ -108,7 +108,7 @@ final class Moments {
     return sum;
   }
 
-  private String agentAt(ChaosJob job, Failpoint gate, Random random) throws Exception {
+  private String agentAt(JobHandle job, Failpoint gate, Random random) throws Exception {
     List<String> agents = agentsOf(job);
     String agent = agents.get(random.nextInt(agents.size()));
     long before = cluster.gates().arrivals(agent, gate);
@@ -124,61 +124,37 @@ final class Moments {
    * Makes one of the job's agents wait just before it sends an ack. Then waits until the checkpoint
    * has a randomly chosen number of acks from the tasks on the other agents.
    */
-  private String someAcks(ChaosJob job, Random random) throws Exception {
+  private String someAcks(JobHandle job, Random random) throws Exception {
     List<String> agents = agentsOf(job);
     String agent = agents.get(random.nextInt(agents.size()));
     int others = tasksElsewhere(job, agent);
     int wanted = others == 0 ? 0 : 1 + random.nextInt(others);
     long before = cluster.gates().arrivals(agent, Failpoint.BEFORE_ACK);
     cluster.gates().close(agent, Failpoint.BEFORE_ACK);
-    String[] seen = {""};
     Await.until(
         BOUND,
-        () -> {
-          if (cluster.gates().arrivals(agent, Failpoint.BEFORE_ACK) <= before) {
-            return false;
-          }
-          JsonNode newest = job.checkpoints().path(0);
-          seen[0] =
-              "%s of checkpoint %d of %s with %d of %d acks"
-                  .formatted(
-                      newest.path("state").asText(),
-                      newest.path("id").asLong(),
-                      job.name(),
-                      newest.path("acks").asInt(),
-                      newest.path("taskCount").asInt());
-          return newest.path("state").asText().equals("EXECUTING")
-              && newest.path("acks").asInt() >= wanted
-              && newest.path("acks").asInt() < newest.path("taskCount").asInt();
-        },
-        () -> wanted + " acks of " + job.name() + "; last seen: " + seen[0]);
-    return seen[0] + ", " + agent + " at before-ack";
+        () -> cluster.gates().arrivals(agent, Failpoint.BEFORE_ACK) > before,
+        () -> agent + " at before-ack");
+    CheckpointInfo newest =
+        job.within(BOUND)
+            .awaitNewestCheckpoint(
+                "has " + wanted + " acks",
+                one ->
+                    one.state().equals("EXECUTING")
+                        && one.acks() >= wanted
+                        && one.acks() < one.taskCount());
+    return "EXECUTING of checkpoint %d of %s with %d of %d acks, %s at before-ack"
+        .formatted(newest.id(), job.name(), newest.acks(), newest.taskCount(), agent);
   }
 
-  private static List<String> agentsOf(ChaosJob job) {
-    List<String> agents = new ArrayList<>();
-    Await.until(
-        BOUND,
-        () -> {
-          agents.clear();
-          for (JsonNode place : job.view().path("placement")) {
-            String agent = place.path("agent").asText();
-            if (!agent.isEmpty() && !agents.contains(agent)) {
-              agents.add(agent);
-            }
-          }
-          return !agents.isEmpty();
-        },
-        () -> "tasks of " + job.name());
-    agents.sort(null);
-    return agents;
+  private static List<String> agentsOf(JobHandle job) {
+    return List.copyOf(
+        Await.value(
+            BOUND, () -> job.agentsOf(""), agents -> !agents.isEmpty(), "tasks of " + job.name()));
   }
 
-  private static int tasksElsewhere(ChaosJob job, String agent) throws InterruptedException {
-    int others = 0;
-    for (JsonNode place : job.view().path("placement")) {
-      others += place.path("agent").asText().equals(agent) ? 0 : 1;
-    }
-    return others;
+  private static int tasksElsewhere(JobHandle job, String agent) throws InterruptedException {
+    return (int)
+        job.info().placement().stream().filter(task -> !task.agent().equals(agent)).count();
   }
 }

@@ -1,7 +1,9 @@
 package io.cairn.chaos.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.chaos.CliResult;
 import io.cairn.chaos.check.CheckpointAlarmChecker;
 import io.cairn.chaos.check.CheckpointReader;
@@ -10,8 +12,8 @@ import io.cairn.chaos.check.OutputAlarmChecker;
 import io.cairn.chaos.check.OutputChecker;
 import io.cairn.chaos.cluster.ChaosCluster;
 import io.cairn.chaos.cluster.RunHistory;
-import io.cairn.chaos.workload.ChaosJob;
 import io.cairn.chaos.workload.Workload;
+import io.cairn.localcluster.JobHandle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -100,7 +102,7 @@ final class Observers implements AutoCloseable {
     long begun = runHistory.now();
     boolean answered;
     try {
-      var unused = cluster.admin().get("jobs");
+      var unused = cluster.admin().jobs();
       answered = true;
     } catch (AdminException e) {
       answered = false;
@@ -128,15 +130,15 @@ final class Observers implements AutoCloseable {
 
   private void alarms() {
     try {
-      JsonNode jobs = cluster.admin().get("jobs");
-      Map<Long, JsonNode> checkpoints = new HashMap<>();
+      List<JobInfo> jobs = cluster.admin().jobs();
+      Map<Long, List<CheckpointInfo>> checkpoints = new HashMap<>();
       for (Workload workload : workloads) {
-        for (ChaosJob job : workload.jobs()) {
+        for (JobHandle job : workload.jobs()) {
           checkpoints.put(job.id(), job.checkpoints());
         }
       }
       long now = runHistory.now();
-      JsonNode health = cluster.admin().get("health");
+      HealthInfo health = cluster.admin().health();
       checkpointAlarms.look(now, jobs, health, checkpoints);
       outputAlarms.look(now, health);
       workloads.forEach(workload -> workload.health(now, Optional.of(health)));
@@ -150,7 +152,7 @@ final class Observers implements AutoCloseable {
   }
 
   private void read() {
-    List<ChaosJob> jobs = new ArrayList<>();
+    List<JobHandle> jobs = new ArrayList<>();
     workloads.forEach(workload -> jobs.addAll(workload.jobs()));
     reader.look(jobs, cluster.store(), cluster.hadoopSettings());
   }

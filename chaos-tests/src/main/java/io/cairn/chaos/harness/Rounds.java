@@ -1,7 +1,7 @@
 package io.cairn.chaos.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.chaos.Await;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.chaos.check.OutputChecker;
 import io.cairn.chaos.check.Round;
 import io.cairn.chaos.cluster.ChaosCluster;
@@ -11,12 +11,13 @@ import io.cairn.chaos.nemesis.BlastRadius;
 import io.cairn.chaos.nemesis.Fault;
 import io.cairn.chaos.nemesis.InjectionFailed;
 import io.cairn.chaos.nemesis.Nemesis;
-import io.cairn.chaos.workload.ChaosJob;
+import io.cairn.chaos.workload.ChaosJobs;
+import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
  * it, and waits until the cluster is healthy again. This class is not thread-safe.
  */
 final class Rounds {
-  private static final Set<String> RUNNING = Set.of("REQUESTING", "EXECUTING", "COMMITTING");
   private static final int LONGEST_EXTRA_MILLIS = 2_000;
   private static final int PROLONG_ONE_IN = 4;
 
@@ -53,7 +53,7 @@ final class Rounds {
    * @param jobs the jobs that must survive the round
    * @return false if the cluster did not recover; no further round can run then
    */
-  boolean runRound(Nemesis nemesis, String moment, List<ChaosJob> jobs, Random random)
+  boolean runRound(Nemesis nemesis, String moment, List<JobHandle> jobs, Random random)
       throws Exception {
     CurrentRound current = new CurrentRound(nemesis, done.size() + 1);
     current.moment = moment;
@@ -61,7 +61,7 @@ final class Rounds {
     try {
       current.moment = moment + ": " + moments.reach(moment, jobs, random);
       current.checkpoints = checkpoints(jobs);
-      current.jobs = jobs.stream().map(ChaosJob::name).toList();
+      current.jobs = jobs.stream().map(JobHandle::name).toList();
       current.before = jobCounts(jobs);
       inject(current, random);
     } catch (InjectionFailed missed) {
@@ -128,7 +128,7 @@ final class Rounds {
    * Waits until every process serves and every job has completed another checkpoint. Returns false
    * on a timeout.
    */
-  private boolean recovered(CurrentRound current, List<ChaosJob> jobs) throws Exception {
+  private boolean recovered(CurrentRound current, List<JobHandle> jobs) throws Exception {
     try {
       for (String name :
           Stream.of(cluster.stores(), cluster.coordinators(), cluster.agents())
@@ -136,11 +136,11 @@ final class Rounds {
               .toList()) {
         cluster.awaitServing(name);
       }
-      for (ChaosJob job : jobs) {
-        job.awaitRunning();
+      for (JobHandle job : jobs) {
+        ChaosJobs.awaitRunningOrEnded(job);
       }
-      for (ChaosJob job : jobs) {
-        job.awaitCompletedAbove(newest(job));
+      for (JobHandle job : jobs) {
+        ChaosJobs.awaitCompletedAbove(job, newest(job));
       }
       List<Round.PendingCheckpoint> decided = new ArrayList<>();
       for (Round.PendingCheckpoint pending : current.checkpoints) {
@@ -164,37 +164,27 @@ final class Rounds {
     output.excuse(OutputChecker.Excuse.NONE);
     long since = runHistory.now();
     Await.until(
-        ChaosJob.BOUND,
+        ChaosJobs.BOUND,
         () -> output.awaited(since).isEmpty(),
         () -> "output of " + output.awaited(since));
   }
 
-  private static long newest(ChaosJob job) {
-    long[] newest = {0};
-    Await.until(
-        ChaosJob.BOUND,
-        () -> {
-          newest[0] = job.checkpoints().path(0).path("id").asLong();
-          return true;
-        },
-        () -> "the checkpoints of " + job.name());
-    return newest[0];
+  /** Returns the id of the job's newest checkpoint, or 0 if there is none. */
+  private static long newest(JobHandle job) {
+    List<CheckpointInfo> all =
+        Await.answer(ChaosJobs.BOUND, job::checkpoints, "the checkpoints of " + job.name());
+    return all.isEmpty() ? 0 : all.get(0).id();
   }
 
-  private static List<Round.PendingCheckpoint> checkpoints(List<ChaosJob> jobs)
+  private static List<Round.PendingCheckpoint> checkpoints(List<JobHandle> jobs)
       throws InterruptedException {
     List<Round.PendingCheckpoint> checkpoints = new ArrayList<>();
-    for (ChaosJob job : jobs) {
-      for (JsonNode row : job.checkpoints()) {
-        if (RUNNING.contains(row.path("state").asText())) {
+    for (JobHandle job : jobs) {
+      for (CheckpointInfo row : job.checkpoints()) {
+        if (!row.hasEnded()) {
           checkpoints.add(
               new Round.PendingCheckpoint(
-                  job.name(),
-                  job.id(),
-                  row.path("id").asLong(),
-                  row.path("acks").asInt(),
-                  row.path("taskCount").asInt(),
-                  ""));
+                  job.name(), job.id(), row.id(), row.acks(), row.taskCount(), ""));
         }
       }
     }
@@ -202,28 +192,20 @@ final class Rounds {
   }
 
   private Round.PendingCheckpoint awaitDecided(Round.PendingCheckpoint pending) {
-    String[] outcome = {""};
-    String path = "jobs/" + pending.jobId() + "/checkpoints/" + pending.checkpoint();
-    Await.until(
-        ChaosJob.BOUND,
-        () -> {
-          JsonNode view = cluster.admin().get(path);
-          String reason = view.path("cause").path("reason").asText();
-          outcome[0] =
-              reason.isEmpty() || reason.equals("null")
-                  ? "COMPLETED"
-                  : "ABORTED " + reason + ": " + view.path("cause").path("detail").asText();
-          return !RUNNING.contains(view.path("state").asText());
-        },
-        () ->
-            "a decision about checkpoint %d of %s".formatted(pending.checkpoint(), pending.job()));
+    CheckpointInfo.Cause cause =
+        JobHandle.of(cluster, pending.jobId())
+            .within(ChaosJobs.BOUND)
+            .awaitDecided(pending.checkpoint())
+            .cause();
+    String outcome =
+        cause == null ? "COMPLETED" : "ABORTED " + cause.reason() + ": " + cause.detail();
     return new Round.PendingCheckpoint(
         pending.job(),
         pending.jobId(),
         pending.checkpoint(),
         pending.acks(),
         pending.tasks(),
-        outcome[0]);
+        outcome);
   }
 
   /**
@@ -232,21 +214,11 @@ final class Rounds {
    */
   private record JobCounts(long attempt, long aborted) {}
 
-  private static List<JobCounts> jobCounts(List<ChaosJob> jobs) {
+  private static List<JobCounts> jobCounts(List<JobHandle> jobs) {
     List<JobCounts> all = new ArrayList<>();
-    for (ChaosJob job : jobs) {
-      JobCounts[] now = {new JobCounts(0, 0)};
-      Await.until(
-          ChaosJob.BOUND,
-          () -> {
-            JsonNode view = job.view();
-            now[0] =
-                new JobCounts(
-                    view.path("attempt").asLong(), view.path("counts").path("aborted").asLong());
-            return now[0].attempt() > 0;
-          },
-          () -> "the attempt of " + job.name());
-      all.add(now[0]);
+    for (JobHandle job : jobs) {
+      JobInfo now = job.await("it has an attempt", info -> info.attempt() > 0);
+      all.add(new JobCounts(now.attempt(), now.counts().aborted()));
     }
     return all;
   }

@@ -1,8 +1,10 @@
 package io.cairn.chaos.nemesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.chaos.Await;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.chaos.faults.disk.SmallDisk;
+import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Random;
@@ -95,16 +97,10 @@ enum AgentDisks implements Nemesis {
    */
   private Set<String> reasons(Cluster cluster) throws InterruptedException {
     Set<String> reasons = new HashSet<>();
-    for (JsonNode job : cluster.admin().get("jobs").path("jobs")) {
-      long id = job.path("id").asLong();
-      JsonNode view = cluster.admin().get("jobs/" + id);
-      reasons.add(
-          "job %d, attempt %d: %s"
-              .formatted(id, view.path("attempt").asLong(), view.path("reason").asText()));
-      for (JsonNode row : cluster.admin().get("jobs/" + id + "/checkpoints").path("checkpoints")) {
-        reasons.add(
-            "checkpoint %d of job %d: %s"
-                .formatted(row.path("id").asLong(), id, row.path("reason").asText()));
+    for (JobInfo job : cluster.admin().jobs()) {
+      reasons.add("job %d, attempt %d: %s".formatted(job.id(), job.attempt(), job.reason()));
+      for (CheckpointInfo row : JobHandle.of(cluster::admin, job.id()).checkpoints()) {
+        reasons.add("checkpoint %d of job %d: %s".formatted(row.id(), job.id(), row.reason()));
       }
     }
     reasons.removeIf(reason -> !reason.contains(errorText));

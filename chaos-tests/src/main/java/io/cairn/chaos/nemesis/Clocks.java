@@ -1,8 +1,8 @@
 package io.cairn.chaos.nemesis;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.clock.Strobe;
+import io.cairn.localcluster.Await;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.LineTail;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.cairn.chaos.nemesis;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.disk.SmallDisk;
+import io.cairn.localcluster.Await;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.cairn.chaos.nemesis;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.disk.Damage;
+import io.cairn.localcluster.Await;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,14 +98,11 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
 
   /** Checks that a coordinator that started despite the damage has the same state as the others. */
   private static void awaitEqual(Cluster cluster, String what) {
-    String[] health = {""};
-    Await.until(
+    Await.value(
         DECIDED_WITHIN,
-        () -> {
-          health[0] = cluster.admin().get("health").toString();
-          return cluster.admin().get("health").path("status").asText().equals("ok");
-        },
-        () -> what + ", and has the state of the others; health says " + health[0]);
+        () -> cluster.admin().health(),
+        health -> health.status().equals("ok"),
+        what + ", and has the state of the others");
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.cairn.chaos.nemesis;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.FaultNetwork.Pair;
 import io.cairn.chaos.faults.net.LinkState;
+import io.cairn.localcluster.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

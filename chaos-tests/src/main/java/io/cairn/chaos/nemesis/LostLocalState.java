@@ -1,7 +1,7 @@
 package io.cairn.chaos.nemesis;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.disk.Damage;
+import io.cairn.localcluster.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

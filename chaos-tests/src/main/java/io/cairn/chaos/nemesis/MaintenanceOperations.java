@@ -1,10 +1,10 @@
 package io.cairn.chaos.nemesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
-import io.cairn.chaos.Await;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.localcluster.Agents;
+import io.cairn.localcluster.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,7 +65,7 @@ enum MaintenanceOperations implements Nemesis {
       List<String> seen = new ArrayList<>();
       for (String each : List.copyOf(cluster.agents())) {
         seen.add(restarted(cluster, each));
-        Await.until(REGISTERED_WITHIN, () -> registered(cluster, each), () -> each + " registers");
+        Agents.awaitState(REGISTERED_WITHIN, cluster.admin(), each, "REGISTERED");
       }
       return "each restarted: " + String.join(", ", seen);
     }
@@ -129,22 +129,11 @@ enum MaintenanceOperations implements Nemesis {
     return "%s (process %d, now %d)".formatted(each, before, cluster.pid(each));
   }
 
-  private static boolean registered(Cluster cluster, String id) throws InterruptedException {
-    for (JsonNode agent : cluster.admin().get("cluster").path("agents")) {
-      if (agent.path("id").asText().equals(id)) {
-        return agent.path("state").asText().equals("REGISTERED");
-      }
-    }
-    return false;
-  }
-
   private static String replaced(Cluster cluster, String removed) throws Exception {
     boolean led = cluster.leader().equals(removed);
     String added = cluster.replace(removed);
-    List<String> now = new ArrayList<>();
-    for (JsonNode member : cluster.admin().get("cluster").path("members")) {
-      now.add(member.path("id").asText());
-    }
+    List<String> now =
+        cluster.admin().cluster().members().stream().map(ClusterInfo.Member::id).toList();
     if (now.contains(removed) || !now.contains(added)) {
       throw new InjectionFailed(
           removed + " was to be replaced by " + added + "; members are " + now);
@@ -158,26 +147,20 @@ enum MaintenanceOperations implements Nemesis {
    * refuses, for example because the target lags behind.
    */
   static boolean transferred(Cluster cluster, String to) {
-    ObjectNode body =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("requestId", UUID.randomUUID().toString())
-            .put("to", to);
-    boolean[] done = {false};
-    Await.until(
+    AdminClient once = cluster.admin().withRequestId(UUID.randomUUID().toString());
+    return Await.answer(
         TRANSFER_BOUND,
         () -> {
           try {
-            JsonNode unused = cluster.admin().post("leader/transfer", body);
-            done[0] = true;
+            var unused = once.transferLeadershipTo(to);
+            return true;
           } catch (AdminException e) {
             if (!e.isRefusal()) {
               throw e;
             }
+            return false;
           }
-          return true;
         },
-        () -> "an answer to the transfer to " + to);
-    return done[0];
+        "an answer to the transfer to " + to);
   }
 }

@@ -1,12 +1,12 @@
 package io.cairn.chaos.nemesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
-import io.cairn.chaos.Await;
-import io.cairn.chaos.Leaders;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.LinkState;
+import io.cairn.localcluster.Agents;
+import io.cairn.localcluster.Await;
+import io.cairn.localcluster.Leaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -52,11 +52,10 @@ record Partitions(String name, PartitionShape shape) implements NetworkNemesis {
     if (!cut.serving().isEmpty()) {
       AdminClient majority = cluster.admin(cut.serving());
       String leader = Leaders.await(SEEN_WITHIN, majority, cut.serving());
-      Await.until(
-          SEEN_WITHIN, () -> !majority.get("jobs").isNull(), () -> cut.serving() + " answer");
+      Await.answer(SEEN_WITHIN, majority::jobs, cut.serving() + " answer");
       seen.append("; ").append(leader).append(" leads meanwhile");
       for (String agent : cut.lost()) {
-        Await.until(SEEN_WITHIN, () -> lost(majority, agent), () -> agent + " counts as lost");
+        Agents.awaitState(SEEN_WITHIN, majority, agent, "LOST");
         seen.append("; ").append(agent).append(" counts as lost");
       }
     }
@@ -74,19 +73,10 @@ record Partitions(String name, PartitionShape shape) implements NetworkNemesis {
    */
   private static boolean refuses(AdminClient client) throws InterruptedException {
     try {
-      var unused = client.get("jobs");
+      var unused = client.jobs();
       return false;
     } catch (AdminException refused) {
       return true;
     }
-  }
-
-  private static boolean lost(AdminClient client, String agent) throws InterruptedException {
-    for (JsonNode row : client.get("agents").path("agents")) {
-      if (row.path("id").asText().equals(agent)) {
-        return row.path("state").asText().equals("LOST");
-      }
-    }
-    return false;
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.chaos.nemesis;
 
-import io.cairn.chaos.Await;
+import io.cairn.localcluster.Agents;
+import io.cairn.localcluster.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -59,17 +60,7 @@ record Pause(String name, Victims victims) implements Nemesis {
         return "; " + now[0] + " leads meanwhile";
       }
       case AGENT -> {
-        Await.until(
-            NOTICED_WITHIN,
-            () -> {
-              for (var agent : cluster.admin().get("agents").path("agents")) {
-                if (agent.path("id").asText().equals(victim)) {
-                  return agent.path("state").asText().equals("LOST");
-                }
-              }
-              return false;
-            },
-            () -> victim + " counts as lost");
+        Agents.awaitState(NOTICED_WITHIN, cluster.admin(), victim, "LOST");
         return "; it counts as lost";
       }
       default -> {

@@ -1,10 +1,10 @@
 package io.cairn.chaos.nemesis;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.net.LinkState;
 import io.cairn.chaos.faults.servers.EventWriter;
 import io.cairn.chaos.faults.servers.FaultyServer;
 import io.cairn.chaos.faults.servers.Servers;
+import io.cairn.localcluster.Await;
 import java.time.Duration;
 import java.util.Random;
 import java.util.Set;

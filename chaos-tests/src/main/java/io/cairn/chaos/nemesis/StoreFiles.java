@@ -1,9 +1,7 @@
 package io.cairn.chaos.nemesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.chaos.Await;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.localcluster.Await;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
@@ -16,7 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 
 /**
  * Faults that damage segments, which are the files in the blob store that hold the data of
@@ -60,7 +57,6 @@ enum StoreFiles implements Nemesis {
   private static final Set<String> REPORTING_ALARMS =
       Set.of("files-missing", "job-held", "job-not-running", "job-keeps-failing");
 
-  private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
   private static final Duration FOUND_WITHIN = Duration.ofMinutes(2);
 
   abstract void inject(BlobStore store, BlobInfo file, Random random) throws IOException;
@@ -76,8 +72,11 @@ enum StoreFiles implements Nemesis {
     try (BlobStore store = cluster.openStore()) {
       List<BlobInfo> segments = new ArrayList<>();
       for (BlobInfo job : store.list("jobs")) {
-        String state = cluster.admin().get("jobs/" + job.name()).path("state").asText();
-        if (!ENDED.contains(state)) { // Jobs that have ended raise no alarms.
+        if (!cluster
+            .admin()
+            .job(Long.parseLong(job.name()))
+            .info()
+            .hasEnded()) { // Jobs that have ended raise no alarms.
           segments.addAll(store.list(job.path() + "/segments"));
         }
       }
@@ -104,15 +103,14 @@ enum StoreFiles implements Nemesis {
    * damaged files is left in the store. Returns which of the two happened.
    */
   private static String found(Cluster cluster, List<String> damaged) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+
     String[] how = {""};
     Await.until(
         FOUND_WITHIN,
         () -> {
-          body.put("requestId", UUID.randomUUID().toString());
-          var unused = cluster.admin().postSlow("gc/run", body);
-          for (JsonNode alarm : cluster.admin().get("health").path("alarms")) {
-            if (REPORTING_ALARMS.contains(alarm.path("kind").asText())) {
+          var unused = cluster.admin().deleteOrphans();
+          for (AlarmInfo alarm : cluster.admin().health().alarms()) {
+            if (REPORTING_ALARMS.contains(alarm.kind())) {
               how[0] = "which an alarm reported";
               return true;
             }

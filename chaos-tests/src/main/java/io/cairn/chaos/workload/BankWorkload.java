@@ -3,6 +3,7 @@ package io.cairn.chaos.workload;
 import io.cairn.chaos.check.CheckpointReader;
 import io.cairn.chaos.check.Flow;
 import io.cairn.chaos.check.Verdict;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class BankWorkload implements Workload {
   private final BankAudit audit = new BankAudit();
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
-  private ChaosJob job;
+  private JobHandle job;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Path output;
@@ -44,18 +45,18 @@ final class BankWorkload implements Workload {
   public void start(WorkloadContext context) throws IOException {
     output = context.directory().resolve("bank");
     job =
-        ChaosJob.submit(
+        ChaosJobs.submit(
             context,
             Bank.class,
             "bank",
             Map.of(Bank.OUTPUT, output.toUri().toString(), Bank.RATE, Long.toString(RATE)),
             context.intervalMillis());
-    job.useUnalignedCheckpoints();
+    ChaosJobs.useUnalignedCheckpoints(job);
     reader.watch(job, audit);
   }
 
   @Override
-  public List<ChaosJob> jobs() {
+  public List<JobHandle> jobs() {
     return List.of(job);
   }
 

@@ -6,6 +6,7 @@ import io.cairn.examples.flights.FlightDelays;
 import io.cairn.examples.flights.verdict.CommittedOutput;
 import io.cairn.examples.flights.verdict.ExpectedResults;
 import io.cairn.examples.flights.verdict.OutputFiles;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +37,7 @@ final class FlightDelaysWorkload implements Workload {
   private long records;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
-  private volatile ChaosJob job;
+  private volatile JobHandle job;
 
   FlightDelaysWorkload(Path input) {
     this.input = input;
@@ -102,7 +103,7 @@ final class FlightDelaysWorkload implements Workload {
       outputs.add(output);
     }
     job =
-        ChaosJob.submit(
+        ChaosJobs.submit(
             context,
             FlightDelays.class,
             name,
@@ -131,7 +132,7 @@ final class FlightDelaysWorkload implements Workload {
   }
 
   @Override
-  public List<ChaosJob> jobs() {
+  public List<JobHandle> jobs() {
     return List.of(job);
   }
 

@@ -1,7 +1,6 @@
 package io.cairn.chaos.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.chaos.Await;
+import io.cairn.admin.answer.HealthInfo;
 import io.cairn.chaos.check.DeliveryAlarmChecker;
 import io.cairn.chaos.check.Flow;
 import io.cairn.chaos.check.Verdict;
@@ -12,6 +11,8 @@ import io.cairn.chaos.faults.servers.Servers;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.jdbc.Database;
 import io.cairn.kafka.Kafka;
+import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class KafkaWindowsWorkload implements Workload {
   private volatile boolean writing = true;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
-  private ChaosJob job;
+  private JobHandle job;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private WorkloadContext context;
@@ -72,16 +73,16 @@ final class KafkaWindowsWorkload implements Workload {
             "oversized", servers().kafka().refusedPrefix());
     servers().events().start();
     job =
-        ChaosJob.submit(
+        ChaosJobs.submit(
             context, jar, WindowTotals.class, name(), arguments, context.intervalMillis());
     Await.until(
-        ChaosJob.BOUND,
+        ChaosJobs.BOUND,
         () -> servers().both().stream().allMatch(server -> server.delivered() > 0),
         () -> "the first results of " + name() + " in both servers");
   }
 
   @Override
-  public List<ChaosJob> jobs() {
+  public List<JobHandle> jobs() {
     return List.of(job);
   }
 
@@ -112,11 +113,11 @@ final class KafkaWindowsWorkload implements Workload {
   }
 
   @Override
-  public void health(long nowMillis, Optional<JsonNode> health) {
+  public void health(long nowMillis, Optional<HealthInfo> health) {
     if (writing) {
       health.ifPresentOrElse(answer -> pauses.health(nowMillis, answer), pauses::unanswered);
       health
-          .map(answer -> answer.path("alarms"))
+          .map(HealthInfo::alarms)
           .filter(alarms -> !alarms.isEmpty())
           .ifPresent(
               alarms -> context.runHistory().add("alarms", Map.of("all", alarms.toString())));
@@ -135,7 +136,7 @@ final class KafkaWindowsWorkload implements Workload {
     List<String> unfinished = new ArrayList<>();
     try {
       Await.until(
-          ChaosJob.BOUND,
+          ChaosJobs.BOUND,
           () -> isComplete(audit(events)),
           () -> "all results in both servers, after the last event");
     } catch (AssertionError e) {

@@ -1,6 +1,7 @@
 package io.cairn.chaos.workload;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.SettingsInfo;
 import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.linearizability.History;
 import io.cairn.chaos.linearizability.LinearizabilityChecker;
@@ -51,7 +52,6 @@ public final class RegisterClients implements AutoCloseable {
   private static final long CLIENT_END_SECONDS = 60;
   private static final int REFUSED = 409;
 
-  private final ObjectMapper json = new ObjectMapper();
   private final HttpClient http =
       HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
   private final History<Call, Long> history = new History<>();
@@ -199,7 +199,8 @@ public final class RegisterClients implements AutoCloseable {
     try {
       HttpResponse<String> answer = call(replica, "GET", "");
       if (answer.statusCode() == 200) {
-        long value = json.readTree(answer.body()).path("settings").path(name).asLong(-1);
+        long value =
+            Answers.read(answer.body(), SettingsInfo.class).numbers().getOrDefault(name, -1L);
         history.add(name, Operation.answered(new Read(), value, invoked, System.nanoTime()));
         reads.incrementAndGet();
       }

@@ -4,6 +4,7 @@ import io.cairn.chaos.check.Flow;
 import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.linearizability.Operation;
 import io.cairn.chaos.linearizability.RegisterModel.Write;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,7 @@ final class RegistersWorkload implements Workload {
   private static final long NO_CHECKPOINTS = 0;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
-  private ChaosJob job;
+  private JobHandle job;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private RegisterClients clients;
@@ -42,7 +43,7 @@ final class RegistersWorkload implements Workload {
   public void start(WorkloadContext here) throws IOException {
     context = here;
     job =
-        ChaosJob.submit(
+        ChaosJobs.submit(
             context,
             RecordLedger.class,
             name(),
@@ -64,7 +65,7 @@ final class RegistersWorkload implements Workload {
    * every fault, and this workload's job takes no periodic checkpoints.
    */
   @Override
-  public List<ChaosJob> jobs() {
+  public List<JobHandle> jobs() {
     return List.of();
   }
 

@@ -3,6 +3,7 @@ package io.cairn.chaos.workload;
 import io.cairn.chaos.check.Flow;
 import io.cairn.chaos.check.SinkHistory;
 import io.cairn.chaos.check.Verdict;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class SequenceWorkload implements Workload {
   private final SinkHistory history = new SinkHistory();
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
-  private ChaosJob job;
+  private JobHandle job;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Path files;
@@ -66,9 +67,9 @@ final class SequenceWorkload implements Workload {
     arguments.put(RecordLedger.WITNESS, witness(1).toString());
     arguments.put(RecordLedger.COPIES, Integer.toString(copies));
     context.runHistory().add("workload", Map.of("name", name, "pace", pace.toString()));
-    job = ChaosJob.submit(context, RecordLedger.class, name, arguments, context.intervalMillis());
+    job = ChaosJobs.submit(context, RecordLedger.class, name, arguments, context.intervalMillis());
     if (pace.unaligned()) {
-      job.useUnalignedCheckpoints();
+      ChaosJobs.useUnalignedCheckpoints(job);
     }
   }
 
@@ -85,7 +86,7 @@ final class SequenceWorkload implements Workload {
   }
 
   @Override
-  public List<ChaosJob> jobs() {
+  public List<JobHandle> jobs() {
     return List.of(job);
   }
 

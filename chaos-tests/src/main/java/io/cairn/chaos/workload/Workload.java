@@ -1,8 +1,9 @@
 package io.cairn.chaos.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.HealthInfo;
 import io.cairn.chaos.check.Flow;
 import io.cairn.chaos.check.Verdict;
+import io.cairn.localcluster.JobHandle;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +22,7 @@ public interface Workload {
   void start(WorkloadContext context) throws Exception;
 
   /** Returns the workload's current jobs. Each must complete a checkpoint after every fault. */
-  List<ChaosJob> jobs();
+  List<JobHandle> jobs();
 
   /** Returns how much work has been done so far, in any unit. The value never decreases. */
   long progress();
@@ -36,7 +37,7 @@ public interface Workload {
    * Receives each answer of {@code GET /health}, or empty if the request failed. An observer thread
    * calls this method.
    */
-  default void health(long nowMillis, Optional<JsonNode> health) {}
+  default void health(long nowMillis, Optional<HealthInfo> health) {}
 
   /** Stops the workload and returns its verdicts. The cluster must be healthy. */
   List<Verdict> finish() throws Exception;

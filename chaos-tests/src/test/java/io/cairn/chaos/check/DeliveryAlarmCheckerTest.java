@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.HealthInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +46,7 @@ class DeliveryAlarmCheckerTest {
         ObjectNode one = health.putArray("alarms").addObject();
         one.put("kind", "output-waits").put("what", alarm).putArray("subjects").add("totals");
       }
-      check.health(nowMillis, health);
+      check.health(nowMillis, Answers.read(health, HealthInfo.class));
     }
   }
 

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.chaos.nemesis.BlastRadius;
 import java.time.Duration;
 import java.util.List;
@@ -70,20 +71,20 @@ class RoundCheckersTest {
 
   private static Verdict standingStill(String alarms, int seconds, Set<Integer> unanswered)
       throws Exception {
-    ObjectMapper json = new ObjectMapper();
-    JsonNode jobs =
-        json.readTree(
+
+    JobInfo job =
+        Answers.read(
             """
-            {"jobs":[{"id":1,"name":"bank","state":"RUNNING","checkpointing":"ON",
-              "lastCompleted":7}]}
-            """);
-    JsonNode health = json.readTree("{\"alarms\":[" + alarms + "]}");
+            {"id":1,"name":"bank","state":"RUNNING","checkpointing":"ON","lastCompleted":7}
+            """,
+            JobInfo.class);
+    HealthInfo health = Answers.read("{\"alarms\":[" + alarms + "]}", HealthInfo.class);
     CheckpointAlarmChecker reported = new CheckpointAlarmChecker(2_000);
     for (int second = 0; second <= seconds; second++) {
       if (unanswered.contains(second)) {
         reported.unanswered();
       } else {
-        reported.look(1_000L * second, jobs, health, Map.of(1L, json.createArrayNode()));
+        reported.look(1_000L * second, List.of(job), health, Map.of(1L, List.of()));
       }
     }
     return reported.verdict();
@@ -137,20 +138,22 @@ class RoundCheckersTest {
     return output;
   }
 
-  /** Of a job with output until a second, and an alarm from another second on. */
+  /** Judges a job whose output ends at one second, and whose alarm begins at another. */
   private static Verdict reported(int outputUntil, int alarmFrom) throws Exception {
-    ObjectMapper json = new ObjectMapper();
-    JsonNode alarm =
-        json.readTree(
+
+    HealthInfo quiet = Answers.read("{}", HealthInfo.class);
+    HealthInfo alarm =
+        Answers.read(
             """
             {"alarms":[{"kind":"job-stands-still","severity":"critical","subjects":["slow"]}]}
-            """);
+            """,
+            HealthInfo.class);
     OutputChecker output = new OutputChecker();
     OutputAlarmChecker reported = new OutputAlarmChecker(output);
     for (int second = 0; second <= 120; second++) {
       Flow flow = new Flow("slow", "slow", Math.min(second, outputUntil), false, Duration.ZERO);
       output.look(1_000L * second, List.of(flow), () -> "");
-      reported.look(1_000L * second, second < alarmFrom ? json.createObjectNode() : alarm);
+      reported.look(1_000L * second, second < alarmFrom ? quiet : alarm);
     }
     return reported.verdict();
   }

@@ -2,8 +2,8 @@ package io.cairn.chaos.faults;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.disk.SmallDisk;
+import io.cairn.localcluster.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

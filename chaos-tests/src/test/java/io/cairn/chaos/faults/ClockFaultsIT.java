@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.clock.Strobe;
+import io.cairn.localcluster.Await;
 import io.cairn.process.history.HistoryEvent;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.disk.Damage;
 import io.cairn.chaos.faults.disk.SmallDisk;
+import io.cairn.localcluster.Await;
 import io.cairn.process.ExitCode;
 import io.cairn.process.launch.ChildProcess;
 import java.io.IOException;

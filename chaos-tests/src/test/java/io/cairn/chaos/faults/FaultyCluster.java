@@ -1,12 +1,12 @@
 package io.cairn.chaos.faults;
 
 import io.cairn.admin.AdminClient;
-import io.cairn.chaos.Await;
-import io.cairn.chaos.Leaders;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.FrontedAddress;
 import io.cairn.cli.admin.AdminClients;
+import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Surroundings;
 import io.cairn.process.HostPort;

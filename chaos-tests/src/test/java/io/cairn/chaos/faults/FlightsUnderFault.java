@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.chaos.Await;
 import io.cairn.chaos.ExampleFiles;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.FlightDelays;
@@ -12,6 +11,7 @@ import io.cairn.examples.flights.verdict.CommittedOutput;
 import io.cairn.examples.flights.verdict.ExpectedResults;
 import io.cairn.examples.flights.verdict.OutputFiles;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Await;
 import io.cairn.process.history.HistoryEvent;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.cairn.chaos.faults;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.FaultNetwork.Pair;
 import io.cairn.chaos.faults.net.LinkState;
 import io.cairn.chaos.faults.net.Partition;
+import io.cairn.localcluster.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -136,7 +136,7 @@ class NetworkFaultsIT {
     FaultNetwork network = cluster.network();
     long before = network.affected(pairs);
     network.set(pairs, state);
-    io.cairn.chaos.Await.until(
+    Await.until(
         FaultyCluster.BOUND,
         () -> network.affected(pairs) >= before + pairs.size(),
         () -> "the fault " + state + " between " + pairs + " is hit");

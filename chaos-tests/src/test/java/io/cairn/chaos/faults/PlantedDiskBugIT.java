@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
-import io.cairn.chaos.Await;
 import io.cairn.chaos.PlantedClasses;
 import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.faults.disk.SmallDisk;
@@ -14,6 +13,7 @@ import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.chaos.workload.RegisterClients;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.localcluster.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cairn.chaos.hdfs;
 
-import io.cairn.chaos.Await;
 import io.cairn.cli.hdfs.HdfsServers;
+import io.cairn.localcluster.Await;
 import io.cairn.process.FreePorts;
 import io.cairn.process.launch.ChildProcess;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.cairn.chaos.faults.clock;
 
-import io.cairn.chaos.Await;
+import io.cairn.localcluster.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,7 +1,7 @@
 package io.cairn.chaos.faults.servers;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.net.FaultNetwork;
+import io.cairn.localcluster.Await;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
 import io.cairn.servers.KafkaServer;

@@ -3,7 +3,7 @@ package io.cairn.chaos.faults.clock;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.chaos.Await;
+import io.cairn.localcluster.Await;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Launch;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.net.FaultNetwork.Pair;
+import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
