@@ -102,7 +102,7 @@ class UpgradeSimulationTest {
   void aCutThatDoesNotWaitForTheJar() throws Exception {
     mustBeFound(
         "before any agent has the new jar",
-        "io.cairn.coordinator.leader.UpgradeDuties",
+        "io.cairn.coordinator.leader.ChangeDuties",
         "targets",
         "nobody");
   }

@@ -1,6 +1,9 @@
 package io.cairn.coordinator.health;
 
 import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.checkpoint.rules.JobChange;
+import io.cairn.coordinator.checkpoint.rules.PendingRescale;
+import io.cairn.coordinator.checkpoint.rules.PendingUpgrade;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -127,8 +130,9 @@ record CopyFinding(AlarmKind kind, String what, String why, String next, long un
 
   private static Optional<CopyFinding> move(
       ClusterState state, JobState job, JobCopies.MoveProgress move) {
-    boolean rescale = job.scale().wish() != null;
-    String other = job.versions().pending() == null ? "move off a draining agent" : "upgrade";
+    JobChange change = JobChange.nextMove(state, job);
+    boolean rescale = change instanceof PendingRescale;
+    String other = change instanceof PendingUpgrade ? "upgrade" : "move off a draining agent";
     String what = "its " + (rescale ? "rescale" : other) + " waits";
     if (!move.fits()) {
       String next =

@@ -1,6 +1,8 @@
 package io.cairn.coordinator.health;
 
-import io.cairn.coordinator.checkpoint.rules.DrainRules;
+import io.cairn.coordinator.checkpoint.rules.JobChange;
+import io.cairn.coordinator.checkpoint.rules.PendingRescale;
+import io.cairn.coordinator.checkpoint.rules.PendingUpgrade;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -36,13 +38,8 @@ public record CopyStatus(
 
   /** Returns whether a job may have standbys or a move, judging by the replicated state alone. */
   public static boolean concerns(ClusterState state, JobState job) {
-    return !job.status().isEnded() && (job.policy().hasStandbys() || isToMove(state, job));
-  }
-
-  private static boolean isToMove(ClusterState state, JobState job) {
-    return job.scale().wish() != null
-        || job.versions().pending() != null
-        || DrainRules.isToMove(state, job);
+    return !job.status().isEnded()
+        && (job.policy().hasStandbys() || JobChange.nextMove(state, job) != null);
   }
 
   /** Reads a job's status from the board, which is empty unless this coordinator is the leader. */
@@ -61,20 +58,21 @@ public record CopyStatus(
 
   private static JobCopies.@Nullable MoveProgress moveOf(
       ClusterState state, JobState job, JobCopies copies) {
-    if (!isToMove(state, job)) {
+    JobChange change = JobChange.nextMove(state, job);
+    if (change == null) {
       return null;
     }
     if (copies.move() != null) {
       // Most upgrades leave all state where it is.
       boolean stays =
-          job.versions().pending() != null
+          change instanceof PendingUpgrade
               && copies.move().fits()
               && copies.move().targets().isEmpty();
       return stays ? null : copies.move();
     }
     // A job with little state copies nothing and is not on the board, but it needs free slots too.
     boolean waits =
-        job.scale().wish() == null && Slots.lack(state, job, job.spec().graph()) != null;
+        !(change instanceof PendingRescale) && Slots.lack(state, job, job.spec().graph()) != null;
     return waits ? new JobCopies.MoveProgress(new TreeSet<>(), false, 0, 0, "") : null;
   }
 

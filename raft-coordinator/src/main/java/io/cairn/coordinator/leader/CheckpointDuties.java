@@ -1,6 +1,8 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.rules.JobChange;
+import io.cairn.coordinator.checkpoint.rules.PendingStop;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -8,7 +10,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
-import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
@@ -107,59 +108,26 @@ final class CheckpointDuties {
     return AbortCause.NO_TASK;
   }
 
-  /**
-   * Requests the checkpoint that is due, if any. Some kinds of checkpoint end the attempt, for
-   * example the one for a rescale. Such a checkpoint is requested only when no other checkpoint is
-   * in progress, because ending the attempt would abort the others.
-   */
+  /** Requests the checkpoint that is due, if any. The cut of a pending change comes first. */
   private static void request(Plan.Builder plan, JobState job) {
-    boolean rescales = job.scale().wish() != null;
-    if (Move.isWanted(plan.view().state(), job)) {
-      plan.wakeIn(Preparer.RENEW_MILLIS); // the progress of the copies is not an event in the log
-    }
-    if (UpgradeDuties.requestCheckpoint(plan, job)) {
-      return;
-    }
-    if (job.status() == JobStatus.RUNNING
-        && rescales
-        && plan.view().preparations().mayMove(plan.view().state(), job)) {
-      if (job.unfinished().isEmpty()) {
-        request(plan, job, CheckpointKind.RESCALE, 0);
+    if (job.status() == JobStatus.RUNNING) {
+      if (!ChangeDuties.requestCut(plan, job)
+          && job.schedule().mode() == CheckpointSchedule.Mode.ON
+          && job.unfinishedProgress() < job.policy().concurrency()) {
+        request(plan, job, CheckpointKind.PERIODIC, periodicDueMillis(plan.view(), job));
       }
-    } else if (job.status() == JobStatus.RUNNING && stopsAgain(plan, job)) {
-      if (job.unfinished().isEmpty()) {
-        request(plan, job, CheckpointKind.FINAL_SAVEPOINT, 0);
-      }
-    } else if (!rescales
-        && job.versions().inProgress() == null
-        && RelocationDuties.isDue(plan.view(), job)) {
-      if (job.unfinished().isEmpty()) {
-        request(plan, job, CheckpointKind.RELOCATION, RelocationDuties.dueMillis(job));
-      }
-    } else if (job.status() == JobStatus.RUNNING
-        && job.schedule().mode() == CheckpointSchedule.Mode.ON
-        && job.unfinishedProgress() < job.policy().concurrency()) {
-      request(plan, job, CheckpointKind.PERIODIC, periodicDueMillis(plan.view(), job));
     } else if (job.status() == JobStatus.STOPPING
         && job.unfinished().isEmpty()
         && job.attempt() != null
         && job.attempt().finalCompleted().isNone()) {
-      boolean stops = job.savepoints().stop() != null;
-      request(
-          plan,
-          job,
-          stops ? CheckpointKind.FINAL_SAVEPOINT : CheckpointKind.FINAL,
-          finalDueMillis(job));
+      if (JobChange.cutBy(plan.view().state(), job, CheckpointKind.FINAL_SAVEPOINT)
+          instanceof PendingStop pending) {
+        long due = Math.max(pending.stop().notBeforeElapsedMillis(), finalDueMillis(job));
+        request(plan, job, CheckpointKind.FINAL_SAVEPOINT, due);
+      } else {
+        request(plan, job, CheckpointKind.FINAL, finalDueMillis(job));
+      }
     }
-  }
-
-  /**
-   * Returns whether it is time to try again to stop the job with a savepoint, after an earlier
-   * savepoint for this stop was aborted.
-   */
-  private static boolean stopsAgain(Plan.Builder plan, JobState job) {
-    JobSavepoints.Stop stop = job.savepoints().stop();
-    return stop != null && plan.isDue(stop.notBeforeElapsedMillis());
   }
 
   static void request(Plan.Builder plan, JobState job, CheckpointKind kind, long dueMillis) {
@@ -239,14 +207,13 @@ final class CheckpointDuties {
   }
 
   private static long finalDueMillis(JobState job) {
-    JobSavepoints.Stop stop = job.savepoints().stop();
-    long first = stop == null ? 0 : stop.notBeforeElapsedMillis();
+
     CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());
     if (last == null || !last.kind().endsJob() || last.abort() == null) {
-      return first;
+      return 0;
     }
     long pause = Math.max(MIN_RETRY_MILLIS, job.policy().get(Setting.MIN_PAUSE_MILLIS));
-    return Math.max(first, sum(last.endedElapsedMillis(), pause));
+    return sum(last.endedElapsedMillis(), pause);
   }
 
   private static long sum(long time, long span) {

@@ -2,20 +2,16 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.rules.DrainRules;
+import io.cairn.coordinator.checkpoint.rules.JobChange;
+import io.cairn.coordinator.checkpoint.rules.PendingUpgrade;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.state.Upgrade;
-import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.protocol.FormatLevel;
@@ -83,12 +79,9 @@ record Move(
     }
   }
 
-  /** Returns whether a user has asked for a move of this job that has not happened yet. */
-  static boolean isWanted(ClusterState state, JobState job) {
-    return job.status() == JobStatus.RUNNING
-        && (job.scale().wish() != null
-            || job.versions().pending() != null
-            || (job.versions().starting() == null && DrainRules.isToMove(state, job)));
+  /** Returns the change for which a running job is to be moved, or null if there is none. */
+  static @Nullable JobChange wanted(ClusterState state, JobState job) {
+    return job.status() == JobStatus.RUNNING ? JobChange.nextMove(state, job) : null;
   }
 
   /**
@@ -97,20 +90,18 @@ record Move(
    * already moves at once too.
    */
   static boolean needsPreparation(ClusterState state, JobState job) {
-    AttemptState attempt = job.attempt();
-    Upgrade upgrade = job.versions().pending();
-    return state.members().format() >= FormatLevel.STANDBY_COPIES
-        && attempt != null
-        && !attempt.relocating()
-        && job.unfinished().stream().noneMatch(open -> open.kind() == CheckpointKind.RESCALE)
-        && (upgrade == null
-            ? new NewestSnapshots(job).isLarge()
-            : upgrade.status() == UpgradeStatus.PREPARING);
+    JobChange change = wanted(state, job);
+    return change != null
+        && state.members().format() >= FormatLevel.STANDBY_COPIES
+        && JobChange.pending(state, job).stream()
+            .allMatch(each -> each.phase() == JobChange.Phase.REQUESTED)
+        && (change instanceof PendingUpgrade || new NewestSnapshots(job).isLarge());
   }
 
   /** Plans the move of a running job. The result is null if the job does not fit anywhere. */
-  static @Nullable Move plan(LeaderView view, JobState job) {
-    JobGraph graph = wantedGraph(job);
+  static @Nullable Move plan(LeaderView view, JobChange change) {
+    JobState job = change.job();
+    JobGraph graph = change.targetGraph();
     List<AgentState> agents = view.available();
     List<AgentState> roomy = agents.stream().filter(agent -> !view.isDiskFull(agent)).toList();
     List<Placement> placement =
@@ -125,21 +116,21 @@ record Move(
     for (int task = 0; task < tasks.size(); task++) {
       Placement target = placement.get(task);
       for (TaskKey old : tasks.get(task).builtFrom(now)) {
-        if (!running.get(old.numberIn(now)).equals(target) && !isDropped(job, old)) {
+        if (!running.get(old.numberIn(now)).equals(target) && !isDropped(change, old)) {
           copies.computeIfAbsent(target.agent(), absent -> new LinkedHashSet<>()).add(old);
         }
       }
     }
     Round first = Round.towards(1, job.newestCompleted(), view.elapsedMillis());
     boolean nothingToCopy =
-        job.versions().pending() != null
+        change instanceof PendingUpgrade
             && (copies.isEmpty() || !new NewestSnapshots(job).isLarge());
     return new Move(graph, placement, nothingToCopy ? Map.of() : copies, first, nothingToCopy);
   }
 
-  private static boolean isDropped(JobState job, TaskKey task) {
-    Upgrade upgrade = job.versions().pending();
-    return upgrade != null && upgrade.request().dropped().contains(task.operator());
+  private static boolean isDropped(JobChange change, TaskKey task) {
+    return change instanceof PendingUpgrade pending
+        && pending.upgrade().request().dropped().contains(task.operator());
   }
 
   /** Returns the agents that will run the job's tasks. */
@@ -151,9 +142,7 @@ record Move(
 
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, JobGraph graph, List<AgentState> agents) {
-    boolean rescale =
-        job.scale().wish() != null
-            || graph.operators().stream().anyMatch(node -> isRescaled(job, node));
+    boolean rescale = graph.operators().stream().anyMatch(node -> isRescaled(job, node));
     return TaskPlacement.place(
         view, job, graph, agents, Homes.of(view, job, graph, agents, rescale));
   }
@@ -163,22 +152,12 @@ record Move(
     return now != null && now.parallelism() != wanted.parallelism();
   }
 
-  private static JobGraph wantedGraph(JobState job) {
-    Upgrade upgrade = job.versions().pending();
-    if (upgrade != null) {
-      return upgrade.request().spec().graph();
-    }
-    JobScale.Wish wish = job.scale().wish();
-    JobGraph graph = job.spec().graph();
-    return wish == null ? graph : graph.withParallelism(wish.parallelism());
-  }
-
   /** Returns whether the job still wants this graph, and every target can still take its tasks. */
-  boolean isPossible(LeaderView view, JobState job) {
-    if (!graph.equals(wantedGraph(job))) {
+  boolean isPossible(LeaderView view, JobChange change) {
+    if (!graph.equals(change.targetGraph())) {
       return false;
     }
-    Map<AgentId, Integer> taken = view.takenExcept(job.id());
+    Map<AgentId, Integer> taken = view.takenExcept(change.job().id());
     for (Placement slot : Slots.taken(Slots.chains(view.state(), graph), placement)) {
       AgentState agent = view.state().agent(slot.agent());
       if (agent == null

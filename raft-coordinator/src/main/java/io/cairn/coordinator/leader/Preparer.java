@@ -1,6 +1,8 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.rules.JobChange;
+import io.cairn.coordinator.checkpoint.rules.PendingUpgrade;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -62,14 +64,16 @@ final class Preparer {
       if (resumption != null) {
         resumptions.put(job.id(), resumption);
       }
-      boolean prepares =
-          informed && Move.needsPreparation(view.state(), job) && Move.isWanted(view.state(), job);
-      Move move = prepares ? prepared(view, job, renew) : awaitingItsAttempt(view.state(), job);
+      JobChange change = Move.wanted(view.state(), job);
+      Move move;
+      if (change != null && informed && Move.needsPreparation(view.state(), job)) {
+        move = prepared(view, change, renew);
+        moving.add(job.id());
+      } else {
+        move = awaitingItsAttempt(job, change);
+      }
       if (move != null) {
         moves.put(job.id(), move);
-      }
-      if (prepares) {
-        moving.add(job.id());
       }
     }
     movesFrom.keySet().retainAll(moves.keySet());
@@ -84,15 +88,16 @@ final class Preparer {
   }
 
   /** Returns the job's move, which is planned again if it has become impossible. */
-  private @Nullable Move prepared(LeaderView view, JobState job, boolean renew) {
+  private @Nullable Move prepared(LeaderView view, JobChange change, boolean renew) {
+    JobState job = change.job();
     Move move = ofThisAttempt(job);
     // A move that is ready is checked in every turn, because the sources are about to stop for the
     // move.
     if (!renew && (move == null || !move.ready())) {
       return move;
     }
-    if (move == null || !move.isPossible(view, job)) {
-      move = Move.plan(view, job);
+    if (move == null || !move.isPossible(view, change)) {
+      move = Move.plan(view, change);
       movesFrom.put(job.id(), job.attemptNumber());
     }
     return move == null ? null : move.advanced(view, job);
@@ -103,9 +108,9 @@ final class Preparer {
    * until the next attempt starts, because that attempt must run on the agents that have copied the
    * state.
    */
-  private @Nullable Move awaitingItsAttempt(ClusterState state, JobState job) {
+  private @Nullable Move awaitingItsAttempt(JobState job, @Nullable JobChange change) {
     Move move = ofThisAttempt(job);
-    boolean pending = job.status() == JobStatus.RESTARTING || Move.isWanted(state, job);
+    boolean pending = job.status() == JobStatus.RESTARTING || change != null;
     return move != null && move.ready() && pending ? move : null;
   }
 
@@ -127,7 +132,7 @@ final class Preparer {
       List<Standby> standbys = addStandbys(view, job, followers);
       if (move != null) {
         move.copies().forEach((agent, tasks) -> add(followers, agent, tasks));
-        if (job.versions().pending() != null) {
+        if (JobChange.nextMove(view.state(), job) instanceof PendingUpgrade) {
           // A follower without tasks fetches only the jars.
           move.targets().forEach(agent -> add(followers, agent, List.of()));
         }

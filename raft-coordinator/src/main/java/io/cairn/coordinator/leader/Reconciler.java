@@ -21,7 +21,7 @@ final class Reconciler {
     LeaseDuties.plan(plan);
     for (JobState job : view.state().jobs().values()) {
       CheckpointDuties.plan(plan, job);
-      UpgradeDuties.plan(plan, job);
+      ChangeDuties.plan(plan, job);
       AttemptDuties.plan(plan, job);
       FileDuties.plan(plan, job);
     }

@@ -2,6 +2,7 @@ package io.cairn.coordinator.scaling;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobLoad;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -75,7 +76,7 @@ public final class Autoscaler {
     List<List<Event>> proposals = new ArrayList<>();
     Map<JobId, List<TaskCounters>> next = new HashMap<>();
     for (JobState job : state.jobs().values()) {
-      List<TaskCounters> now = isSteady(job) ? counters(job) : List.of();
+      List<TaskCounters> now = isSteady(state, job) ? counters(job) : List.of();
       if (now.isEmpty()) {
         continue;
       }
@@ -92,12 +93,10 @@ public final class Autoscaler {
     return proposals;
   }
 
-  private static boolean isSteady(JobState job) {
+  private static boolean isSteady(ClusterState state, JobState job) {
     return job.policy().isScaled()
         && job.status() == JobStatus.RUNNING
-        && job.scale().wish() == null
-        && !job.scale().unproven()
-        && job.versions().inProgress() == null;
+        && JobChange.requested(state, job).isEmpty();
   }
 
   /** Returns the newest counters of all tasks, or nothing while one has not reported. */

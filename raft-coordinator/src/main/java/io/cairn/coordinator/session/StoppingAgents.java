@@ -1,8 +1,9 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -34,9 +35,9 @@ final class StoppingAgents {
   }
 
   private static boolean canMove(ClusterState state, JobState job) {
-    AttemptState attempt = job.attempt();
+    JobChange drain = JobChange.cutBy(state, job, CheckpointKind.RELOCATION);
     // A move that has begun ends with a checkpoint, which saves work even if the slots are gone.
-    return (attempt != null && attempt.relocating())
+    return (drain != null && drain.phase() == JobChange.Phase.CUTTING)
         || Slots.lack(state, job, job.spec().graph()) == null;
   }
 }

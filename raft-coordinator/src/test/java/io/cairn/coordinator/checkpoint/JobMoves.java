@@ -2,7 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
-import io.cairn.coordinator.checkpoint.rules.DrainRules;
+import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
@@ -136,7 +136,7 @@ final class JobMoves {
       return status(TaskPhase.FAILED, anyTask());
     }
     if (dice > 150
-        && DrainRules.isToMove(state, job)
+        && JobChange.cutBy(state, job, CheckpointKind.RELOCATION) != null
         && (job.unfinished().isEmpty() || dice > 195)) {
       return request(CheckpointKind.RELOCATION);
     }

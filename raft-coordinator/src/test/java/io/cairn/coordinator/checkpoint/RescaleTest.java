@@ -142,7 +142,7 @@ class RescaleTest {
     scenario.then(new Event.StopJob("x", ONE, StopMode.SAVEPOINT, "", "ada"));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("being rescaled"));
     scenario = Scenario.running(JOB).then(request(1, CheckpointKind.RESCALE, ""));
-    assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("nobody wants"));
+    assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("waits for no change"));
   }
 
   @Test

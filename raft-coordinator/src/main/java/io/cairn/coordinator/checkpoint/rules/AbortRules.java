@@ -38,8 +38,8 @@ final class AbortRules {
   static ClusterState abort(ClusterState state, JobId id, CheckpointState open, AbortCause cause) {
     ClusterState aborted = Ending.abort(state, id, open.id(), cause);
     ClusterState counted = FailureRules.count(aborted, id, open, cause);
-    ClusterState uncut = RescaleRules.uncut(counted, id, open, cause);
-    ClusterState on = StopRules.notYet(uncut, id, open, cause);
+    JobChange change = JobChange.cutBy(counted, counted.existing(id), open.kind());
+    ClusterState on = change == null ? counted : change.aborted(counted, open, cause);
     return JobRules.giveUpIfExhausted(SalvageRules.settle(on, id), id);
   }
 

@@ -106,24 +106,18 @@ public final class CheckpointRules {
     if (job.status() != needed && !stopsNow) {
       return "a " + kind + " checkpoint needs the job " + needed + ", it is " + job.status();
     }
-    String drain = DrainRules.obstacle(state, job, kind);
-    if (drain != null) {
-      return drain;
-    }
-    boolean stops = job.savepoints().stop() != null;
-    if (kind.endsJob() && stops != (kind == CheckpointKind.FINAL_SAVEPOINT)) {
-      return stops ? "the job stops with a savepoint" : "nobody wants the job to stop with one";
+    if (kind.isCut() && JobChange.cutBy(state, job, kind) == null) {
+      return "the job waits for no change that needs a " + kind + " checkpoint";
     }
     if (kind.endsJob() && job.attempt() != null && !job.attempt().finalCompleted().isNone()) {
       return "the attempt has a completed " + kind + " checkpoint";
     }
-    String rescale = RescaleRules.obstacle(state, job, kind);
-    if (rescale != null) {
-      return rescale;
-    }
-    String upgrade = UpgradeRules.obstacle(job, kind);
-    if (upgrade != null || job.versions().starting() != null) {
-      return upgrade; // A new version takes its first checkpoint even if periodic ones are off.
+    for (JobChange change : JobChange.pending(state, job)) {
+      String forbidden = change.forbids(kind);
+      // A new version takes its first checkpoint even if periodic ones are off.
+      if (forbidden != null || change.phase() == JobChange.Phase.SWITCHED) {
+        return forbidden;
+      }
     }
     int open = job.unfinishedProgress();
     if (kind == CheckpointKind.PERIODIC) {

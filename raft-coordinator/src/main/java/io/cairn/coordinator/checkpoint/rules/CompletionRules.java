@@ -45,8 +45,8 @@ final class CompletionRules {
     next = Ending.abortAll(next, job, older, AbortCause.of(AbortReason.NEWER_COMPLETION, why));
     next = Retention.subsume(next, job.id());
     next = SinkRules.finalCompleted(next, job.id(), completed);
-    next = DrainRules.completed(next, job.id(), completed);
-    next = RescaleRules.cut(next, job.id(), completed);
+    JobChange change = JobChange.cutBy(next, next.existing(job.id()), completed.kind());
+    next = change == null ? next : change.completed(next, completed);
     return Verdict.accepted(SalvageRules.settle(next, job.id()));
   }
 }

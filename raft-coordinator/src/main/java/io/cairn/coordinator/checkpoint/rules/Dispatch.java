@@ -47,7 +47,7 @@ public final class Dispatch {
     once(Event.StopJob.class, "stop", ofJob(JobRules::stop));
     once(Event.RescaleJob.class, "rescale", ofJob(RescaleRules::rescale));
     once(Event.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));
-    once(Event.RestartJob.class, "restart", ofJob(RescaleRules::restart));
+    once(Event.RestartJob.class, "restart", ofJob(AttemptEnd::restart));
     once(Event.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
     once(Event.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
     once(Event.SavepointDeleted.class, "savepoint-deletion", ofJob(SavepointRules::delete));

@@ -1,32 +1,25 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.AbortCause;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.HashSet;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for draining an agent. An agent is a worker process that runs tasks. A draining agent
  * gets no new tasks, and its tasks are moved to other agents.
  *
  * <p>To move, a running job takes a RELOCATION checkpoint. The job's sources emit nothing after the
- * barrier, so no record is processed twice. When the checkpoint has completed, the job's current
- * deployment, called its attempt, ends. The next attempt restores the checkpoint on other agents.
+ * barrier, so no record is processed twice. When the checkpoint has completed, the job's * attempt
+ * ends. The next attempt restores the checkpoint on other agents; see {@link PendingDrain}.
  */
-public final class DrainRules {
+final class DrainRules {
   private DrainRules() {}
 
   static Verdict change(ClusterState state, Event.AgentDraining event) {
@@ -48,7 +41,7 @@ public final class DrainRules {
    * Returns whether the job is deploying or running, and either has a task on a draining agent or
    * has already begun to move.
    */
-  public static boolean isToMove(ClusterState state, JobState job) {
+  static boolean isToMove(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
     if (attempt == null || !attempt.status().isLive()) {
       return false;
@@ -65,17 +58,6 @@ public final class DrainRules {
     return !draining.isEmpty() && attempt.placement().stream().anyMatch(draining::contains);
   }
 
-  /** Returns why draining forbids a checkpoint of this kind now, or null if it does not. */
-  static @Nullable String obstacle(ClusterState state, JobState job, CheckpointKind kind) {
-    AttemptState attempt = job.attempt();
-    if (kind == CheckpointKind.RELOCATION) {
-      return isToMove(state, job) ? null : "no agent of the job is to be drained";
-    }
-    return kind == CheckpointKind.PERIODIC && attempt != null && attempt.relocating()
-        ? "the job is being moved off an agent"
-        : null;
-  }
-
   /**
    * Marks the attempt as relocating if the requested checkpoint is a RELOCATION. Its sources then
    * stop.
@@ -85,23 +67,5 @@ public final class DrainRules {
     return kind == CheckpointKind.RELOCATION && attempt != null
         ? job.withAttempt(attempt.withRelocating(true))
         : job;
-  }
-
-  /**
-   * Ends the attempt if the completed checkpoint is the attempt's RELOCATION checkpoint. The next
-   * attempt is due at once.
-   */
-  static ClusterState completed(ClusterState state, JobId id, CheckpointState completed) {
-    JobState job = state.existing(id);
-    AttemptState attempt = job.attempt();
-    if (completed.kind() != CheckpointKind.RELOCATION
-        || attempt == null
-        || job.status() != JobStatus.RUNNING
-        || !attempt.number().equals(completed.attempt())) {
-      return state;
-    }
-    AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "the job is moved off an agent");
-    ClusterState next = RescaleRules.over(state, job, cause.detail(), cause);
-    return next.with(next.existing(id).withAttempt(attempt.withStatus(AttemptStatus.ENDED)));
   }
 }

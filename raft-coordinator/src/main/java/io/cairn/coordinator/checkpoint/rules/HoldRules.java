@@ -48,7 +48,7 @@ public final class HoldRules {
       return JobRules.failAttempt(without, without.existing(job.id()), back);
     }
     ClusterState held = JobRules.failed(state, job.id(), cause, JobStatus.HELD, 0, Set.of());
-    return RescaleRules.attemptFailed(held, job.id());
+    return AttemptEnd.tellChanges(held, job.id());
   }
 
   /**

@@ -50,7 +50,7 @@ final class JobRules {
             JobStatus.RESTARTING,
             job.policy().get(Setting.RESTART_DELAY_MILLIS),
             down);
-    return giveUpIfExhausted(RescaleRules.attemptFailed(failed, job.id()), job.id());
+    return giveUpIfExhausted(AttemptEnd.tellChanges(failed, job.id()), job.id());
   }
 
   /**

@@ -83,11 +83,8 @@ public final class RegionRules {
   private static boolean mayGoOn(ClusterState state, JobState job, AttemptState attempt) {
     return state.members().format() >= LEVEL
         && job.status() != JobStatus.STOPPING
-        && job.savepoints().stop() == null
         && !attempt.relocating()
         && attempt.finalCompleted().isNone()
-        && job.versions().inProgress() == null
-        && job.scale().wish() == null
-        && !job.scale().unproven();
+        && JobChange.requested(state, job).isEmpty();
   }
 }

@@ -125,7 +125,7 @@ public final class SavepointRules {
     if (known != null && known.name().equals(wanted.name())) {
       return Verdict.accepted(state);
     }
-    String obstacle = obstacle(job, known);
+    String obstacle = obstacle(state, job);
     if (obstacle != null) {
       return Verdict.conflict(state, obstacle);
     }
@@ -141,19 +141,11 @@ public final class SavepointRules {
                 : stopping));
   }
 
-  private static @Nullable String obstacle(JobState job, JobSavepoints.@Nullable Stop known) {
-    if (known != null) {
-      return job.id() + " is stopping with a savepoint already";
-    }
-    if (job.scale().wish() != null) {
-      return job.id() + " is being rescaled; wait until that is done";
-    }
-    CheckpointState newest = job.checkpoint(job.newestCompleted());
-    boolean ending =
-        job.draining()
-            || job.status() == JobStatus.STOPPING
-            || (newest != null && newest.kind() == CheckpointKind.FINAL);
-    return ending ? job.id() + " is ending its input already, and finishes by itself" : null;
+  private static @Nullable String obstacle(ClusterState state, JobState job) {
+    String conflict = JobChange.conflict(state, job, CheckpointKind.FINAL_SAVEPOINT);
+    return conflict == null && StopRules.isStopping(job)
+        ? job.id() + " is ending its input already, and finishes by itself"
+        : conflict;
   }
 
   /**

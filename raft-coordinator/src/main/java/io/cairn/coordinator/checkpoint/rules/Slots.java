@@ -5,8 +5,8 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -41,9 +41,8 @@ public final class Slots {
     if (job.status().isEnded()) {
       return 0;
     }
-    JobGraph graph = job.spec().graph();
-    JobScale.Wish wish = job.scale().wish();
-    int present = needed(state, wish == null ? graph : graph.withParallelism(wish.parallelism()));
+    JobChange rescale = JobChange.cutBy(state, job, CheckpointKind.RESCALE);
+    int present = needed(state, rescale == null ? job.spec().graph() : rescale.targetGraph());
     return job.policy().isScaled() ? Math.max(present, job.scaling().wantedSlots()) : present;
   }
 

@@ -10,12 +10,10 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
- * The rules for a job that is to stop with a savepoint, when that savepoint fails. The sources have
- * already stopped for the savepoint. So the job is restarted, continues processing, and tries to
- * stop again later. A user may also withdraw the request to stop.
+ * The rules for a job that is on its way to its end, and for a user who withdraws a request to stop
+ * with a savepoint. {@link PendingStop} handles a savepoint that fails.
  */
 public final class StopRules {
   /**
@@ -23,9 +21,6 @@ public final class StopRules {
    * to take the savepoint.
    */
   public static final int LEVEL = 5;
-
-  private static final long MIN_PAUSE_MILLIS = 10_000;
-  private static final long MAX_PAUSE_MILLIS = 600_000;
 
   private StopRules() {}
 
@@ -42,32 +37,6 @@ public final class StopRules {
   static boolean isDue(JobState job, long elapsedMillis) {
     JobSavepoints.Stop stop = job.savepoints().stop();
     return stop != null && stop.notBeforeElapsedMillis() <= elapsedMillis;
-  }
-
-  /**
-   * Handles an aborted final savepoint. The job resumes processing, and tries the savepoint again
-   * after a pause. The pause is twice as long as the aborted savepoint took, within fixed limits. A
-   * job whose input has ended is not restarted, because it has no work left.
-   */
-  static ClusterState notYet(
-      ClusterState state, JobId id, CheckpointState aborted, AbortCause cause) {
-    JobState job = state.existing(id);
-    JobSavepoints.Stop stop = job.savepoints().stop();
-    if (stop == null
-        || aborted.kind() != CheckpointKind.FINAL_SAVEPOINT
-        || state.members().format() < LEVEL) {
-      return state;
-    }
-    long took = state.elapsedMillis() - aborted.requestedElapsedMillis();
-    long pause = Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, 2 * took));
-    JobState later =
-        job.withSavepoints(
-            job.savepoints().withStop(stop.notBefore(state.elapsedMillis() + pause)));
-    String reason =
-        "not stopped yet: the savepoint was aborted, "
-            + cause.reason()
-            + (cause.detail().isEmpty() ? "" : ": " + cause.detail());
-    return goOn(state.with(later), later, reason);
   }
 
   /** Withdraws a stop at a user's request, so that the job keeps running. */
@@ -87,14 +56,15 @@ public final class StopRules {
     return Verdict.accepted(SalvageRules.settle(on, job.id()));
   }
 
-  private static ClusterState goOn(ClusterState state, JobState job, String reason) {
+  /** Restarts a job whose sources have stopped, unless its input has ended and no work is left. */
+  static ClusterState goOn(ClusterState state, JobState job, String reason) {
     AttemptState attempt = job.attempt();
     boolean atEnd =
         attempt != null
             && attempt.sourcesAtEnd() == job.spec().graph().countOf(OperatorNode.Kind.SOURCE);
     return job.status() != JobStatus.STOPPING || atEnd
         ? state
-        : RescaleRules.over(
+        : AttemptEnd.withReason(
             state, job, reason, AbortCause.of(AbortReason.NEWER_ATTEMPT, "the job goes on"));
   }
 }

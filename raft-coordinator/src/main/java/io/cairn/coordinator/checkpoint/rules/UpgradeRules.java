@@ -61,9 +61,9 @@ final class UpgradeRules {
 
   private static @Nullable Verdict refusal(
       ClusterState state, JobState job, UpgradeRequest request) {
-    String busy = busy(job);
+    String busy = busy(state, job);
     if (busy != null) {
-      return Verdict.conflict(state, job.id() + " " + busy);
+      return Verdict.conflict(state, busy);
     }
     JobSpec spec = request.spec();
     if (!spec.name().equals(job.spec().name())) {
@@ -91,19 +91,16 @@ final class UpgradeRules {
     return lack == null ? SubmitRules.unusableLibrary(state, spec) : Verdict.conflict(state, lack);
   }
 
-  private static @Nullable String busy(JobState job) {
+  private static @Nullable String busy(ClusterState state, JobState job) {
     if (job.status().isEnded()) {
-      return "has ended: " + job.status() + "; submit the new version, and it continues";
+      return job.id()
+          + " has ended: "
+          + job.status()
+          + "; submit the new version, and it continues";
     }
-    if (StopRules.isStopping(job)) {
-      return "is stopping";
-    }
-    if (job.versions().inProgress() != null) {
-      return "is being upgraded already; wait until that is done";
-    }
-    return job.scale().wish() != null || job.scale().unproven()
-        ? "is being rescaled; wait until that is done"
-        : null;
+    return StopRules.isStopping(job)
+        ? job.id() + " is stopping"
+        : JobChange.conflict(state, job, CheckpointKind.UPGRADE);
   }
 
   /** Returns the refusal of a command that must wait for the upgrade, or null if none runs. */
@@ -113,30 +110,13 @@ final class UpgradeRules {
         : Verdict.conflict(state, job.id() + " is being upgraded; wait until that is done");
   }
 
-  /** Returns why upgrading forbids a checkpoint of this kind now, or null if it does not. */
-  static @Nullable String obstacle(JobState job, CheckpointKind kind) {
-    Upgrade upgrade = job.versions().inProgress();
-    if (upgrade == null) {
-      return kind == CheckpointKind.UPGRADE ? "nobody wants the job to be upgraded" : null;
-    }
-    boolean first = kind == CheckpointKind.PERIODIC || kind == CheckpointKind.FINAL;
-    boolean allowed =
-        switch (upgrade.status()) {
-          case PREPARING -> kind != CheckpointKind.RELOCATION;
-          // A savepoint of the new version would outlive a rollback.
-          case STARTING -> first && job.unfinishedProgress() == 0;
-          default -> false;
-        };
-    return allowed ? null : "the job is being upgraded";
-  }
-
   static ClusterState with(ClusterState state, JobState job, Upgrade upgrade) {
     return state.with(job.withVersions(job.versions().with(upgrade)));
   }
 
   /** Ends the old version's attempt, and gives the job the new version. */
   static ClusterState switchOver(ClusterState state, JobState job, Upgrade upgrade) {
-    ClusterState over = RescaleRules.over(state, job);
+    ClusterState over = AttemptEnd.replaced(state, job);
     Upgrade starting =
         upgrade
             .with()
@@ -181,7 +161,7 @@ final class UpgradeRules {
     // that follows is ignored, and no sink ever commits output of this version.
     ClusterState next = switched ? abortCheckpoints(state, job, cause) : state;
     if ((switched || halted) && !job.status().isEnded()) {
-      next = RescaleRules.over(next, next.existing(job.id()), cause.detail(), cause);
+      next = AttemptEnd.withReason(next, next.existing(job.id()), cause.detail(), cause);
     }
     JobState now = next.existing(job.id());
     JobState old = switched ? now.withVersion(upgrade.before()) : now;

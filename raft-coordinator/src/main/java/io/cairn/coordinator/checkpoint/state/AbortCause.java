@@ -39,6 +39,11 @@ public record AbortCause(
     return new AbortCause(reason, now, task, who);
   }
 
+  /** Returns the reason and its explanation, for people. */
+  public String shown() {
+    return reason + (detail.isEmpty() ? "" : ": " + detail);
+  }
+
   /** Returns whether a single task caused the abort. */
   public boolean hasTask() {
     return task != NO_TASK;

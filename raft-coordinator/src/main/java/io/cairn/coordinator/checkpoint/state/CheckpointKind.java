@@ -47,6 +47,14 @@ public enum CheckpointKind implements Coded {
     return this == SAVEPOINT || this == FINAL_SAVEPOINT;
   }
 
+  /**
+   * Returns whether the checkpoint is the cut of a change: a drain, a rescale, an upgrade or a stop
+   * with a savepoint. The sources emit nothing after its barrier.
+   */
+  public boolean isCut() {
+    return this == RELOCATION || this == RESCALE || this == UPGRADE || this == FINAL_SAVEPOINT;
+  }
+
   /** Returns whether the job ends with this checkpoint. */
   public boolean endsJob() {
     return this == FINAL || this == FINAL_SAVEPOINT;

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The job has two tasks on each of a1 and a2, with four slots each; a1 is drained. */
-class RelocationDutiesTest {
+class DrainDutiesTest {
   private static Scenario draining() {
     Scenario scenario = Scenario.running();
     scenario.apply(new Event.AgentDraining("r1", new AgentId("a1"), true, "ada", 5));

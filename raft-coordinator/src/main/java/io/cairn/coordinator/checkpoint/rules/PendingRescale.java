@@ -1,0 +1,135 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.state.AbortCause;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobScale;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.Text;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rescale that a job waits for, or whose new parallelism has not run yet. The previous
+ * parallelism is remembered until every task of the new attempt runs. No checkpoint with the new
+ * parallelism can complete before then, so a rescale that fails can be undone.
+ *
+ * @param formatLevel the cluster's format level
+ */
+public record PendingRescale(@Override JobState job, int formatLevel) implements JobChange {
+  /**
+   * The format level from which a job keeps taking checkpoints until its RESCALE checkpoint begins.
+   * The leader uses that time to copy the state to the agents that will need it.
+   */
+  private static final int PREPARED_LEVEL = 9;
+
+  @Override
+  public CheckpointKind checkpointKind() {
+    return CheckpointKind.RESCALE;
+  }
+
+  @Override
+  public Phase phase() {
+    if (job.scale().wish() == null) {
+      return Phase.SWITCHED;
+    }
+    return job.unfinished().stream().anyMatch(open -> open.kind() == CheckpointKind.RESCALE)
+        ? Phase.CUTTING
+        : Phase.REQUESTED;
+  }
+
+  @Override
+  public JobGraph targetGraph() {
+    JobScale.Wish wish = job.scale().wish();
+    JobGraph now = job.spec().graph();
+    return wish == null ? now : now.withParallelism(wish.parallelism());
+  }
+
+  @Override
+  public JobGraph fallbackGraph() {
+    JobGraph now = job.spec().graph();
+    return job.scale().unproven()
+        ? now.withParallelism(job.scale().before(now.parallelism()))
+        : now;
+  }
+
+  /** Returns whether the job still runs normally, so that a user may replace the rescale. */
+  private boolean isPreparing() {
+    return formatLevel >= PREPARED_LEVEL
+        && job.status() == JobStatus.RUNNING
+        && phase() == Phase.REQUESTED;
+  }
+
+  @Override
+  public @Nullable String excludes(CheckpointKind wanted) {
+    if (wanted == CheckpointKind.RESCALE) {
+      // A job that is stopping gives that as its reason.
+      return isPreparing() || StopRules.isStopping(job)
+          ? null
+          : "is being rescaled already; wait until it is RUNNING";
+    }
+    if (wanted == CheckpointKind.FINAL_SAVEPOINT && phase() == Phase.SWITCHED) {
+      return null;
+    }
+    return "is being rescaled; wait until that is done";
+  }
+
+  @Override
+  public @Nullable String forbids(CheckpointKind kind) {
+    boolean admitted =
+        phase() == Phase.SWITCHED
+            || kind == CheckpointKind.RESCALE
+            || kind.endsJob()
+            || (isPreparing() && kind != CheckpointKind.RELOCATION);
+    return admitted ? null : "the job is being rescaled";
+  }
+
+  private boolean waitsForCut() {
+    return phase() != Phase.SWITCHED && job.status() == JobStatus.RUNNING;
+  }
+
+  /** Ends the attempt, and gives the job the new parallelism. */
+  @Override
+  public ClusterState completed(ClusterState state, CheckpointState cut) {
+    if (!waitsForCut()) {
+      return state;
+    }
+    ClusterState ended = AttemptEnd.replaced(state, job);
+    return ended.with(RescaleRules.switched(ended.existing(job.id())));
+  }
+
+  /** Cancels the rescale. The attempt ends nevertheless, because its sources may have stopped. */
+  @Override
+  public ClusterState aborted(ClusterState state, CheckpointState cut, AbortCause cause) {
+    if (!waitsForCut()) {
+      return state;
+    }
+    String reason = "not rescaled: checkpoint " + cut.id() + " was aborted, " + cause.shown();
+    JobState kept = job.withScale(job.scale().withWish(null));
+    return AttemptEnd.withReason(state.with(kept), kept, reason, AttemptEnd.REPLACED);
+  }
+
+  /**
+   * Applies the rescale without a cut, because no task runs. If there are too few slots, the
+   * rescale is cancelled.
+   *
+   * <p>After its first failure, a job with standbys restarts as it was instead, because its
+   * standbys have the state of the present tasks. The rescale is then prepared again.
+   */
+  @Override
+  public ClusterState attemptFailed(ClusterState state) {
+    boolean takesOver = job.policy().hasStandbys() && job.budget().failuresInRow() == 1;
+    if (phase() == Phase.SWITCHED || RescaleRules.needsForeign(job) || takesOver) {
+      return state;
+    }
+    String lack = Slots.lack(state, job, targetGraph());
+    return state.with(
+        lack == null
+            ? RescaleRules.switched(job)
+            : job.withReasonAt(
+                    Text.reason(job.reason() + "; not rescaled: " + lack), state.wallMillis())
+                .withScale(job.scale().withWish(null)));
+  }
+}

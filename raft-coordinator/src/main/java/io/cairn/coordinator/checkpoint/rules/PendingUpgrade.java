@@ -1,0 +1,57 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An upgrade that is in progress. It does not react to single events, because {@link UpgradeSteps}
+ * takes its next step after every event of the job.
+ */
+public record PendingUpgrade(@Override JobState job, Upgrade upgrade) implements JobChange {
+  @Override
+  public CheckpointKind checkpointKind() {
+    return CheckpointKind.UPGRADE;
+  }
+
+  @Override
+  public Phase phase() {
+    return switch (upgrade.status()) {
+      case PREPARING -> Phase.REQUESTED;
+      case CUTTING -> Phase.CUTTING;
+      default -> Phase.SWITCHED;
+    };
+  }
+
+  @Override
+  public JobGraph targetGraph() {
+    return upgrade.request().spec().graph();
+  }
+
+  @Override
+  public JobGraph fallbackGraph() {
+    return upgrade.before().graph();
+  }
+
+  @Override
+  public String excludes(CheckpointKind wanted) {
+    return wanted == CheckpointKind.UPGRADE
+        ? "is being upgraded already; wait until that is done"
+        : "is being upgraded; wait until that is done";
+  }
+
+  @Override
+  public @Nullable String forbids(CheckpointKind kind) {
+    boolean first = kind == CheckpointKind.PERIODIC || kind == CheckpointKind.FINAL;
+    boolean admitted =
+        switch (phase()) {
+          case REQUESTED -> kind != CheckpointKind.RELOCATION;
+          case CUTTING -> false;
+          // A savepoint of the new version would outlive a rollback.
+          case SWITCHED -> first && job.unfinishedProgress() == 0;
+        };
+    return admitted ? null : "the job is being upgraded";
+  }
+}
