@@ -6,6 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.Problem;
+import io.cairn.admin.answer.SettingsInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterAccess;
@@ -42,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/** Real processes that ask who comes: agents for a secret, people for a token. A job runs. */
+/** A job runs on a cluster that asks agents for a secret, and people for a token. */
 @Tag("slow")
 class AccessEndToEndIT {
   private static final JobSubmission.Policy POLICY =
@@ -61,7 +67,7 @@ class AccessEndToEndIT {
     run = FlightDelaysRun.start(plan, FlightDelaysRun.ENDLESS, POLICY);
     access = run.cluster().access().orElseThrow();
     client = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10)).build();
-    awaitCheckpoint(1);
+    run.job().awaitCompleted(1);
   }
 
   @AfterAll
@@ -71,14 +77,7 @@ class AccessEndToEndIT {
     }
   }
 
-  private static void awaitCheckpoint(long id) {
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> run.job().path("lastCompleted").asLong() >= id,
-        () -> "checkpoint " + id);
-  }
-
-  private record Answer(int status, JsonNode json) {}
+  private record Answer(int status, Problem problem) {}
 
   private static Answer ask(int coordinator, String method, String path, String token)
       throws Exception {
@@ -97,11 +96,11 @@ class AccessEndToEndIT {
     HttpResponse<String> answer =
         client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     String text = answer.body();
-    JsonNode json = new ObjectMapper().readTree(text.startsWith("{") ? text : "{}");
-    return new Answer(answer.statusCode(), json);
+    return new Answer(
+        answer.statusCode(), Answers.read(text.startsWith("{") ? text : "{}", Problem.class));
   }
 
-  /** Each operation of the description as {@code METHOD path}, with the job that runs. */
+  /** Returns each operation of the API as {@code METHOD path}, applied to the running job. */
   private static List<String> operations() throws IOException {
     Path file = Path.of(System.getProperty("user.dir")).resolveSibling("docs/openapi.yaml");
     JsonNode paths = new ObjectMapper().valueToTree(read(file)).path("paths");
@@ -123,7 +122,7 @@ class AccessEndToEndIT {
 
   private static String filled(String path) {
     String id = path.startsWith("agents/") ? "a1" : path.startsWith("members/") ? "c2" : "1";
-    return path.replace("{job}", String.valueOf(run.jobId())).replaceAll("\\{[a-z]+}", id);
+    return path.replace("{job}", String.valueOf(run.job().id())).replaceAll("\\{[a-z]+}", id);
   }
 
   private static Map<String, Object> read(Path yaml) throws IOException {
@@ -140,7 +139,7 @@ class AccessEndToEndIT {
           List.of("", "cairn_wrong", Files.readString(access.agentSecret()).strip())) {
         Answer answer = ask(1, words[0], words[1], token);
         assertEquals(401, answer.status(), operation);
-        assertEquals("unauthenticated", answer.json().path("code").asText(), operation);
+        assertEquals("unauthenticated", answer.problem().code(), operation);
       }
     }
   }
@@ -148,68 +147,63 @@ class AccessEndToEndIT {
   @Test
   void aViewerLooksAndChangesNothingOnLeaderAndFollowers() throws Exception {
     String viewer = access.token(Role.VIEWER);
-    JsonNode before = changeable();
+    List<Object> before = changeable();
     int refused = 0;
     for (String operation : operations()) {
       String[] words = operation.split(" ", -1);
       for (int coordinator = 0; coordinator < 3 && !words[0].equals("GET"); coordinator++) {
         Answer answer = ask(coordinator, words[0], words[1], viewer);
         assertEquals(403, answer.status(), () -> operation + ": " + answer);
-        assertEquals("forbidden", answer.json().path("code").asText(), operation);
+        assertEquals("forbidden", answer.problem().code(), operation);
         refused++;
       }
     }
     assertTrue(refused >= 3 * 22, refused + " refusals");
-    assertEquals(200, ask(0, "GET", "jobs/" + run.jobId(), viewer).status());
+    assertEquals(200, ask(0, "GET", "jobs/" + run.job().id(), viewer).status());
     assertEquals(before, changeable());
   }
 
-  /** What requests can change, and time does not. */
-  private static JsonNode changeable() throws Exception {
-    var all = new ObjectMapper().createObjectNode();
-    String job = "jobs/" + run.jobId();
-    all.set("settings", run.cluster().admin().get(job + "/settings"));
-    all.set("savepoints", run.cluster().admin().get(job + "/savepoints"));
-    all.set("state", run.job().path("state"));
-    all.set("checkpointing", run.job().path("checkpointing"));
-    all.set("attempt", run.job().path("attempt"));
-    all.set("agents", run.cluster().admin().get("agents").findPath("state"));
-    all.set("jobs", run.cluster().admin().get("jobs").path("jobs").findPath("id"));
-    run.cluster()
-        .admin()
-        .get("cluster")
-        .path("members")
-        .forEach(member -> all.set(member.path("id").asText(), member.path("raft")));
-    return all;
+  /** Returns the parts of the cluster's state that only requests can change. */
+  private static List<Object> changeable() throws Exception {
+    AdminClient admin = run.cluster().admin();
+    JobInfo job = run.job().info();
+    return List.of(
+        run.job().client().settings(),
+        run.job().client().savepoints(),
+        job.state(),
+        job.checkpointing(),
+        job.attempt(),
+        admin.agents().get(0).state(),
+        admin.jobs().stream().map(JobInfo::id).toList(),
+        admin.cluster().members().stream().map(member -> member.id() + member.raft()).toList());
   }
 
   @Test
   void anOperatorSteersJobsAndAnAdminTheClusterToo() throws Exception {
     String operator = access.token(Role.OPERATOR);
-    String job = "jobs/" + run.jobId();
+    String job = "jobs/" + run.job().id();
     for (int coordinator = 0; coordinator < 3; coordinator++) {
       for (String path :
           List.of("members", "members/c1/remove", "members/c1/replace", "gc/run", "restores")) {
         Answer answer = ask(coordinator, "POST", path, operator);
         assertEquals(403, answer.status(), path);
         assertEquals(
-            "operator is an operator, and this needs the role admin",
-            answer.json().path("detail").asText());
+            "operator is an operator, and this needs the role admin", answer.problem().detail());
       }
       assertEquals(200, ask(coordinator, "POST", job + "/checkpointing/pause", operator).status());
       assertEquals(200, ask(coordinator, "POST", job + "/checkpointing/resume", operator).status());
       assertEquals(200, ask(coordinator, "POST", "gc/run", access.token(Role.ADMIN)).status());
     }
     assertEquals(400, ask(0, "POST", "members", access.token(Role.ADMIN)).status());
-    JsonNode history = run.cluster().admin().get(job + "/settings").path("history");
-    assertEquals("operator", history.path(0).path("who").asText(), history.toString());
+    List<SettingsInfo.Change> history = run.job().client().settings().history();
+    assertEquals("operator", history.get(0).who(), history.toString());
     assertFalse(history.toString().contains("somebody else"), history.toString());
   }
 
   @Test
   void commandsEndWith77WhereTheTokenIsMissingUnknownOrNotEnough() throws Exception {
     String viewer = access.token(Role.VIEWER);
-    String job = String.valueOf(run.jobId());
+    String job = String.valueOf(run.job().id());
     assertEquals(ExitCode.OK, cairn(viewer, "", "job", "list"));
     for (String asks : List.of("job list", "status", "health", "checkpoint watch " + job)) {
       assertEquals(
@@ -238,7 +232,7 @@ class AccessEndToEndIT {
     return result.exit();
   }
 
-  /** The configuration of agent a1 for another agent. */
+  /** Returns the configuration of agent a1, adapted for another agent. */
   private static String agent(String id, String secret) throws IOException {
     Path a1 = run.cluster().directory().resolve("config").resolve("a1.yaml");
     String line = secret.isEmpty() ? "" : "  agentSecret: \"" + secret + "\"\n";
@@ -248,9 +242,7 @@ class AccessEndToEndIT {
   }
 
   private static List<String> registered() throws InterruptedException {
-    List<String> ids = new ArrayList<>();
-    run.cluster().admin().get("agents").path("agents").forEach(a -> ids.add(a.path("id").asText()));
-    return ids;
+    return run.cluster().admin().agents().stream().map(AgentInfo::id).toList();
   }
 
   private static Stream<String> coordinatorLines() {
@@ -298,7 +290,7 @@ class AccessEndToEndIT {
     SharedSecret.create(made);
     String next = Files.readString(made);
     Path kept = Files.writeString(directory.resolve("old.secret"), old);
-    long attempt = run.job().path("attempt").asLong();
+    long attempt = run.job().attempt();
     try (LoneProcess early =
         LoneProcess.start("agent", "a6", agent("a6", made.toString()), directory)) {
       awaitLine(early, "security.agentSecret: it may have a different secret");
@@ -306,7 +298,7 @@ class AccessEndToEndIT {
       Await.until(FlightDelaysRun.BOUND, () -> registered().contains("a6"), () -> "a6 is taken");
     }
     Files.writeString(access.agentSecret(), next + old);
-    awaitCheckpoint(run.job().path("lastCompleted").asLong() + 1);
+    run.job().awaitCompleted(run.job().lastCompleted() + 1);
     Files.writeString(access.agentSecret(), next);
     try (LoneProcess late =
         LoneProcess.start("agent", "a5", agent("a5", kept.toString()), directory)) {
@@ -317,8 +309,8 @@ class AccessEndToEndIT {
         FlightDelaysRun.BOUND,
         () -> cairn(access.token(Role.ADMIN), "", "leader", "transfer", "--yes") == ExitCode.OK,
         () -> "a transfer"); // one that takes longer than an election timeout is given up
-    awaitCheckpoint(run.job().path("lastCompleted").asLong() + 2);
-    assertEquals(attempt, run.job().path("attempt").asLong(), "no task restarted");
+    run.job().awaitCompleted(run.job().lastCompleted() + 2);
+    assertEquals(attempt, run.job().attempt(), "no task restarted");
   }
 
   private static void awaitLine(LoneProcess process, String words) {
@@ -351,10 +343,9 @@ class AccessEndToEndIT {
 
   @Test
   void strangersHearNothingOnSessionAndDataPorts() throws Exception {
-    JsonNode agent = run.cluster().admin().get("agents").path("agents").path(0);
-    long completed = run.job().path("lastCompleted").asLong();
-    for (int port :
-        new int[] {run.cluster().sessionAddresses().get(0).port(), agent.path("port").asInt()}) {
+    AgentInfo agent = run.cluster().admin().agents().get(0);
+    long completed = run.job().lastCompleted();
+    for (int port : new int[] {run.cluster().sessionAddresses().get(0).port(), agent.port()}) {
       for (String sent : List.of("CAIRNS\0\1", "CAIRNDAT\0\1", "GET / HTTP/1.1\r\n\r\n")) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
           socket.setSoTimeout((int) FlightDelaysRun.BOUND.toMillis());
@@ -365,7 +356,7 @@ class AccessEndToEndIT {
         }
       }
     }
-    awaitCheckpoint(completed + 2);
-    assertEquals(1, run.job().path("attempt").asLong(), "the job has not noticed");
+    run.job().awaitCompleted(completed + 2);
+    assertEquals(1, run.job().attempt(), "the job has not noticed");
   }
 }

@@ -3,6 +3,7 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.AgentMessage;
@@ -30,16 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BadBytesIT {
   private static final long SEED = 20_261_123;
 
-  /** Not what is tested: on a busy machine there are elections for no other reason. */
+  /** The long timeout prevents elections that only a busy machine would cause. */
   private static final String PATIENT = "raft: {electionTimeoutMillis: 5000}\n";
-
-  private static final String JOB =
-      """
-      {"requestId":"submit","name":"job","entryClass":"x.Job",
-       "jarSha256":"0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef",
-       "graph":{"operators":[{"id":"in","kind":"SOURCE","parallelism":1}],"edges":[]},
-       "policy":{"intervalMillis":0,"timeoutMillis":120000}}
-      """;
 
   @TempDir Path root;
 
@@ -48,11 +41,11 @@ class BadBytesIT {
     String store = root.resolve("store").toUri().toString();
     try (CoordinatorProcesses cluster = CoordinatorProcesses.start(root, 3, store, PATIENT);
         SteppedAgent agent = new SteppedAgent("a1", cluster.sessions())) {
-      long job = cluster.post("jobs", JOB).path("jobId").asLong();
-      awaitState(cluster, "jobs/" + job, "RUNNING");
+      JobHandle handle = cluster.submit("job", 1, Map.of("timeoutMillis", 120_000L));
+      long job = handle.awaitRunning().id();
       int leader = cluster.leader();
-      long term = cluster.get("cluster").path("leader").path("term").asLong();
-      cluster.post("jobs/" + job + "/checkpoints", "{\"requestId\":\"one\"}");
+      long term = cluster.term();
+      handle.triggerCheckpoint();
       Await.until(CoordinatorProcesses.BOUND, () -> agent.isTriggered(job, 1), () -> "a trigger");
       agent.status(job, 0, TaskPhase.TASK_PHASE_STARTED, 1);
 
@@ -74,8 +67,8 @@ class BadBytesIT {
       assertEquals(wanted, complaints(cluster, leader), () -> lines(cluster, leader));
 
       agent.ack(job, 0, 1);
-      awaitState(cluster, "jobs/" + job + "/checkpoints/1", "COMPLETED");
-      assertEquals(term, cluster.get("cluster").path("leader").path("term").asLong());
+      handle.awaitSucceeded(1);
+      assertEquals(term, cluster.term());
       assertEquals(List.of(), agent.troubles);
       assertEquals(List.of(), agent.repeated);
     }
@@ -123,7 +116,7 @@ class BadBytesIT {
     return bad;
   }
 
-  /** Ours, and those of Bolt, which would come on top. */
+  /** Counts the log lines about bad connections, both Cairn's and those of the library Bolt. */
   private static int complaints(CoordinatorProcesses cluster, int member) throws IOException {
     return (int)
         cluster.logLines(member).stream()
@@ -137,13 +130,6 @@ class BadBytesIT {
     } catch (IOException e) {
       return e.toString();
     }
-  }
-
-  private static void awaitState(CoordinatorProcesses cluster, String path, String state) {
-    Await.until(
-        CoordinatorProcesses.BOUND,
-        () -> cluster.get(path).path("state").asText().equals(state),
-        () -> path + " is " + state);
   }
 
   private static AgentMessage heartbeat() {

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.hdfs.HdfsServers;
@@ -54,7 +56,7 @@ class CheckpointUnderFaultIT {
     }
   }
 
-  /** Of each kind of outcome one; the build runs these. */
+  /** Each of these moments leads to another outcome. The other moments run in the full suite. */
   @ParameterizedTest
   @EnumSource(
       names = {"WHILE_ALIGNING", "AT_HALF_OF_THE_UPLOAD", "BETWEEN_COMMIT_AND_NOTIFICATION"})
@@ -80,20 +82,20 @@ class CheckpointUnderFaultIT {
         return;
       }
       // The lease of the agent that stood still had ended before the last ack was there.
-      run.awaitRunning();
+      run.job().awaitRunning();
       run.drain().assertExact();
     }
   }
 
   private static void assertOutlived(LedgerRun run, KillMoment moment, Kill kill) throws Exception {
     assertOutcome(run, moment, kill.checkpoint, kill.completed);
-    run.awaitRunning();
+    run.job().awaitRunning();
     run.awaitRecords(KillMoment.AT_STAKE);
     assertEquals(
         Set.of(kill.completed ? kill.checkpoint : kill.before),
         run.restoredFrom(kill.attempt + 1),
         "what the next attempt was restored from");
-    run.awaitCompleted(run.trigger());
+    run.job().takeCheckpoint();
     LedgerAudit audit = run.drain();
     audit.assertExact();
     assertTrue(audit.replayed() > 0, "something was at stake");
@@ -117,7 +119,7 @@ class CheckpointUnderFaultIT {
 
   private static Kill kill(LedgerRun run, KillMoment moment) throws Exception {
     long before = firstCheckpoint(run);
-    long attempt = run.attempt();
+    long attempt = run.job().attempt();
     long checkpoint = moment.reach(cluster, run);
     if (moment.cut() == KillMoment.Cut.LOCAL) {
       cluster.restartInTime("a1");
@@ -126,19 +128,16 @@ class CheckpointUnderFaultIT {
       cluster.gates().openAll();
       cluster.processes().restart("a1");
     }
-    boolean completed = run.awaitDecided(checkpoint);
+    boolean completed = run.job().awaitDecided(checkpoint).hasSucceeded();
     cluster.awaitWhole();
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> run.attempt() > attempt,
-        () -> "another attempt after " + attempt);
+    run.job().await("an attempt after " + attempt + " begins", job -> job.attempt() > attempt);
     return new Kill(attempt, before, checkpoint, completed);
   }
 
-  /** Takes one, and returns when the next has something to upload: most keys have come again. */
+  /** Takes a checkpoint, and waits until most keys have changed, so the next one has an upload. */
   private static long firstCheckpoint(LedgerRun run) throws Exception {
     run.awaitRecords(RecordLedger.KEYS);
-    long id = run.checkpoint();
+    long id = run.job().takeCheckpoint();
     run.awaitRecords(2 * RecordLedger.KEYS);
     return id;
   }
@@ -147,9 +146,9 @@ class CheckpointUnderFaultIT {
       LedgerRun run, KillMoment moment, long checkpoint, boolean completed) throws Exception {
     assertEquals(moment.cut() != KillMoment.Cut.LOST, completed, run.shown(checkpoint));
     if (!completed) {
-      JsonNode cause = run.checkpoint(checkpoint).path("cause");
-      assertEquals("TASK_LOST", cause.path("reason").asText(), run.shown(checkpoint));
-      assertTrue(cause.path("detail").asText().contains("a1"), run.shown(checkpoint));
+      CheckpointInfo.Cause cause = run.job().checkpoint(checkpoint).cause();
+      assertEquals("TASK_LOST", cause.reason(), run.shown(checkpoint));
+      assertTrue(cause.detail().contains("a1"), run.shown(checkpoint));
     }
     if (moment == KillMoment.AT_HALF_OF_THE_UPLOAD) {
       assertSalvaged(run, checkpoint);
@@ -183,10 +182,10 @@ class CheckpointUnderFaultIT {
     cluster.processes().kill("a1");
     try {
       cluster.gates().openAll();
-      assertFalse(run.awaitDecided(id), run.shown(id));
-      String detail = run.checkpoint(id).path("cause").path("detail").asText();
+      assertFalse(run.job().awaitDecided(id).hasSucceeded(), run.shown(id));
+      String detail = run.job().checkpoint(id).cause().detail();
       assertTrue(detail.contains("not salvaged"), detail);
-      run.awaitRunning();
+      run.job().awaitRunning();
       run.awaitRecords(KillMoment.AT_STAKE);
       assertEquals(Set.of(before), run.restoredFrom(2), "what was restored without it");
       run.drain().assertExact();
@@ -212,7 +211,7 @@ class CheckpointUnderFaultIT {
     long id = halfUploaded(cluster, run);
     cluster.processes().kill(coordinator);
     cluster.gates().openAll();
-    run.awaitCompleted(id);
+    run.job().awaitSucceeded(id);
     cluster.processes().restart(coordinator);
     cluster.awaitWhole();
     assertUndisturbed(run);
@@ -232,7 +231,7 @@ class CheckpointUnderFaultIT {
       // The upload fails and is tried again, from its beginning, until it finds a DataNode.
       run.awaitRecords(KillMoment.AT_STAKE);
       servers.start(HdfsServers.Role.DATANODE);
-      run.awaitCompleted(id);
+      run.job().awaitSucceeded(id);
       assertUndisturbed(run);
     }
   }
@@ -243,8 +242,8 @@ class CheckpointUnderFaultIT {
   }
 
   private static void assertUndisturbed(LedgerRun run) throws Exception {
-    run.awaitCompleted(run.trigger());
-    assertEquals(1, run.attempt(), "no task was restarted");
+    run.job().takeCheckpoint();
+    assertEquals(1, run.job().attempt(), "no task was restarted");
     LedgerAudit audit = run.drain();
     audit.assertExact();
     assertEquals(0, audit.replayed(), "no record was processed twice");
@@ -252,15 +251,15 @@ class CheckpointUnderFaultIT {
 
   /** An operator sees which task delays a checkpoint and aborts it. The next completes. */
   @Test
-  void oneThatIsStuckIsReportedAndAborted() throws Exception {
+  void aStuckCheckpointIsReportedAndAborted() throws Exception {
     LedgerRun run = cluster.submit("stuck");
-    run.checkpoint();
+    run.job().takeCheckpoint();
     cluster.gates().close("a2", Failpoint.BEFORE_ACK);
-    long id = run.trigger();
+    long id = run.job().triggerCheckpoint();
     Await.until(
         FlightDelaysRun.BOUND, () -> run.allAcked(id, "a1"), () -> "a1 has acked " + run.shown(id));
 
-    String alarm = run.name() + ": checkpoint " + id + " is late: waits for ";
+    String alarm = run.job().name() + ": checkpoint " + id + " is late: waits for ";
     String[] status = {""};
     Await.until(
         FlightDelaysRun.BOUND,
@@ -270,13 +269,13 @@ class CheckpointUnderFaultIT {
         },
         () -> alarm + ", in:\n" + status[0]);
     assertTrue(status[0].contains(" on a2, which uploads"), status[0]);
-    String shown = cairn("checkpoint show " + run.name() + " " + id);
+    String shown = cairn("checkpoint show " + run.job().name() + " " + id);
     assertTrue(shown.contains("a2") && shown.contains("LOCAL"), shown);
 
-    cairn("checkpoint abort " + run.name() + " " + id + " --reason stuck --yes");
-    assertEquals("PERSON", run.checkpoint(id).path("cause").path("reason").asText());
+    cairn("checkpoint abort " + run.job().name() + " " + id + " --reason stuck --yes");
+    assertEquals("PERSON", run.job().checkpoint(id).cause().reason());
     cluster.gates().openAll();
-    assertTrue(run.checkpoint() > id);
+    assertTrue(run.job().takeCheckpoint() > id);
     assertUndisturbed(run);
   }
 
@@ -293,9 +292,11 @@ class CheckpointUnderFaultIT {
     run.awaitRecords(RecordLedger.KEYS);
     long id = KillMoment.held(cluster, run, List.of("a1"), Failpoint.BEFORE_ACK);
 
-    JsonNode view = cluster.processes().admin().get("cluster");
-    Map<String, byte[]> bad = BadBytes.forData(view.path("clusterId").asText());
-    Map<String, Integer> ports = BadBytes.sendAll(dataPort(view, "a1"), bad);
+    AdminClient admin = cluster.processes().admin();
+    Map<String, byte[]> bad = BadBytes.forData(admin.cluster().clusterId());
+    AgentInfo agent = admin.agent("a1").orElseThrow();
+    Map<String, Integer> ports =
+        BadBytes.sendAll(new InetSocketAddress(agent.host(), agent.port()), bad);
     Path log = cluster.processes().directory().resolve("logs").resolve("a1.log");
     for (Map.Entry<String, Integer> sent : ports.entrySet()) {
       String closed = ".*data connection with .*:" + sent.getValue() + "\\) closed: .*";
@@ -307,16 +308,7 @@ class CheckpointUnderFaultIT {
 
     run.awaitRecords(KillMoment.AT_STAKE);
     cluster.gates().openAll();
-    run.awaitCompleted(id);
+    run.job().awaitSucceeded(id);
     assertUndisturbed(run);
-  }
-
-  private static InetSocketAddress dataPort(JsonNode view, String agent) {
-    for (JsonNode each : view.path("agents")) {
-      if (each.path("id").asText().equals(agent)) {
-        return new InetSocketAddress(each.path("host").asText(), each.path("port").asInt());
-      }
-    }
-    throw new AssertionError("no agent " + agent + " in " + view);
   }
 }

@@ -1,9 +1,18 @@
 package io.cairn.chaos;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.JobCode;
+import io.cairn.admin.JobRequest;
+import io.cairn.admin.Restore;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.GraphInfo;
+import io.cairn.api.JobBuilder;
+import io.cairn.cli.admin.AdminClients;
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
+import io.cairn.localcluster.Leaders;
 import io.cairn.process.FreePorts;
+import io.cairn.process.HostPort;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;
 import io.cairn.process.launch.ChildProcess;
@@ -12,37 +21,39 @@ import io.cairn.process.launch.Signal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
-/** Real coordinator processes on loopback, whose failpoints can be armed. Of the test's thread. */
-final class CoordinatorProcesses implements AutoCloseable {
+/**
+ * Coordinators without agents, in processes whose failpoints a test can arm while they run. Only
+ * one thread may use an instance.
+ */
+final class CoordinatorProcesses implements JobHandle.Cluster, AutoCloseable {
   static final Duration BOUND = Duration.ofSeconds(60);
 
-  /** So that nobody is replaced because the machine was busy for a moment. */
+  /** These timeouts are so long that a busy moment of the machine replaces nobody. */
   private static final String UNHURRIED =
       """
       agentLeaseMillis: 8000
       raft: {electionTimeoutMillis: 1000}
       """;
 
+  private static final Duration CALL_BOUND = Duration.ofSeconds(5);
   private static final Duration START_BOUND = Duration.ofMinutes(5);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String ANY_JAR = "0123456789abcdef".repeat(4);
 
   private final Path root;
   private final String blobStore;
   private final String settings;
   private final List<Integer> ports = new ArrayList<>();
   private final List<ChildProcess> processes = new ArrayList<>();
-  private final HttpClient client =
-      HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+  private AdminClient admin;
 
   /** The ports of a coordinator, in the order of the configuration. */
   enum Port {
@@ -67,11 +78,13 @@ final class CoordinatorProcesses implements AutoCloseable {
     return start(root, size, blobStore, UNHURRIED);
   }
 
-  /** With these lines of configuration besides the addresses. */
+  /** Starts coordinators that have these lines of configuration besides their addresses. */
   static CoordinatorProcesses start(Path root, int size, String blobStore, String settings)
       throws Exception {
     CoordinatorProcesses cluster = new CoordinatorProcesses(root, blobStore, settings);
     cluster.ports.addAll(FreePorts.find(size * Port.values().length));
+    cluster.admin =
+        AdminClients.of(IntStream.range(0, size).mapToObj(cluster::adminAddress).toList());
     try {
       for (int i = 0; i < size; i++) {
         cluster.processes.add(cluster.launch(i));
@@ -132,7 +145,7 @@ final class CoordinatorProcesses implements AutoCloseable {
     return root.resolve("c" + (member + 1) + ".log");
   }
 
-  /** What this coordinator wrote to its log so far. */
+  /** Returns the lines of a coordinator's log. */
   List<String> logLines(int member) throws IOException {
     return Files.readAllLines(log(member));
   }
@@ -145,28 +158,28 @@ final class CoordinatorProcesses implements AutoCloseable {
     return processes.size();
   }
 
-  /** From now on this plan holds in that process. */
+  /** Replaces a coordinator's plan of failpoints. */
   void arm(int member, String plan) throws IOException {
     processes.get(member).tell(plan);
     processes.get(member).awaitLine("armed", BOUND);
   }
 
-  /** Waits until the process has ended by itself; its exit code. */
+  /** Waits until the process has ended by itself, and returns its exit code. */
   int awaitEnd(int member) throws IOException {
     return processes.get(member).awaitExitCode(BOUND);
   }
 
-  /** SIGKILL; returns when the process is gone. */
+  /** Kills a process with SIGKILL, and waits until it has ended. */
   void kill(int member) throws InterruptedException {
     processes.get(member).kill();
   }
 
-  /** SIGSTOP: the process is there and does nothing. */
+  /** Pauses a process with SIGSTOP. */
   void pause(int member) throws Exception {
     processes.get(member).signal(Signal.STOP);
   }
 
-  /** SIGCONT: the opposite of {@link #pause}. */
+  /** Resumes a paused process. */
   void resume(int member) throws Exception {
     processes.get(member).signal(Signal.CONT);
   }
@@ -176,74 +189,50 @@ final class CoordinatorProcesses implements AutoCloseable {
     processes.get(member).awaitReady(START_BOUND);
   }
 
-  /** Waits until every coordinator answers with what a majority has. */
+  /** Waits until every coordinator answers a linearizable read. */
   void awaitServing() {
     for (int member = 0; member < processes.size(); member++) {
-      int asked = member;
-      Await.until(
-          BOUND,
-          () -> call(asked, "GET", "jobs", "").statusCode() == 200,
-          () -> "c" + (asked + 1) + " serves");
+      AdminClient alone = AdminClients.of(List.of(adminAddress(member)));
+      Await.answer(BOUND, alone::jobs, "c" + (member + 1) + " serves");
     }
   }
 
-  /** Which member leads. */
+  /** Waits until there is a leader, and returns its index among the members. */
   int leader() {
-    int[] found = {-1};
-    Await.until(
-        BOUND,
-        () -> {
-          String id = get("cluster").path("leader").path("id").asText("");
-          found[0] = id.isEmpty() ? -1 : Integer.parseInt(id.substring(1)) - 1;
-          return found[0] >= 0;
-        },
-        () -> "a leader");
-    return found[0];
+    return Integer.parseInt(currentLeader().id().substring(1)) - 1;
   }
 
-  /** A linearizable read, of any member that answers. */
-  JsonNode get(String path) throws Exception {
-    return any("GET", path, "");
+  /** Waits until there is a leader, and returns its term. */
+  long term() {
+    return currentLeader().term();
   }
 
-  /** A command, of any member that answers; it may be repeated as it has a request id. */
-  JsonNode post(String path, String body) {
-    JsonNode[] answer = {JSON.nullNode()};
-    Await.until(
-        BOUND,
-        () -> {
-          answer[0] = any("POST", path, body);
-          return true;
-        },
-        () -> "an answer to POST " + path);
-    return answer[0];
+  private ClusterInfo.Leader currentLeader() {
+    return Await.answer(BOUND, () -> Leaders.current(admin), "a leader");
   }
 
-  private JsonNode any(String method, String path, String body) throws Exception {
-    Exception last = new IOException("no coordinator");
-    for (int member = 0; member < processes.size(); member++) {
-      try {
-        HttpResponse<String> answer = call(member, method, path, body);
-        if (answer.statusCode() == 200) {
-          return JSON.readTree(answer.body());
-        }
-        last = new IOException(answer.statusCode() + ": " + answer.body());
-      } catch (IOException e) {
-        last = e;
-      }
-    }
-    throw last;
+  HostPort adminAddress(int member) {
+    return new HostPort("127.0.0.1", port(member, Port.ADMIN));
   }
 
-  HttpResponse<String> call(int member, String method, String path, String body)
-      throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + port(member, Port.ADMIN) + "/api/v1/" + path);
-    return client.send(
-        HttpRequest.newBuilder(uri)
-            .timeout(Duration.ofSeconds(5))
-            .method(method, HttpRequest.BodyPublishers.ofString(body))
-            .build(),
-        HttpResponse.BodyHandlers.ofString());
+  @Override
+  public AdminClient admin() {
+    return admin;
+  }
+
+  /**
+   * Submits a job that is only a source and has no jar, so only a {@link SteppedAgent} can run it.
+   */
+  JobHandle submit(String name, int tasks, Map<String, Long> settings) {
+    var source = new GraphInfo.Operator("in", "SOURCE", tasks, false, 0);
+    JobCode code = new JobCode(ANY_JAR, "x.Job", Map.of(), List.of());
+    GraphInfo graph = new GraphInfo(List.of(source), List.of(), JobBuilder.DEFAULT_KEY_GROUPS);
+    Map<String, Long> all = new HashMap<>(settings);
+    all.put("intervalMillis", 0L);
+    // A slow command is not also sent to a second coordinator, because tests count the leader's
+    // steps.
+    return JobHandle.submit(
+        () -> admin.within(CALL_BOUND), new JobRequest(name, code, graph, all, Restore.FRESH));
   }
 
   @Override

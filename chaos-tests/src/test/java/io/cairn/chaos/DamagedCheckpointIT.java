@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.verdict.Difference;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,20 +48,19 @@ class DamagedCheckpointIT {
       Await.until(
           FlightDelaysRun.BOUND, () -> !run.leader().equals(before), () -> "another leader");
       run.cluster().restart(before);
-      assertEquals("HELD", run.job().path("state").asText(), "for the next leader too");
+      assertEquals("HELD", run.job().info().state(), "for the next leader too");
 
       bringBack(run);
       result(run, "job restart " + JOB + " --yes");
       result(run, "checkpoint resume " + JOB);
       run.awaitFinished();
-      OutputVerdict verdict = run.verdict();
-      assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
+      run.assertExact();
     }
   }
 
   /** Nothing is missing then; what was committed since is there twice, perhaps in another order. */
   @Test
-  void orAPersonGoesBackToAnOlderOne() throws Exception {
+  void aPersonCanGoBackToAnOlderCheckpoint() throws Exception {
     try (FlightDelaysRun run = FlightDelaysRun.start(plan("given-up"), REPEAT, POLICY)) {
       long newest = loseTheNewest(run);
       result(run, "job restart " + JOB + " --yes --from " + (newest - 1));
@@ -74,9 +71,8 @@ class DamagedCheckpointIT {
       assertTrue(found.contains(Difference.Kind.DUPLICATE), verdict.summary());
       assertFalse(found.contains(Difference.Kind.MISSING), verdict.summary());
       assertFalse(found.contains(Difference.Kind.FINAL_MISMATCH), verdict.summary());
-      JsonNode given = run.cluster().admin().get("jobs/" + run.jobId() + "/checkpoints/" + newest);
-      assertTrue(
-          Set.of("SUBSUMED", "DISCARDED").contains(given.path("state").asText()), given.toString());
+      CheckpointInfo given = run.job().checkpoint(newest);
+      assertTrue(Set.of("SUBSUMED", "DISCARDED").contains(given.state()), given.toString());
     }
   }
 
@@ -86,17 +82,11 @@ class DamagedCheckpointIT {
 
   /** Moves aside what was written for the newest checkpoint, and takes the agents' disks. */
   private long loseTheNewest(FlightDelaysRun run) throws Exception {
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> run.job().path("counts").path("completed").asLong() >= 3,
-        () -> "three checkpoints");
-    // Not typed: on a busy machine the first command may take longer than the job's input lasts.
-    ObjectNode pause =
-        JsonNodeFactory.instance.objectNode().put("requestId", "pause").put("who", "test");
-    var unused = run.cluster().admin().post("jobs/" + run.jobId() + "/checkpointing/pause", pause);
-    Await.until(
-        FlightDelaysRun.BOUND, () -> run.job().path("running").isEmpty(), () -> "none in progress");
-    long newest = run.job().path("lastCompleted").asLong();
+    run.job().awaitCompletedCount(3);
+    // This avoids the command line, whose first run may outlast the job's input on a busy machine.
+    run.job().command(JobClient::pauseCheckpoints);
+    run.job().await("no checkpoint is in progress", job -> job.running().isEmpty());
+    long newest = run.job().lastCompleted();
     LocalCluster cluster = run.cluster();
     cluster.agents().forEach(cluster::kill);
     int missing = 0;
@@ -111,14 +101,7 @@ class DamagedCheckpointIT {
       Directories.delete(cluster.directory().resolve(agent));
       cluster.restart(agent);
     }
-    AtomicReference<JsonNode> seen = new AtomicReference<>();
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> {
-          seen.set(run.job());
-          return seen.get().path("state").asText().equals("HELD");
-        },
-        () -> "the job is HELD: " + seen);
+    run.job().awaitState("HELD");
     return newest;
   }
 
@@ -138,7 +121,8 @@ class DamagedCheckpointIT {
   }
 
   private static Path segments(FlightDelaysRun run) {
-    return Path.of(URI.create(run.cluster().store())).resolve("jobs/" + run.jobId() + "/segments");
+    return Path.of(URI.create(run.cluster().store()))
+        .resolve("jobs/" + run.job().id() + "/segments");
   }
 
   private static List<Path> list(Path directory) throws IOException {

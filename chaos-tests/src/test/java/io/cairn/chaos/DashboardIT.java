@@ -3,12 +3,10 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.examples.wordcount.WordCount;
-import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
 import io.cairn.process.VisibleText;
 import io.cairn.process.failpoint.Failpoint;
@@ -17,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -64,10 +63,7 @@ class DashboardIT {
             FlightDelaysRun.PERIODIC);
     browser = Browser.start();
     browser.followEventsOnly();
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> run.job().path("lastCompleted").asLong() > 0,
-        () -> "a first checkpoint");
+    run.job().awaitCompleted(1);
   }
 
   @AfterAll
@@ -98,16 +94,17 @@ class DashboardIT {
   }
 
   private static String job() {
-    return "#/jobs/" + run.jobId();
+    return "#/jobs/" + run.job().id();
   }
 
-  private static JsonNode get(String path) throws InterruptedException {
-    return run.cluster().admin().get("jobs/" + run.jobId() + path);
+  private static void awaitCheckpointing(String mode) {
+    browser.await(() -> run.job().info().checkpointing().equals(mode), "checkpointing is " + mode);
   }
 
-  private static void awaitApi(String path, String pointer, String want) {
+  private static void awaitRetained(long count) {
     browser.await(
-        () -> get(path).at(pointer).asText().equals(want), want + " at " + path + pointer);
+        () -> run.job().client().settings().numbers().get("retained") == count,
+        "retained is " + count);
   }
 
   private static List<Page> pages(long checkpoint) {
@@ -123,7 +120,7 @@ class DashboardIT {
 
   @Test
   void everyPageShowsWhatItIsAboutOnADesktopAndOnAPhone() throws Exception {
-    for (Page page : pages(get("").path("lastCompleted").asLong())) {
+    for (Page page : pages(run.job().lastCompleted())) {
       browser.desktop();
       browser.go(page.hash());
       browser.awaitText(page.text());
@@ -167,14 +164,14 @@ class DashboardIT {
     browser.click("Pause checkpoints");
     browser.click("Cancel");
     browser.awaitNoDialog();
-    assertEquals("ON", get("").path("checkpointing").asText(), "nothing is done unconfirmed");
+    assertEquals("ON", run.job().info().checkpointing(), "nothing is done unconfirmed");
 
     browser.click("Pause checkpoints");
     browser.fill("who", NAME);
     browser.confirm("Pause");
-    awaitApi("", "/checkpointing", "PAUSED");
+    awaitCheckpointing("PAUSED");
     browser.awaitText("Resume checkpoints");
-    browser.await(() -> get("").path("running").isEmpty(), "no checkpoint in progress");
+    browser.await(() -> run.job().info().running().isEmpty(), "no checkpoint in progress");
 
     gates.close("a2", Failpoint.BEFORE_ACK);
     long id = take("full");
@@ -188,22 +185,22 @@ class DashboardIT {
     browser.go(job());
     browser.click("Resume checkpoints");
     browser.confirm("Resume");
-    awaitApi("", "/checkpointing", "ON");
+    awaitCheckpointing("ON");
     assertNoComplaints();
   }
 
-  /** By clicks; returns its id when the page shows it. */
+  /** Takes a checkpoint with clicks, and returns its id when the page shows it. */
   private static long take(String mode) throws Exception {
-    long last = get("/checkpoints?limit=1").at("/checkpoints/0/id").asLong();
+    long last = run.job().checkpoints().get(0).id();
     browser.click("Take a checkpoint");
     browser.fill("mode", mode);
     browser.confirm("Take it");
     long[] id = {0};
     browser.await(
         () -> {
-          JsonNode newest = get("/checkpoints?limit=1").at("/checkpoints/0");
-          id[0] = newest.path("id").asLong();
-          return id[0] > last && newest.path("kind").asText().equals("MANUAL");
+          CheckpointInfo newest = run.job().checkpoints().get(0);
+          id[0] = newest.id();
+          return id[0] > last && newest.kind().equals("MANUAL");
         },
         "a MANUAL checkpoint");
     browser.awaitRow(String.valueOf(id[0]), "manual");
@@ -246,7 +243,7 @@ class DashboardIT {
     browser.click("Submit it");
     browser.awaitText("words");
     browser.await(
-        () -> run.cluster().admin().get("jobs/words").path("state").asText().equals("FINISHED"),
+        () -> run.cluster().admin().job("words").info().state().equals("FINISHED"),
         "the job has counted");
     browser.awaitText("FINISHED");
   }
@@ -259,7 +256,7 @@ class DashboardIT {
     browser.fill("value", "5");
     browser.fill("who", NAME);
     browser.confirm("Change it");
-    awaitApi("/settings", "/settings/retained", "5");
+    awaitRetained(5);
     browser.awaitRow(NAME, "retained: 3 → 5");
     browser.screenshot("settings");
 
@@ -268,16 +265,14 @@ class DashboardIT {
     browser.click("Change it");
     browser.awaitRefusal();
     browser.click("Cancel");
-    awaitApi("/settings", "/settings/retained", "5");
+    awaitRetained(5);
   }
 
   @Test
   void aTextIsShownAsItIsInATerminal() throws Exception {
     String name = "<b>eve</b>\u001b[2J\n\u202eada\u200b";
-    ObjectNode change = JsonNodeFactory.instance.objectNode();
-    change.put("requestId", name).put("who", name);
-    change.putObject("settings").put("timeoutMillis", 600_001);
-    var unused = run.cluster().admin().post("jobs/" + run.jobId() + "/settings", change);
+    AdminClient admin = run.cluster().admin().withRequestId(name).by(name);
+    var unused = admin.job(run.job().id()).changeSettings(Map.of("timeoutMillis", 600_001L));
     browser.go(job() + "/settings");
     browser.awaitRow("<b>eve</b>\\x1b[2J\\n\\u202eada\\u200b", "timeoutMillis");
     for (String text : List.of(name, "\0\t\r\u0085\u2028\u3164 a\u200db", "می\u200cخواهم", "日本")) {
@@ -300,13 +295,13 @@ class DashboardIT {
     browser.fill("who", NAME);
     browser.confirm("Delete it");
     browser.awaitNoRow("by-click");
-    assertTrue(get("/savepoints").path("savepoints").isEmpty(), "the cluster has deleted it");
+    assertTrue(run.job().client().savepoints().isEmpty(), "the cluster has deleted it");
     assertNoComplaints();
   }
 
   @Test
   void everyPageSaysThatNoMajorityIsLeft() throws Exception {
-    List<Page> pages = pages(get("").path("lastCompleted").asLong());
+    List<Page> pages = pages(run.job().lastCompleted());
     List<String> others = new ArrayList<>(run.cluster().coordinators());
     others.remove(run.cluster().adminAddresses().indexOf(opened));
     others.forEach(run.cluster()::kill);
@@ -338,7 +333,7 @@ class DashboardIT {
     try {
       browser.go(job());
       browser.awaitText("Checkpoints, the last");
-      long newer = get("").path("lastCompleted").asLong() + 2;
+      long newer = run.job().lastCompleted() + 2;
       browser.awaitRow(String.valueOf(newer), "COMPLETED");
     } finally {
       browser.slowLine(Duration.ZERO);
@@ -369,12 +364,11 @@ class DashboardIT {
     browser.go(job());
     browser.awaitText("Checkpoints, the last");
     browser.mark();
-    long completed = get("").path("lastCompleted").asLong();
+    long completed = run.job().lastCompleted();
     run.cluster().kill(leader);
     browser.await(() -> !run.leader().equals(leader), "a leader that is not " + leader);
-    browser.await(
-        () -> get("").path("lastCompleted").asLong() > completed + 1, "checkpoints go on");
-    long newer = get("").path("lastCompleted").asLong();
+    browser.await(() -> run.job().lastCompleted() > completed + 1, "checkpoints go on");
+    long newer = run.job().lastCompleted();
     browser.awaitRow(String.valueOf(newer), "COMPLETED");
     browser.go("#/");
     browser.awaitText(leader + ": does not answer");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.localcluster.ClusterAccess;
 import io.cairn.localcluster.ClusterPlan;
@@ -92,10 +93,10 @@ class DashboardLoginIT {
     browser.awaitRow(JOB, "RUNNING");
     browser.awaitText("viewer");
     browser.screenshot("viewer");
-    browser.go("#/jobs/" + run.jobId());
+    browser.go("#/jobs/" + run.job().id());
     browser.awaitText("Checkpoints, the last");
     for (String page : List.of("", "/settings", "/savepoints")) {
-      browser.go("#/jobs/" + run.jobId() + page);
+      browser.go("#/jobs/" + run.job().id() + page);
       browser.awaitNoText("Loading");
       for (String button : List.of("Pause checkpoints", "Take a checkpoint", "Change", "Stop")) {
         assertFalse(browser.hasButton(button), page + ": " + button);
@@ -114,7 +115,7 @@ class DashboardLoginIT {
   void anOperatorsNameIsTheProvedOne() throws Exception {
     logIn(access.token(Role.OPERATOR));
     browser.awaitRow(JOB, "RUNNING");
-    browser.go("#/jobs/" + run.jobId() + "/settings");
+    browser.go("#/jobs/" + run.job().id() + "/settings");
     browser.awaitRow("retained");
     browser.clickInRow("retained", "Change");
     browser.fill("value", "6");
@@ -140,19 +141,20 @@ class DashboardLoginIT {
     browser.confirm("Give it tasks");
     browser.awaitRow("a2", "REGISTERED");
 
-    browser.go("#/jobs/" + run.jobId());
+    browser.go("#/jobs/" + run.job().id());
     browser.click("Rescale");
     browser.fill("parallelism", "1");
     browser.confirm("Rescale it");
     browser.await(
-        () ->
-            run.job().path("state").asText().equals("RUNNING")
-                && run.job().path("tasks").asInt() == run.job().path("operators").size(),
+        () -> {
+          JobInfo job = run.job().info();
+          return job.state().equals("RUNNING") && job.tasks() == job.operators().size();
+        },
         "one task of each operator");
-    long attempt = run.job().path("attempt").asLong();
+    long attempt = run.job().attempt();
     browser.click("Restart");
     browser.confirm("Restart it");
-    browser.await(() -> run.job().path("attempt").asLong() > attempt, "another attempt");
+    browser.await(() -> run.job().attempt() > attempt, "another attempt");
     browser.awaitText("RUNNING");
   }
 

@@ -23,17 +23,18 @@ class FailoverRegionsEndToEndIT {
     try (GatedCluster cluster =
         GatedCluster.start("halves", "", Files.createDirectory(directory.resolve("gates")))) {
       LedgerRun run = cluster.submit("halves", 2);
-      String lost = run.agentOf("ledger", 0);
-      assertNotEquals(lost, run.agentOf("ledger-2", 0), "each part is on an agent of its own");
+      String lost = run.job().agentOf("ledger", 0);
+      assertNotEquals(
+          lost, run.job().agentOf("ledger-2", 0), "each part is on an agent of its own");
       run.awaitRecords(RecordLedger.KEYS);
-      long attempt = run.attempt();
+      long attempt = run.job().attempt();
       cluster.processes().kill(lost);
       cluster.processes().restart(lost);
       Await.until(
           FlightDelaysRun.BOUND,
-          () -> run.attempt() > attempt,
+          () -> run.job().attempt() > attempt,
           () -> "the failover region to restart");
-      run.awaitRunning();
+      run.job().awaitRunning();
       run.awaitRecords(RecordLedger.KEYS);
 
       run.drain().assertExact();
@@ -49,17 +50,17 @@ class FailoverRegionsEndToEndIT {
         GatedCluster.start("parts", "", Files.createDirectory(directory.resolve("gates")))) {
       LedgerRun run = cluster.submit("parts", 2);
       run.awaitRecords(RecordLedger.KEYS);
-      long restored = run.checkpoint();
+      long restored = run.job().takeCheckpoint();
       run.awaitRecords(RecordLedger.KEYS);
-      long attempt = run.attempt();
+      long attempt = run.job().attempt();
       run.fail(1);
       Await.until(
           FlightDelaysRun.BOUND,
-          () -> run.attempt() > attempt,
+          () -> run.job().attempt() > attempt,
           () -> "the failover region to restart");
-      run.awaitRunning();
+      run.job().awaitRunning();
       run.awaitRecords(RecordLedger.KEYS);
-      assertTrue(run.checkpoint() > restored, "all failover regions take part in it");
+      assertTrue(run.job().takeCheckpoint() > restored, "all failover regions take part in it");
 
       LedgerAudit failed = run.drain();
       LedgerAudit other = run.audit(2);

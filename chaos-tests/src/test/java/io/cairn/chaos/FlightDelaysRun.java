@@ -1,15 +1,15 @@
 package io.cairn.chaos;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.FlightDelays;
 import io.cairn.examples.flights.verdict.CommittedOutput;
 import io.cairn.examples.flights.verdict.ExpectedResults;
 import io.cairn.examples.flights.verdict.OutputFiles;
 import io.cairn.examples.flights.verdict.OutputVerdict;
-import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Surroundings;
@@ -23,22 +23,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Real processes that run the job {@code flight-delays} on real input: three coordinators, two
- * agents, a directory as the store. Agent a2 uploads slowly, so that every checkpoint is for a
- * while one with some acks and not all.
+ * A cluster of real processes that runs the job {@code flight-delays} on real input. By default it
+ * has three coordinators, two agents, and a directory as its store. The agent a2 uploads slowly, so
+ * each checkpoint has only some of its acks for a while.
  */
 final class FlightDelaysRun implements AutoCloseable {
 
-  static final Duration BOUND = Duration.ofSeconds(90);
+  static final Duration BOUND = JobHandle.BOUND;
 
-  /** For a whole input, which takes half a minute where nothing else runs. */
+  /** The time limit for the whole input, which takes half a minute on an idle machine. */
   private static final Duration FINISH_BOUND = Duration.ofMinutes(4);
 
-  /** Rounds of the input for a job that goes on until the test is over. */
+  /** The number of rounds of the input for a job that runs until the test is over. */
   static final long ENDLESS = 100_000;
 
   private static final long REPEAT = 2;
@@ -47,15 +46,15 @@ final class FlightDelaysRun implements AutoCloseable {
   /** A round takes eight seconds. */
   private static final long FLIGHTS_PER_SECOND = 2_500;
 
-  /** Where nobody waits for the end: more would only take processors from what is looked at. */
+  /** An endless job reads slowly, to leave the processors to what the test examines. */
   private static final long FLIGHTS_PER_SECOND_ENDLESS = 500;
 
   private static final long SLOW_UPLOAD_BYTES_PER_SECOND = 60_000;
 
-  /** A checkpoint every two seconds. */
+  /** Takes a checkpoint every two seconds. */
   static final JobSubmission.Policy PERIODIC = new JobSubmission.Policy(2_000, 120_000, 3, 200);
 
-  /** None but those that a test asks for, and the last. */
+  /** Takes only the checkpoints that a test requests, and the final one. */
   static final JobSubmission.Policy ON_REQUEST = new JobSubmission.Policy(0, 120_000, 3, 200);
 
   private final LocalCluster cluster;
@@ -63,7 +62,7 @@ final class FlightDelaysRun implements AutoCloseable {
   private final long repeat;
   private final JobSubmission.Policy policy;
   private final URI output;
-  private long jobId;
+  private JobHandle job;
 
   private FlightDelaysRun(
       LocalCluster cluster, Path jar, long repeat, JobSubmission.Policy policy, URI output) {
@@ -79,38 +78,38 @@ final class FlightDelaysRun implements AutoCloseable {
     return start(name, REPEAT);
   }
 
-  /** As {@link #start(String)}, with so many rounds of the input. */
+  /** Works like {@link #start(String)}, with this many rounds of the input. */
   static FlightDelaysRun start(String name, long repeat) throws Exception {
     return start(slow(name), repeat, PERIODIC);
   }
 
-  /** The cluster of {@link #start(String)}. */
+  /** Returns the plan of the default cluster. */
   static ClusterPlan slow(String name) {
     return ClusterPlan.small(name, ClusterPlan.Store.FILE, false)
         .withUploadLimits(Map.of("a2", SLOW_UPLOAD_BYTES_PER_SECOND));
   }
 
-  /** As {@link #start(String, long)}, of a plan and with a policy of its own. */
+  /** Works like {@link #start(String, long)}, with another plan and policy. */
   static FlightDelaysRun start(ClusterPlan plan, long repeat, JobSubmission.Policy policy)
       throws Exception {
     return start(plan, new Unhurried(), repeat, policy);
   }
 
-  /** The same in other surroundings. */
+  /** Starts a run in other surroundings. */
   static FlightDelaysRun start(
       ClusterPlan plan, Surroundings surroundings, long repeat, JobSubmission.Policy policy)
       throws Exception {
     return start(plan, surroundings, ExampleFiles.jar(), repeat, policy);
   }
 
-  /** The same with the output elsewhere. */
+  /** Starts a run that writes its output to another place. */
   static FlightDelaysRun start(
       ClusterPlan plan, URI output, long repeat, JobSubmission.Policy policy) throws Exception {
     LocalCluster cluster = LocalCluster.create(plan, new Unhurried(), System.out::println);
     return begun(new FlightDelaysRun(cluster, ExampleFiles.jar(), repeat, policy, output));
   }
 
-  /** The same with the job of another jar. */
+  /** Starts a run with the job of another jar. */
   static FlightDelaysRun start(
       ClusterPlan plan,
       Surroundings surroundings,
@@ -134,12 +133,12 @@ final class FlightDelaysRun implements AutoCloseable {
     }
   }
 
-  /** Submits the job again, which has ended, from a savepoint; from now on that one is meant. */
+  /** Submits a successor of the ended job, which starts from a savepoint. */
   void submitFrom(String savepoint) throws IOException, InterruptedException {
     submit(new JobSubmission.Restore(savepoint, List.of()), PARALLELISM);
   }
 
-  /** Submits the job again, which has ended, by its name; from now on that one is meant. */
+  /** Submits a successor of the ended job, which starts from that job's newest checkpoint. */
   void continueAt(int parallelism) throws IOException, InterruptedException {
     submit(new JobSubmission.Restore("", List.of()), parallelism);
   }
@@ -158,87 +157,64 @@ final class FlightDelaysRun implements AutoCloseable {
     JobSubmission submission =
         new JobSubmission(
             jar, FlightDelays.class.getName(), FlightDelays.NAME, arguments, policy, restore);
-    jobId = submission.send(cluster.admin()).path("jobId").asLong();
+    job = JobHandle.submit(cluster, submission);
   }
 
-  long jobId() {
-    return jobId;
+  /** Returns the job that was submitted last. */
+  JobHandle job() {
+    return job;
   }
 
   LocalCluster cluster() {
     return cluster;
   }
 
-  /** Every event of the job in the histories of these processes, each process's in its order. */
+  /** Returns the job's events in the histories of these processes, one process after another. */
   List<HistoryEvent> events(List<String> processes, Predicate<HistoryEvent> wanted)
       throws IOException {
     List<HistoryEvent> events = new ArrayList<>();
     for (String process : processes) {
       HistoryReader.read(cluster.history(process)).stream()
-          .filter(event -> event.number("job") == jobId)
+          .filter(event -> event.number("job") == job.id())
           .filter(wanted)
           .forEach(events::add);
     }
     return events;
   }
 
-  /** The id of the coordinator that leads now; waits for one. */
+  /** Waits until there is a leader, and returns its id. */
   String leader() {
     return Leaders.await(BOUND, cluster.admin(), cluster.coordinators());
   }
 
-  /** The admin address of a coordinator that does not lead. */
+  /** Returns the admin address of a follower. */
   HostPort follower() {
     List<String> ids = cluster.coordinators();
     return cluster.adminAddresses().get((ids.indexOf(leader()) + 1) % ids.size());
   }
 
-  /** What the admin API says of the job. */
-  com.fasterxml.jackson.databind.JsonNode job() throws InterruptedException {
-    return cluster.admin().get("jobs/" + jobId);
-  }
-
-  /** Asks for a checkpoint; its id. */
-  long trigger() throws InterruptedException {
-    ObjectNode body =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("requestId", UUID.randomUUID().toString())
-            .put("mode", "incremental");
-    return cluster
-        .admin()
-        .post("jobs/" + jobId + "/checkpoints", body)
-        .path("checkpointId")
-        .asLong();
-  }
-
-  /** Two checkpoints on request: then state is there, and uploads are incremental. */
-  void warmUp() throws InterruptedException {
-    Await.until(
-        BOUND,
-        () -> job().path("state").asText().equals("RUNNING"),
-        () -> "the job runs; dead processes: " + cluster.dead());
-    for (int i = 0; i < 2; i++) {
-      long warm = trigger();
-      Await.until(
-          BOUND,
-          () -> job().path("lastCompleted").asLong() >= warm,
-          () -> "checkpoint " + warm + " COMPLETED");
-    }
+  /** Takes two checkpoints, so that the job has state and later uploads are incremental. */
+  void warmUp() {
+    job.awaitCompleted(job.triggerCheckpoint());
+    job.awaitCompleted(job.triggerCheckpoint());
   }
 
   /** Waits until the job has ended by itself. */
   void awaitFinished() {
-    Await.until(
-        FINISH_BOUND,
-        () -> job().path("state").asText().equals("FINISHED"),
-        () -> "the job FINISHED; dead processes: " + cluster.dead());
+    job.within(FINISH_BOUND).awaitFinished();
   }
 
   /** Compares the committed output with a direct computation. */
   OutputVerdict verdict() throws IOException {
     return OutputVerdict.of(
         ExpectedResults.of(ExampleFiles.FLIGHTS, repeat, false), CommittedOutput.read(files()));
+  }
+
+  /** Checks that there is committed output, and that it equals a direct computation. */
+  void assertExact() throws IOException {
+    OutputVerdict verdict = verdict();
+    assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
+    assertTrue(verdict.updates() > 0, "the job has output");
   }
 
   private OutputFiles files() {

@@ -3,6 +3,7 @@ package io.cairn.chaos;
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
+import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.Leaders;
@@ -62,8 +63,8 @@ final class GatedCluster implements AutoCloseable {
   }
 
   /**
-   * SIGKILL for an agent, and a new process on the same disk. The coordinators stand still until it
-   * serves: none gives it up, however long that takes on a busy machine.
+   * Kills an agent and restarts it on the same disk. The coordinators are paused until it is ready,
+   * so they never declare it lost, even on a busy machine.
    */
   void restartInTime(String agent) throws IOException, InterruptedException {
     for (String coordinator : cluster.coordinators()) {
@@ -81,7 +82,7 @@ final class GatedCluster implements AutoCloseable {
     }
   }
 
-  /** SIGSTOP: the process is there and does nothing. */
+  /** Pauses a process with SIGSTOP. */
   void pause(String name) throws IOException, InterruptedException {
     cluster.signal(name, Signal.STOP);
   }
@@ -96,7 +97,7 @@ final class GatedCluster implements AutoCloseable {
     return followers;
   }
 
-  /** Waits until every process serves and the coordinators know both agents. */
+  /** Waits until every process is ready. */
   void awaitWhole() {
     for (String name : Stream.concat(cluster.coordinators().stream(), AGENTS.stream()).toList()) {
       Await.until(FlightDelaysRun.BOUND, () -> cluster.ready(name), () -> name + " serves");
@@ -108,31 +109,23 @@ final class GatedCluster implements AutoCloseable {
     return submit(name, 1);
   }
 
-  /** So many copies of it in one job, wherever they are. */
+  /** Submits one job with this many copies of the ledger, on any agents. */
   LedgerRun submit(String name, int copies) throws Exception {
     awaitWhole();
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> registered() == AGENTS.size(),
-        () -> "both agents to be registered" + cluster.described(AGENTS));
+    Agents.awaitRegistered(FlightDelaysRun.BOUND, cluster.admin(), AGENTS.size());
     for (int tried = 1; tried <= PLACEMENTS; tried++) {
       String unique = name + "-" + tried;
       Path files = Files.createDirectories(cluster.directory().resolve("ledgers").resolve(unique));
       LedgerRun run = LedgerRun.submit(this, unique, files, copies);
       if (copies > 1
-          || (run.agentOf("ledger", 0).equals("a1") && run.agentOf("ledger", 1).equals("a2"))) {
+          || (run.job().agentOf("ledger", 0).equals("a1")
+              && run.job().agentOf("ledger", 1).equals("a2"))) {
         return run;
       }
       // An agent that has just been started again was not known by its new incarnation.
       LedgerAudit unused = run.drain();
     }
     throw new AssertionError("in " + PLACEMENTS + " tries no job was spread over both agents");
-  }
-
-  private long registered() throws InterruptedException {
-    return cluster.admin().get("cluster").path("agents").findValuesAsText("state").stream()
-        .filter("REGISTERED"::equals)
-        .count();
   }
 
   @Override

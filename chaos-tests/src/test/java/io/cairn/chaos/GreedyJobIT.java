@@ -2,10 +2,9 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
-import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ class GreedyJobIT {
 
   @ParameterizedTest
   @CsvSource({"false, OutOfMemoryError", "true, thousands of threads"})
-  void itFailsAlone(String wantsThreads, String reason) throws Exception {
+  void aGreedyJobFailsAlone(String wantsThreads, String reason) throws Exception {
     try (FlightDelaysRun other =
         FlightDelaysRun.start(
             FlightDelaysRun.slow("greedy"), FlightDelaysRun.ENDLESS, FlightDelaysRun.PERIODIC)) {
@@ -36,20 +35,12 @@ class GreedyJobIT {
               "greedy",
               Map.of(GreedyJob.WANTS_THREADS, wantsThreads),
               POLICY);
-      String job = "jobs/" + greedy.send(other.cluster().admin()).path("jobId").asLong();
-      Await.until(
-          FlightDelaysRun.BOUND,
-          () -> {
-            JsonNode view = other.cluster().admin().get(job);
-            return view.path("attempt").asLong() >= 3
-                && view.path("reason").asText().contains(reason);
-          },
-          () -> "it has failed twice, for " + reason);
-      long before = other.job().path("counts").path("completed").asLong();
-      Await.until(
-          FlightDelaysRun.BOUND,
-          () -> other.job().path("counts").path("completed").asLong() > before + 1,
-          () -> "the other job takes checkpoints");
+      JobHandle.submit(other.cluster(), greedy)
+          .await(
+              "it has failed twice because of " + reason,
+              job -> job.attempt() >= 3 && job.reason().contains(reason));
+
+      other.job().awaitCompletedCount(other.job().info().counts().completed() + 2);
       assertEquals(List.of(), other.cluster().dead());
     }
   }

@@ -78,7 +78,7 @@ enum KillMoment {
       run.awaitRecords(AT_STAKE);
       cluster.pause("a1");
       cluster.gates().open("a2", Failpoint.BEFORE_ACK);
-      boolean unused = run.awaitDecided(id);
+      boolean unused = run.job().awaitDecided(id).hasSucceeded();
       return id;
     }
   };
@@ -117,7 +117,7 @@ enum KillMoment {
       before[i] = cluster.gates().arrivals(agents.get(i), gate);
       cluster.gates().close(agents.get(i), gate);
     }
-    long id = run.trigger();
+    long id = run.job().triggerCheckpoint();
     for (int i = 0; i < before.length; i++) {
       String agent = agents.get(i);
       long arrivals = before[i];

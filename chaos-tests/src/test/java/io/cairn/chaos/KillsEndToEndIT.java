@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.chaos.cluster.Gates;
-import io.cairn.examples.flights.verdict.OutputVerdict;
 import io.cairn.localcluster.Await;
 import io.cairn.process.failpoint.Failpoint;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes, killed in the middle of a checkpoint. */
+/** Real processes are killed in the middle of a checkpoint. */
 class KillsEndToEndIT {
 
   private static final int TASKS = 8;
@@ -50,7 +49,7 @@ class KillsEndToEndIT {
 
       assertEquals(
           Set.of(), acks.repeated(confirmed, checkpoint, killedAt), "confirmed acks made again");
-      assertEquals(1, run.job().path("attempt").asLong(), "no task was restarted");
+      assertEquals(1, run.job().attempt(), "no task was restarted");
       assertEquals(
           0,
           run.events(
@@ -61,7 +60,7 @@ class KillsEndToEndIT {
                           && e.at() > killedAt)
               .size(),
           "task starts after the kill");
-      assertExact(run.verdict());
+      run.assertExact();
     }
   }
 
@@ -74,8 +73,8 @@ class KillsEndToEndIT {
       gates.open("a2", Failpoint.BEFORE_ACK);
       run.cluster().restart("a1");
       run.awaitFinished();
-      assertTrue(run.job().path("attempt").asLong() >= 2, "the loss of an agent makes an attempt");
-      assertExact(run.verdict());
+      assertTrue(run.job().attempt() >= 2, "the loss of an agent makes an attempt");
+      run.assertExact();
     }
   }
 
@@ -85,11 +84,11 @@ class KillsEndToEndIT {
         gates.addTo(FlightDelaysRun.slow(name)), ROUNDS, FlightDelaysRun.ON_REQUEST);
   }
 
-  /** A checkpoint that has some acks confirmed; the others are not sent until a2 is let go. */
+  /** Returns a checkpoint with some confirmed acks. The agent a2 holds back its own at a gate. */
   private long awaitSomeAcks(FlightDelaysRun run, AckLedger acks) throws Exception {
     run.warmUp();
     gates.close("a2", Failpoint.BEFORE_ACK);
-    long checkpoint = run.trigger();
+    long checkpoint = run.job().triggerCheckpoint();
     Await.until(
         FlightDelaysRun.BOUND,
         () -> !acks.confirmed(checkpoint, Long.MAX_VALUE).isEmpty(),
@@ -107,10 +106,5 @@ class KillsEndToEndIT {
                     && e.number("checkpoint") == checkpoint
                     && e.text("state").equals(state))
         .isEmpty();
-  }
-
-  private static void assertExact(OutputVerdict verdict) {
-    assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
-    assertTrue(verdict.updates() > 0, "there is output at all");
   }
 }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.Listing;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.Await;
 import java.io.IOException;
@@ -79,7 +82,7 @@ class KubernetesIT {
 
     node.changeTo(Path.of(node.type("cd cairn-*/ && pwd").strip()));
     node.type(commandsUnder("Open the dashboard").replaceFirst("(?m)^kubectl port-forward.*", ""));
-    assertEquals("RUNNING", node.get("jobs/flights").path("state").asText());
+    assertEquals("RUNNING", job("flights").state());
     System.out.println(node.type("kubectl exec cairn-coordinator-0 -- cairn status"));
   }
 
@@ -110,28 +113,33 @@ class KubernetesIT {
 
     node.type(UPGRADE);
 
-    assertEquals("FINISHED", node.get("jobs/flights").path("state").asText());
-    assertEquals(1, node.get("jobs/flights/savepoints").path("savepoints").size());
+    assertEquals("FINISHED", job("flights").state());
+    assertEquals(
+        1, node.get("jobs/flights/savepoints", Listing.Savepoints.class).savepoints().size());
     output.awaitMore(KubernetesNode.BOUND);
   }
 
   private void step(String name, int mostRestarts, Action action) throws Exception {
-    long before = node.get("jobs/numbers").path("restarts").asLong();
+    long before = job("numbers").restarts();
     Instant begun = Instant.now();
     action.run();
     node.awaitRolledOut();
     output.awaitMore(KubernetesNode.BOUND);
-    JsonNode job = node.get("jobs/numbers");
-    long counted = job.path("restarts").asLong() - before;
+    JobInfo job = job("numbers");
+    long counted = job.restarts() - before;
     table.add(
         "%-46s %d restarts, longest pause %5.1f s"
             .formatted(name, counted, output.longestPauseSince(begun).toMillis() / 1e3));
     System.out.println(table.get(table.size() - 1));
-    assertTrue(counted <= mostRestarts, () -> job.path("reason") + "\n" + node.described());
+    assertTrue(counted <= mostRestarts, () -> job.reason() + "\n" + node.described());
+  }
+
+  private JobInfo job(String name) throws Exception {
+    return node.get("jobs/" + name, JobInfo.class);
   }
 
   private String leader() throws Exception {
-    return node.get("cluster").at("/leader/id").asText();
+    return node.get("cluster", ClusterInfo.class).leaderId();
   }
 
   private void replace(String pod, String script) throws Exception {
@@ -175,7 +183,7 @@ class KubernetesIT {
   }
 
   private String busyAgent() throws Exception {
-    return node.get("jobs/numbers").at("/placement/0/agent").asText();
+    return job("numbers").placement().get(0).agent();
   }
 
   private void evict(String pod) throws Exception {
@@ -198,11 +206,11 @@ class KubernetesIT {
           node.awaitRolledOut();
           evict(busyAgent()); // This moves tasks to the new agent.
           node.awaitRolledOut();
-          assertTrue(node.get("jobs/numbers").path("placement").toString().contains(AGENT + 2));
+          assertTrue(job("numbers").placement().toString().contains(AGENT + 2));
           node.type("kubectl scale statefulset cairn-agent --replicas=2");
           node.type("kubectl wait --for=delete --timeout=2m pod/" + AGENT + 2);
         });
-    String alarms = node.get("health").path("alarms").toString();
+    String alarms = node.get("health", HealthInfo.class).alarms().toString();
     assertFalse(alarms.contains(AGENT), alarms);
   }
 
@@ -324,7 +332,7 @@ class KubernetesIT {
     Files.writeString(directory.resolve("none.yaml"), "jobs: {numbers: null}\n");
     node.type(UPGRADE + " -f ../none.yaml");
 
-    assertEquals("FINISHED", node.get("jobs/numbers").path("state").asText());
+    assertEquals("FINISHED", job("numbers").state());
     table.add(output.assertExact() + " lines of output, all exact");
     System.out.println(String.join("\n", table));
     node.type("helm uninstall cairn");

@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
 import io.cairn.localcluster.Await;
 import io.cairn.process.launch.Finished;
 import io.cairn.process.launch.Launch;
@@ -21,8 +20,6 @@ import java.time.Duration;
  */
 final class KubernetesNode {
   static final Duration BOUND = Duration.ofMinutes(8);
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path node;
   private Path directory;
@@ -93,11 +90,12 @@ final class KubernetesNode {
   }
 
   /** Reads from the API as an admin, through the Service's full name. It needs no JVM. */
-  JsonNode get(String path) throws IOException, InterruptedException {
+  <R extends Record> R get(String path, Class<R> type) throws IOException, InterruptedException {
     String request = "/api/v1/" + path + " -f --retry 30 --retry-delay 1 --retry-all-errors";
     String token = " -H \"Authorization: Bearer $(cat admin.token)\"";
-    return JSON.readTree(
-        attempt(curl("cairn-admin.default.svc.cluster.local", request + token)).requireSuccess());
+    return Answers.read(
+        attempt(curl("cairn-admin.default.svc.cluster.local", request + token)).requireSuccess(),
+        type);
   }
 
   /** Returns the directory in which a claim's volume is, seen from this machine. */

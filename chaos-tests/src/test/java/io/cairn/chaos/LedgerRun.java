@@ -1,48 +1,44 @@
 package io.cairn.chaos;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.Await;
-import io.cairn.process.HostPort;
+import io.cairn.localcluster.JobHandle;
+import io.cairn.localcluster.Leaders;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 
 /**
- * One {@link RecordLedger} from its submission to its end. Checkpoints are taken when asked for.
+ * One {@link RecordLedger} from its submission to its end. It takes checkpoints only on request.
  */
 final class LedgerRun {
-  private static final Set<String> ENDED = Set.of("COMPLETED", "SUBSUMED", "DISCARDED", "ABORTED");
 
   private final GatedCluster cluster;
-  private final String name;
-  private final Path files;
-  private final long jobId;
 
-  private LedgerRun(GatedCluster cluster, String name, Path files, long jobId) {
+  private final Path files;
+  private final JobHandle job;
+
+  private LedgerRun(GatedCluster cluster, Path files, JobHandle job) {
     this.cluster = cluster;
-    this.name = name;
+
     this.files = files;
-    this.jobId = jobId;
+    this.job = job;
   }
 
-  /** So many copies of it in one job. */
+  /** Submits one job with this many copies of the ledger, and waits until it runs. */
   static LedgerRun submit(GatedCluster cluster, String name, Path files, int copies)
       throws Exception {
     Map<String, String> arguments = new TreeMap<>();
@@ -56,32 +52,16 @@ final class LedgerRun {
             name,
             arguments,
             new JobSubmission.Policy(0, 120_000, 3, 200));
-    long id = submission.send(cluster.processes().admin()).path("jobId").asLong();
-    LedgerRun run = new LedgerRun(cluster, name, files, id);
-    run.awaitRunning();
-    return run;
+    JobHandle job = JobHandle.submit(cluster.processes(), submission);
+    job.awaitRunning();
+    return new LedgerRun(cluster, files, job);
   }
 
-  String name() {
-    return name;
+  JobHandle job() {
+    return job;
   }
 
-  JsonNode job() throws InterruptedException {
-    return cluster.processes().admin().get("jobs/" + jobId);
-  }
-
-  long attempt() throws InterruptedException {
-    return job().path("attempt").asLong();
-  }
-
-  void awaitRunning() {
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> job().path("state").asText().equals("RUNNING"),
-        () -> name + " runs; dead processes: " + cluster.processes().dead());
-  }
-
-  /** Waits until so many more records are processed, replayed ones too. */
+  /** Waits until this many more records are processed, including replayed ones. */
   void awaitRecords(long more) throws IOException {
     Path witness = files.resolve("witness");
     long wanted = LedgerAudit.processedUntilNow(witness) + more;
@@ -91,104 +71,31 @@ final class LedgerRun {
         () -> more + " more records");
   }
 
-  /** Asks for a checkpoint; its id. */
-  long trigger() throws InterruptedException {
-    ObjectNode body = request().put("mode", "incremental");
-    return cluster
-        .processes()
-        .admin()
-        .post("jobs/" + jobId + "/checkpoints", body)
-        .path("checkpointId")
-        .asLong();
-  }
-
-  /** Takes a whole checkpoint; its id. */
-  long checkpoint() throws InterruptedException {
-    long id = trigger();
-    awaitCompleted(id);
-    return id;
-  }
-
-  void abort(long id) throws InterruptedException {
-    var unused =
-        cluster
-            .processes()
-            .admin()
-            .post(
-                "jobs/" + jobId + "/checkpoints/" + id + "/abort",
-                request().put("who", "ada").put("reason", "a test"));
-  }
-
-  JsonNode checkpoint(long id) throws InterruptedException {
-    return cluster.processes().admin().get("jobs/" + jobId + "/checkpoints/" + id);
-  }
-
-  /** Waits for the end of a checkpoint; whether it completed. */
-  boolean awaitDecided(long id) {
-    boolean[] completed = {false};
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> {
-          JsonNode checkpoint = checkpoint(id);
-          completed[0] = checkpoint.path("reason").asText().isEmpty();
-          return ENDED.contains(checkpoint.path("state").asText());
-        },
-        () -> "the end of checkpoint " + shown(id));
-    return completed[0];
-  }
-
-  void awaitCompleted(long id) {
-    if (!awaitDecided(id)) {
-      throw new AssertionError("checkpoint " + id + " was aborted: " + shown(id));
-    }
-  }
-
-  /** The agent that an operator's instance is on now. */
-  String agentOf(String operator, int instance) throws InterruptedException {
-    for (JsonNode place : job().path("placement")) {
-      if (place.path("operator").asText().equals(operator)
-          && place.path("instance").asInt() == instance) {
-        return place.path("agent").asText();
-      }
-    }
-    throw new AssertionError("nowhere is " + operator + "/" + instance);
-  }
-
-  /** The task whose barrier a task of a checkpoint awaits, as the leader heard; empty if none. */
+  /**
+   * Returns the task whose barrier a task awaits, as far as the leader knows, or an empty string.
+   */
   String awaited(long id, String operator, int instance) throws InterruptedException {
     AdminClient any = cluster.processes().admin();
-    String leader = any.get("cluster").path("leader").path("admin").asText("");
-    return leader.isEmpty()
-        ? ""
-        : row(
-                any.preferring(HostPort.parse(leader).toString())
-                    .get("jobs/" + jobId + "/checkpoints/" + id),
-                operator,
-                instance)
-            .path("aligning")
-            .path("awaited")
-            .asText();
+    return any
+        .preferring(Leaders.current(any).admin())
+        .job(job.id())
+        .checkpoint(id)
+        .tasks()
+        .stream()
+        .filter(task -> task.operator().equals(operator) && task.instance() == instance)
+        .map(CheckpointInfo.Task::aligning)
+        .filter(Objects::nonNull)
+        .map(CheckpointInfo.Aligning::awaited)
+        .findFirst()
+        .orElse("");
   }
 
-  private static JsonNode row(JsonNode checkpoint, String operator, int instance) {
-    for (JsonNode row : checkpoint.path("tasks")) {
-      if (row.path("operator").asText().equals(operator)
-          && row.path("instance").asInt() == instance) {
-        return row;
-      }
-    }
-    return MissingNode.getInstance();
-  }
-
-  /** The phases of a checkpoint's tasks on an agent. */
+  /** Returns the phases of a checkpoint's tasks on an agent. */
   List<String> phases(long id, String agent) throws InterruptedException {
-    List<String> phases = new ArrayList<>();
-    for (JsonNode row : checkpoint(id).path("tasks")) {
-      if (row.path("agent").asText().equals(agent)) {
-        phases.add(row.path("phase").asText());
-      }
-    }
-    return phases;
+    return job.checkpoint(id).tasks().stream()
+        .filter(task -> task.agent().equals(agent))
+        .map(CheckpointInfo.Task::phase)
+        .toList();
   }
 
   boolean allAcked(long id, String agent) throws InterruptedException {
@@ -198,21 +105,21 @@ final class LedgerRun {
 
   String shown(long id) {
     try {
-      return checkpoint(id).toString();
+      return job.checkpoint(id).toString();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return "?";
     }
   }
 
-  /** Events of this job in an agent's history. */
+  /** Returns this job's events of one kind in the history of a process. */
   List<HistoryEvent> events(String agent, String kind) throws IOException {
     return HistoryReader.read(cluster.processes().history(agent)).stream()
-        .filter(event -> event.kind().equals(kind) && event.number("job") == jobId)
+        .filter(event -> event.kind().equals(kind) && event.number("job") == job.id())
         .toList();
   }
 
-  /** What the tasks of an attempt were restored from; the agents say it. */
+  /** Returns the checkpoints from which the agents have restored an attempt's tasks. */
   Set<Long> restoredFrom(long attempt) throws IOException {
     Set<Long> checkpoints = new TreeSet<>();
     for (String agent : cluster.processes().agents()) {
@@ -236,18 +143,9 @@ final class LedgerRun {
         files.resolve("output" + suffix + "/committed"), files.resolve("witness" + suffix));
   }
 
-  /** Sources end, a last checkpoint, committed output. */
-  LedgerAudit drain() throws Exception {
-    var unused =
-        cluster.processes().admin().post("jobs/" + jobId + "/stop", request().put("mode", "drain"));
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> job().path("state").asText().equals("FINISHED"),
-        () -> name + " FINISHED; dead processes: " + cluster.processes().dead());
+  /** Drains the job, and returns the audit of its committed output. */
+  LedgerAudit drain() throws IOException {
+    job.drain();
     return audit(1);
-  }
-
-  private static ObjectNode request() {
-    return JsonNodeFactory.instance.objectNode().put("requestId", UUID.randomUUID().toString());
   }
 }

@@ -3,12 +3,11 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.examples.flights.verdict.OutputVerdict;
-import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
@@ -40,13 +39,13 @@ class LostClusterIT {
 
   /** What the survivor knows alone was never confirmed; the store has all that counts. */
   @Test
-  void soItDoesWhenTheMajorityIsLostForGood() throws Exception {
+  void theJobGoesOnExactlyWhenTheMajorityIsLostForGood() throws Exception {
     goesOn(ROUNDS, 3, POLICY, LostClusterIT::loseTheMajority);
   }
 
   /** By then nearly every file that the first checkpoints wrote is deleted. */
   @Test
-  void soItDoesAfterFiftyCheckpoints() throws Exception {
+  void theJobGoesOnExactlyAfterFiftyCheckpoints() throws Exception {
     goesOn(
         12,
         50,
@@ -63,15 +62,12 @@ class LostClusterIT {
       throws Exception {
     ClusterPlan lost = ClusterPlan.small("lost", ClusterPlan.Store.HDFS, false);
     try (FlightDelaysRun run = FlightDelaysRun.start(lost, repeat, policy)) {
-      Await.until(
-          FlightDelaysRun.BOUND,
-          () -> run.job().path("counts").path("completed").asLong() >= checkpoints,
-          () -> checkpoints + " completed checkpoints");
+      run.job().awaitCompletedCount(checkpoints);
       loss.inject(run.cluster());
       assertTrue(!run.verdict().exact(), "the input is not at its end");
 
       String store = run.cluster().store();
-      String root = store + "/jobs/" + run.jobId();
+      String root = store + "/jobs/" + run.job().id();
       SortedMap<String, Long> before = files(run.cluster(), store);
       long kept = before.keySet().stream().filter(path -> path.endsWith("/_metadata")).count();
       assertTrue(kept < policy.retained() + 3, "older checkpoints were deleted: " + before);
@@ -79,16 +75,12 @@ class LostClusterIT {
         fresh.startOn(store + "-2");
         CliResult restored = CliResult.at(fresh, List.of("job", "restore", root));
         assertEquals(0, restored.exit(), restored.toString());
-        JsonNode job = fresh.admin().get("jobs/flight-delays");
-        assertTrue(job.path("id").asLong() > run.jobId(), "ids go on: " + job);
-        assertEquals(store, job.path("origin").path("store").asText());
-        Await.until(
-            FINISHED_WITHIN,
-            () -> fresh.admin().get("jobs/flight-delays").path("state").asText().equals("FINISHED"),
-            () -> "the job FINISHED in its new cluster; dead: " + fresh.dead());
-        OutputVerdict verdict = run.verdict();
-        assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
-        assertTrue(verdict.updates() > 0, "there is output at all");
+        JobHandle restoredJob = JobHandle.of(fresh, "flight-delays");
+        JobInfo job = restoredJob.info();
+        assertTrue(job.id() > run.job().id(), "ids go on: " + job);
+        assertEquals(store, job.origin().store());
+        restoredJob.within(FINISHED_WITHIN).awaitFinished();
+        run.assertExact();
         assertEquals(before, files(run.cluster(), store), "the old files are only read");
       }
     }

@@ -1,6 +1,7 @@
 package io.cairn.chaos;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CairnMain;
 import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
@@ -129,7 +130,7 @@ final class Machines implements AutoCloseable {
         BOUND,
         () -> {
           String shown = type("job", "show", job, "--output=json").out();
-          long newest = new ObjectMapper().readTree(shown).path("lastCompleted").asLong();
+          long newest = Answers.read(shown, JobInfo.class).lastCompleted();
           first[0] = first[0] < 0 ? newest : first[0];
           return newest > first[0];
         },

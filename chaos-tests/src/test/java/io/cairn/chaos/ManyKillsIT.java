@@ -63,17 +63,17 @@ class ManyKillsIT {
         run.awaitRecords(2 * RecordLedger.KEYS);
         int instance = random.nextInt(RecordLedger.PARALLELISM);
         // Tasks stay where they were moved to, so that an agent may be without some.
-        String agent = run.agentOf(trouble.operator, instance);
+        String agent = run.job().agentOf(trouble.operator, instance);
         met.put(trouble, meet(cluster, run, trouble, agent));
         cluster.gates().openAll();
         cluster.awaitWhole();
-        run.awaitRunning();
-        run.awaitCompleted(run.trigger());
+        run.job().awaitRunning();
+        run.job().takeCheckpoint();
       }
       LedgerAudit audit = run.drain();
       System.out.printf(
           "seed %d: %s; %d attempts, %d records committed, %d replayed%n",
-          seed, met, run.attempt(), audit.lines().size(), audit.replayed());
+          seed, met, run.job().attempt(), audit.lines().size(), audit.replayed());
       audit.assertExact();
       assertTrue(audit.replayed() > 0, "something was at stake");
       assertEquals(Trouble.values().length, met.size());
@@ -97,18 +97,18 @@ class ManyKillsIT {
       }
       case CHECKPOINT_IS_ABORTED_WHILE_UPLOADING -> {
         long id = held(cluster, run, agent, Failpoint.DURING_UPLOAD);
-        run.abort(id);
+        run.job().command(job -> job.abortCheckpoint(id, "a test"));
         yield decided(run, id);
       }
       case ABORTED_AND_THEN_THE_AGENT_DIES -> {
         long id = held(cluster, run, agent, Failpoint.BEFORE_ACK);
-        run.abort(id);
+        run.job().command(job -> job.abortCheckpoint(id, "a test"));
         yield killed(cluster, run, agent, id);
       }
       case COMMIT_IS_LATE -> {
         // The sink's task stands still; what the others process meanwhile waits in its channels.
         long id = held(cluster, run, agent, Failpoint.BEFORE_SINK_COMMIT);
-        run.awaitCompleted(id);
+        run.job().awaitSucceeded(id);
         yield decided(run, id);
       }
       case LEADER_DIES_WHILE_UPLOADING -> {
@@ -126,7 +126,7 @@ class ManyKillsIT {
       throws Exception {
     long before = cluster.gates().arrivals(agent, gate);
     cluster.gates().close(agent, gate);
-    long id = run.trigger();
+    long id = run.job().triggerCheckpoint();
     Await.until(
         FlightDelaysRun.BOUND,
         () -> cluster.gates().arrivals(agent, gate) > before,
@@ -136,12 +136,14 @@ class ManyKillsIT {
 
   private static String killed(GatedCluster cluster, LedgerRun run, String agent, long id)
       throws Exception {
-    long attempt = run.attempt();
+    long attempt = run.job().attempt();
     cluster.processes().kill(agent);
     cluster.gates().openAll();
     cluster.processes().restart(agent);
     Await.until(
-        FlightDelaysRun.BOUND, () -> run.attempt() > attempt, () -> "an attempt after " + attempt);
+        FlightDelaysRun.BOUND,
+        () -> run.job().attempt() > attempt,
+        () -> "an attempt after " + attempt);
     return decided(run, id);
   }
 
@@ -149,12 +151,12 @@ class ManyKillsIT {
       throws Exception {
     cluster.processes().kill(coordinator);
     cluster.gates().openAll();
-    run.awaitCompleted(id);
+    run.job().awaitSucceeded(id);
     cluster.processes().restart(coordinator);
     return decided(run, id);
   }
 
   private static String decided(LedgerRun run, long id) {
-    return id + (run.awaitDecided(id) ? " completed" : " aborted");
+    return id + (run.job().awaitDecided(id).hasSucceeded() ? " completed" : " aborted");
   }
 }

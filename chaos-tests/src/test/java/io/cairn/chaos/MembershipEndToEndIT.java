@@ -3,9 +3,10 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.MemberHealth;
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.Leaders;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HostPort;
 import io.cairn.process.failpoint.FailpointPlan;
@@ -20,9 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Real processes; the coordinators change, by the commands of operations.md, under a checkpoint.
- */
+/** The commands of operations.md change the coordinators while a checkpoint is in progress. */
 @Tag("slow")
 class MembershipEndToEndIT {
 
@@ -69,25 +68,21 @@ class MembershipEndToEndIT {
       run.cluster().kill(third);
       replace(run, third, "c5");
 
-      JsonNode held = newest(run);
-      assertEquals(checkpoint, held.path("id").asLong(), held.toString());
-      assertEquals("EXECUTING", held.path("state").asText(), "all of it fell into this checkpoint");
+      CheckpointInfo held = run.job().checkpoints().get(0);
+      assertEquals(checkpoint, held.id(), held.toString());
+      assertEquals("EXECUTING", held.state(), "all of it fell into this checkpoint");
       Files.createFile(release);
-      Await.until(
-          FlightDelaysRun.BOUND,
-          () -> state(run, checkpoint).equals("COMPLETED"),
-          () -> "checkpoint " + checkpoint + " COMPLETED");
+      run.job().awaitSucceeded(checkpoint);
 
       assertSameTasks(run, checkpoint, changedAt);
       assertNewMembers(run, second);
       run.awaitFinished();
-      OutputVerdict verdict = run.verdict();
-      assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
-      assertEquals(0, run.job().path("counts").path("aborted").asLong(), "nothing was aborted");
+      run.assertExact();
+      assertEquals(0, run.job().info().counts().aborted(), "nothing was aborted");
     }
   }
 
-  /** Who leads then; a handover that takes longer than an election timeout is given up. */
+  /** Returns the new leader. It tries again, because a slow transfer is given up. */
   private static String transfer(FlightDelaysRun run, String from) {
     String[] leads = {from};
     Await.until(
@@ -105,7 +100,7 @@ class MembershipEndToEndIT {
 
   private static void assertSameTasks(FlightDelaysRun run, long checkpoint, long changedAt)
       throws Exception {
-    assertEquals(1, run.job().path("attempt").asLong(), "no task was restarted");
+    assertEquals(1, run.job().attempt(), "no task was restarted");
     assertEquals(
         0,
         run.events(
@@ -126,20 +121,17 @@ class MembershipEndToEndIT {
   }
 
   private static void assertNewMembers(FlightDelaysRun run, String kept) throws Exception {
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> run.cluster().admin().get("health").path("status").asText().equals("ok"),
-        () -> "all replicas have the same state");
-    JsonNode members = run.cluster().admin().get("members").path("members");
+    Leaders.awaitEqualStates(FlightDelaysRun.BOUND, run.cluster().admin());
+    List<MemberHealth> members = run.cluster().admin().members().members();
     TreeSet<String> ids = new TreeSet<>();
-    members.forEach(member -> ids.add(member.path("id").asText()));
+    members.forEach(member -> ids.add(member.id()));
     assertEquals(new TreeSet<>(List.of(kept, "c4", "c5")), ids);
     Await.until(
         FlightDelaysRun.BOUND,
         () -> CliResult.at(run.cluster(), List.of("health")).out().startsWith("ok  leader "),
         () -> "the command says so too");
-    for (JsonNode member : members) {
-      String session = member.path("session").asText();
+    for (MemberHealth member : members) {
+      String session = member.session();
       for (String agent : run.cluster().agents()) {
         Path known = run.cluster().directory().resolve(agent).resolve("identity");
         Await.until(
@@ -162,7 +154,7 @@ class MembershipEndToEndIT {
     cairn(run, words.toArray(new String[0]));
   }
 
-  /** Starts a coordinator; how the command names its addresses. */
+  /** Starts a coordinator, and returns the options that name its addresses. */
   private static List<String> started(FlightDelaysRun run, String id) throws Exception {
     List<HostPort> addresses = run.cluster().startAddedCoordinator(id);
     Await.until(FlightDelaysRun.BOUND, () -> run.cluster().ready(id), () -> id + " serves");
@@ -172,7 +164,7 @@ class MembershipEndToEndIT {
         "--admin", addresses.get(2).toString());
   }
 
-  /** As a person runs it; what it prints. */
+  /** Runs a command, which must succeed, and returns its output. */
   private static String cairn(FlightDelaysRun run, String... words) {
     CliResult result = CliResult.at(run.cluster(), List.of(words));
     System.out.println("cairn " + result.command() + "\n" + result.output());
@@ -182,39 +174,17 @@ class MembershipEndToEndIT {
 
   /** Waits for a checkpoint whose snapshots are local, and whose uploads a failpoint holds. */
   private static long awaitHeldCheckpoint(FlightDelaysRun run) {
-    long[] found = {0};
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> {
-          JsonNode newest = newest(run);
-          found[0] = newest.path("id").asLong();
-          return newest.path("state").asText().equals("EXECUTING")
-              && newest.path("local").asInt() == TASKS
-              && run.cluster().agents().stream().anyMatch(agent -> holds(run, agent));
-        },
-        () -> "a checkpoint that is held; the newest is " + found[0]);
-    return found[0];
+    return run.job()
+        .awaitNewestCheckpoint(
+            "is held",
+            newest ->
+                newest.state().equals("EXECUTING")
+                    && newest.local() == TASKS
+                    && run.cluster().agents().stream().anyMatch(agent -> holds(run, agent)))
+        .id();
   }
 
   private static boolean holds(FlightDelaysRun run, String agent) {
     return run.cluster().lastWords(agent).stream().anyMatch(line -> line.endsWith(": HOLD"));
-  }
-
-  private static JsonNode newest(FlightDelaysRun run) throws InterruptedException {
-    return checkpoints(run).path(0);
-  }
-
-  private static String state(FlightDelaysRun run, long checkpoint) throws InterruptedException {
-    for (JsonNode candidate : checkpoints(run)) {
-      if (candidate.path("id").asLong() == checkpoint) {
-        return candidate.path("state").asText();
-      }
-    }
-    return "";
-  }
-
-  private static JsonNode checkpoints(FlightDelaysRun run) throws InterruptedException {
-    long job = run.job().path("id").asLong();
-    return run.cluster().admin().get("jobs/" + job + "/checkpoints?limit=20").path("checkpoints");
   }
 }

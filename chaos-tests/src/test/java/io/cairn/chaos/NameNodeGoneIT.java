@@ -3,10 +3,9 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.hdfs.HdfsServers;
-import io.cairn.examples.flights.verdict.OutputVerdict;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import java.net.URI;
@@ -47,16 +46,16 @@ class NameNodeGoneIT {
                 URI.create(hdfs.uri() + "/results"),
                 ROUNDS,
                 POLICY)) {
-      awaitCompleted(run, 2);
-      long attempt = run.job().path("attempt").asLong();
+      run.job().awaitCompletedCount(2);
+      long attempt = run.job().attempt();
       hdfs.pause(HdfsServers.Role.NAMENODE);
       long hung = System.nanoTime();
       Await.until(
           GONE.plusMinutes(2),
           () -> {
-            JsonNode job = run.job();
-            assertEquals("RUNNING", job.path("state").asText(), job::toString);
-            assertEquals(attempt, job.path("attempt").asLong(), "no task restarts");
+            JobInfo job = run.job().info();
+            assertEquals("RUNNING", job.state(), job::toString);
+            assertEquals(attempt, job.attempt(), "no task restarts");
             long nanos = System.nanoTime() - hung;
             if (nanos > GONE.toNanos() / 2 && hdfs.pid(HdfsServers.Role.NAMENODE) != 0) {
               hdfs.kill(HdfsServers.Role.NAMENODE);
@@ -64,7 +63,7 @@ class NameNodeGoneIT {
             return nanos > GONE.toNanos();
           },
           () -> GONE + " without a NameNode");
-      long aborted = run.job().path("counts").path("aborted").asLong();
+      long aborted = run.job().info().counts().aborted();
       assertTrue(aborted >= GONE.toSeconds() / 60, "their timeouts fired: " + aborted);
       CliResult status = CliResult.at(run.cluster(), List.of("status"));
       System.out.println(status.output());
@@ -76,24 +75,12 @@ class NameNodeGoneIT {
                       + "\n!! flight-delays: no checkpoint.*"),
           "whoever is on call is told: " + status);
 
-      long completed = run.job().path("counts").path("completed").asLong();
+      long completed = run.job().info().counts().completed();
       hdfs.start(HdfsServers.Role.NAMENODE);
-      awaitCompleted(run, completed + 2);
-      Await.until(
-          Duration.ofMinutes(8),
-          () -> run.job().path("state").asText().equals("FINISHED"),
-          () -> "the job FINISHED; dead processes: " + run.cluster().dead());
-      assertEquals(attempt, run.job().path("attempt").asLong(), "no task restarts");
-      OutputVerdict verdict = run.verdict();
-      assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
-      assertTrue(verdict.updates() > 0, "there is output at all");
+      run.job().awaitCompletedCount(completed + 2);
+      run.job().within(Duration.ofMinutes(8)).awaitFinished();
+      assertEquals(attempt, run.job().attempt(), "no task restarts");
+      run.assertExact();
     }
-  }
-
-  private static void awaitCompleted(FlightDelaysRun run, long number) {
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> run.job().path("counts").path("completed").asLong() >= number,
-        () -> number + " completed checkpoints");
   }
 }

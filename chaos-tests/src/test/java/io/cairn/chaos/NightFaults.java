@@ -10,6 +10,7 @@ import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.examples.wordcount.WordCount;
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.process.launch.Signal;
 import io.cairn.process.security.Role;
 import java.nio.file.Path;
@@ -161,7 +162,7 @@ final class NightFaults {
   }
 
   private Injected submitted(JobSubmission job, String alarm) throws Exception {
-    var unused = job.send(run.cluster().admin());
+    JobHandle.submit(run.cluster(), job);
     return new Injected(
         alarm,
         () -> {

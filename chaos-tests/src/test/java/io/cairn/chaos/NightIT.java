@@ -2,7 +2,7 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.AlarmInfo;
 import io.cairn.chaos.NightFaults.Fault;
 import io.cairn.chaos.NightFaults.Injected;
 import io.cairn.chaos.cluster.ChaosClusterPlan;
@@ -108,7 +108,7 @@ class NightIT {
         }
         awaitCalm(run, "after " + together);
       }
-      assertEquals("RUNNING", run.job().path("state").asText(), "the job goes on");
+      assertEquals("RUNNING", run.job().info().state(), "the job goes on");
     }
     assertEquals(List.of(), wrong);
   }
@@ -156,15 +156,15 @@ class NightIT {
     if (looked.exit() == ExitCode.NOT_PERMITTED) {
       alarms.add("status: " + looked.output().strip());
     }
-    for (JsonNode alarm : run.cluster().admin().get("health").path("alarms")) {
+    for (AlarmInfo alarm : run.cluster().admin().health().alarms()) {
       alarms.add(
           "%s %s: %s; %s; %s"
               .formatted(
-                  alarm.path("kind").asText(),
-                  alarm.path("subject").asText(),
-                  alarm.path("what").asText(),
-                  alarm.path("why").asText() + " " + alarm.path("detail").asText(),
-                  alarm.path("next").asText()));
+                  alarm.kind(),
+                  alarm.subject(),
+                  alarm.what(),
+                  alarm.why() + " " + alarm.detail(),
+                  alarm.next()));
     }
     return alarms;
   }

@@ -2,9 +2,9 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,8 +70,9 @@ final class NumbersCluster implements AutoCloseable {
     return result.out();
   }
 
-  JsonNode job() throws InterruptedException {
-    return cluster.admin().get("jobs/numbers");
+  /** Returns the job, which must have been applied. */
+  JobHandle job() {
+    return JobHandle.of(cluster, "numbers");
   }
 
   @Override

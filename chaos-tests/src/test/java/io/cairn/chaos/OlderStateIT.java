@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.cli.CairnMain;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
@@ -75,18 +74,7 @@ class OlderStateIT {
   }
 
   private static Path stopWithSavepoint(FlightDelaysRun run) throws Exception {
-    var unused =
-        run.cluster()
-            .admin()
-            .post(
-                "jobs/" + run.jobId() + "/stop",
-                JsonNodeFactory.instance
-                    .objectNode()
-                    .put("requestId", UUID.randomUUID().toString())
-                    .put("who", "ada")
-                    .put("mode", "savepoint")
-                    .put("savepoint", "older"));
-    run.awaitFinished();
+    run.job().stopWithSavepoint("older");
     try (Stream<Path> found =
         Files.find(
             run.cluster().directory(),

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.answer.CheckpointHistory;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.localcluster.Await;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,7 +81,7 @@ class OnCallIT {
 
   private CliResult run(FlightDelaysRun cluster, String command) throws IOException {
     String jar = ExampleFiles.jar().toAbsolutePath().toString();
-    String result = command.replace("JOB", "" + cluster.jobId()).replace("JAR", jar);
+    String result = command.replace("JOB", "" + cluster.job().id()).replace("JAR", jar);
     List<String> words = List.of(result.split(" ", -1));
     long begun = System.nanoTime();
     CliResult answer = CliResult.at(cluster.cluster(), words);
@@ -101,37 +102,40 @@ class OnCallIT {
     }
   }
 
-  private static JsonNode checkpoints(FlightDelaysRun cluster) throws InterruptedException {
-    return cluster.cluster().admin().get("jobs/" + cluster.jobId() + "/checkpoints?limit=1000");
+  private static CheckpointHistory checkpoints(FlightDelaysRun cluster)
+      throws InterruptedException {
+    return cluster.job().client().checkpoints(1_000);
   }
 
-  /** Whether no checkpoint is left that looks different once its files are deleted. */
+  /**
+   * Returns whether the files of all subsumed checkpoints are deleted, which changes their state.
+   */
   private static boolean isTidied(FlightDelaysRun cluster) throws InterruptedException {
-    return !checkpoints(cluster).findValuesAsText("state").contains("SUBSUMED");
+    return checkpoints(cluster).checkpoints().stream()
+        .noneMatch(one -> one.state().equals("SUBSUMED"));
   }
 
-  /** Of a job whose checkpoints are paused and over: all that a failover must not change. */
+  /** Returns what a failover must not change, for a job that has no checkpoint in progress. */
   private static String history(FlightDelaysRun cluster) throws InterruptedException {
-    JsonNode job = cluster.job();
-    return checkpoints(cluster).toPrettyString() + job.path("counts") + job.path("lastCompleted");
+    JobInfo job = cluster.job().info();
+    return checkpoints(cluster) + " " + job.counts() + " " + job.lastCompleted();
   }
 
   @Test
   void everyCommandAnswersWhateverHasHappened() throws Exception {
     try (FlightDelaysRun cluster =
         FlightDelaysRun.start("cairn-on-call", FlightDelaysRun.ENDLESS)) {
-      Await.until(
-          FlightDelaysRun.BOUND,
-          () ->
-              cluster.job().path("lastCompleted").asLong() >= 2
-                  && !cluster.job().path("running").isEmpty(),
-          () -> "a checkpoint in progress, after two that completed");
+      cluster
+          .job()
+          .await(
+              "a checkpoint is in progress after two completed ones",
+              job -> job.lastCompleted() >= 2 && !job.running().isEmpty());
       assertAnswers(cluster);
 
       assertEquals(0, run(cluster, "checkpoint pause JOB").exit());
       Await.until(
           FlightDelaysRun.BOUND,
-          () -> cluster.job().path("running").isEmpty() && isTidied(cluster),
+          () -> cluster.job().info().running().isEmpty() && isTidied(cluster),
           () -> "no checkpoint in progress, and the files of all old ones deleted");
       String before = history(cluster);
       String dead = cluster.leader();

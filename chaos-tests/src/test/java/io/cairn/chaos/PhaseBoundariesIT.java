@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
+import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.process.ExitCode;
 import io.cairn.protocol.v1.TaskPhase;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.IntStream;
@@ -49,19 +52,11 @@ class PhaseBoundariesIT {
   /** The second finds what the first has left. */
   private static final int KILLS_IN_DELETIONS = 2;
 
-  private static final String JOB =
-      """
-      {"requestId":"%1$s","name":"%1$s","entryClass":"x.Job",
-       "jarSha256":"0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef",
-       "graph":{"operators":[{"id":"in","kind":"SOURCE","parallelism":3}],"edges":[]},
-       "policy":{"intervalMillis":0,"timeoutMillis":120000,"retained":2}}
-      """;
-
   @TempDir static Path root;
 
   private static CoordinatorProcesses cluster;
   private static List<SteppedAgent> agents;
-  private static long job;
+  private static JobHandle job;
   private static long checkpoint;
 
   @BeforeAll
@@ -70,20 +65,15 @@ class PhaseBoundariesIT {
     agents =
         List.of(
             new SteppedAgent("a1", cluster.sessions()), new SteppedAgent("a2", cluster.sessions()));
-    Await.until(
-        CoordinatorProcesses.BOUND,
-        () -> cluster.get("cluster").path("agents").size() == agents.size(),
-        () -> "two agents");
+    Agents.awaitRegistered(CoordinatorProcesses.BOUND, cluster.admin(), agents.size());
     job = submit("phases");
   }
 
-  private static long submit(String name) {
-    long id = cluster.post("jobs", JOB.formatted(name)).path("jobId").asLong();
-    Await.until(
-        CoordinatorProcesses.BOUND,
-        () -> cluster.get("jobs/" + id).path("state").asText().equals("RUNNING"),
-        () -> name + " runs");
-    return id;
+  private static JobHandle submit(String name) {
+    JobHandle submitted =
+        cluster.submit(name, TASKS, Map.of("timeoutMillis", 120_000L, "retained", (long) RETAINED));
+    submitted.awaitRunning();
+    return submitted;
   }
 
   @AfterAll
@@ -96,7 +86,7 @@ class PhaseBoundariesIT {
     }
   }
 
-  /** Of every kind one; the build runs these. */
+  /** These are one boundary of each kind. The full suite runs all boundaries. */
   @ParameterizedTest(name = "{0}")
   @ValueSource(
       strings = {
@@ -145,34 +135,27 @@ class PhaseBoundariesIT {
     int leader = cluster.leader();
     cluster.arm(leader, boundary.replace("@", ":halt@"));
 
-    long requested =
-        cluster
-            .post("jobs/" + job + "/checkpoints", "{\"requestId\":\"checkpoint-" + id + "\"}")
-            .path("checkpointId")
-            .asLong();
+    long requested = job.triggerCheckpoint();
     assertEquals(id, requested, "one id for one request, whoever answers it");
     Await.until(
         CoordinatorProcesses.BOUND,
-        () -> agents.stream().anyMatch(agent -> agent.isTriggered(job, id)),
+        () -> agents.stream().anyMatch(agent -> agent.isTriggered(job.id(), id)),
         () -> "a trigger of " + id);
     SteppedAgent first = host(0);
-    first.status(job, 0, TaskPhase.TASK_PHASE_STARTED, id);
+    first.status(job.id(), 0, TaskPhase.TASK_PHASE_STARTED, id);
     awaitTask(id, 0, "STARTED");
-    first.status(job, 0, TaskPhase.TASK_PHASE_LOCAL, id);
+    first.status(job.id(), 0, TaskPhase.TASK_PHASE_LOCAL, id);
     awaitTask(id, 0, "LOCAL");
     for (int task = 0; task < TASKS; task++) {
-      host(task).ack(job, task, id);
+      host(task).ack(job.id(), task, id);
       int acks = task + 1;
-      Await.until(
-          CoordinatorProcesses.BOUND,
-          () -> view(id).path("acks").asInt() == acks,
-          () -> acks + " acks of " + id);
+      job.awaitCheckpoint(id, "has " + acks + " acks", view -> view.acks() == acks);
     }
 
     assertEquals(ExitCode.FAILPOINT, cluster.awaitEnd(leader), "the boundary was reached");
     Await.until(
         CoordinatorProcesses.BOUND,
-        () -> Files.exists(metadata(id)) && view(id).path("state").asText().equals("COMPLETED"),
+        () -> Files.exists(metadata(id)) && job.checkpoint(id).state().equals("COMPLETED"),
         () -> id + " COMPLETED and published");
     Object published = fileKey(id);
     cluster.restart(leader);
@@ -185,9 +168,9 @@ class PhaseBoundariesIT {
 
   @Test
   void theLeaderDiesWhileItDeletes() throws Exception {
-    long deleting = submit("deletions");
+    JobHandle deleting = submit("deletions");
     RetainedFiles files =
-        new RetainedFiles(root.resolve("store/jobs/" + deleting), TASKS, RETAINED);
+        new RetainedFiles(root.resolve("store/jobs/" + deleting.id()), TASKS, RETAINED);
     long id = 0;
     while (id <= RETAINED) {
       complete(deleting, ++id, files);
@@ -206,8 +189,9 @@ class PhaseBoundariesIT {
     }
   }
 
-  private static void complete(long of, long id, RetainedFiles files) throws Exception {
-    cluster.post("jobs/" + of + "/checkpoints", "{\"requestId\":\"" + of + "-" + id + "\"}");
+  private static void complete(JobHandle handle, long id, RetainedFiles files) throws Exception {
+    long of = handle.id();
+    handle.triggerCheckpoint();
     Await.until(
         CoordinatorProcesses.BOUND,
         () -> agents.stream().anyMatch(agent -> agent.isTriggered(of, id)),
@@ -215,37 +199,26 @@ class PhaseBoundariesIT {
     for (int task = 0; task < TASKS; task++) {
       host(of, task).ack(of, task, id, files.write(id, task));
     }
-    Await.until(
-        CoordinatorProcesses.BOUND,
-        () -> cluster.get("jobs/" + of).path("lastCompleted").asLong() == id,
-        () -> id + " COMPLETED");
+    handle.await(id + " is the last completed checkpoint", now -> now.lastCompleted() == id);
   }
 
   private static SteppedAgent host(int task) {
-    return host(job, task);
+    return host(job.id(), task);
   }
 
   private static SteppedAgent host(long of, int task) {
     return agents.stream().filter(agent -> agent.tasks(of).contains(task)).findFirst().get();
   }
 
-  private static com.fasterxml.jackson.databind.JsonNode view(long id) throws Exception {
-    return cluster.get("jobs/" + job + "/checkpoints/" + id);
-  }
-
   private static void awaitTask(long id, int task, String phase) {
-    String[] seen = {""};
-    Await.until(
-        CoordinatorProcesses.BOUND,
-        () -> {
-          seen[0] = view(id).toString();
-          return view(id).path("tasks").path(task).path("phase").asText().equals(phase);
-        },
-        () -> "task " + task + " " + phase + ": " + seen[0]);
+    job.awaitCheckpoint(
+        id,
+        "has task " + task + " in the phase " + phase,
+        view -> view.tasks().get(task).phase().equals(phase));
   }
 
   private static Path metadata(long id) {
-    return root.resolve("store/jobs/" + job + "/checkpoints/" + id + "/_metadata");
+    return root.resolve("store/jobs/" + job.id() + "/checkpoints/" + id + "/_metadata");
   }
 
   private static Object fileKey(long id) throws IOException {
@@ -267,12 +240,12 @@ class PhaseBoundariesIT {
       assertEquals(List.of(), agent.troubles);
       assertEquals(
           1,
-          agent.hosted.stream().filter(attempt -> attempt.getJobId() == job).count(),
+          agent.hosted.stream().filter(attempt -> attempt.getJobId() == job.id()).count(),
           "one attempt was deployed");
     }
     long sent =
         IntStream.range(0, TASKS)
-            .filter(task -> host(task).sent.contains(new SteppedAgent.Part(job, id, task)))
+            .filter(task -> host(task).sent.contains(new SteppedAgent.Part(job.id(), id, task)))
             .count();
     assertEquals(TASKS, sent);
   }
@@ -287,13 +260,13 @@ class PhaseBoundariesIT {
           () -> "c" + (asked + 1) + " writes the decision on " + id + " into its history");
       assertEquals(List.of("COMPLETED"), decisions(member, id, endings));
     }
-    assertTrue(cluster.get("jobs/" + job).path("attempt").asLong() == 1, "no task was restarted");
+    assertEquals(1, job.attempt(), "no task was restarted");
   }
 
   private static List<String> decisions(int member, long id, Set<String> endings)
       throws IOException {
     return cluster.history(member).stream()
-        .filter(event -> event.kind().equals("checkpoint") && event.number("job") == job)
+        .filter(event -> event.kind().equals("checkpoint") && event.number("job") == job.id())
         .filter(event -> event.number("checkpoint") == id)
         .map(event -> event.text("state"))
         .filter(endings::contains)

@@ -9,6 +9,7 @@ import io.cairn.process.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
@@ -22,13 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 class RegistersIT {
-  private static final String JOB =
-      """
-      {"requestId":"submit","name":"registers","entryClass":"x.Job",
-       "jarSha256":"0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef",
-       "graph":{"operators":[{"id":"in","kind":"SOURCE","parallelism":1}],"edges":[]},
-       "policy":{"intervalMillis":0,"timeoutMillis":120000}}
-      """;
   private static final int REPLICAS = 3;
   private static final int ROUNDS = 3;
   private static final long PAUSE_BETWEEN_CALLS_MILLIS = 20;
@@ -40,11 +34,10 @@ class RegistersIT {
   void whatClientsSeeIsLinearizableWhileLeadersDieAndSleep() throws Exception {
     try (CoordinatorProcesses cluster =
         CoordinatorProcesses.start(root, REPLICAS, root.resolve("store").toUri().toString())) {
-      long job = cluster.post("jobs", JOB).path("jobId").asLong();
+      long job = cluster.submit("registers", 1, Map.of("timeoutMillis", 120_000L)).id();
       List<HostPort> replicas = new ArrayList<>();
       for (int member = 0; member < REPLICAS; member++) {
-        replicas.add(
-            new HostPort("127.0.0.1", cluster.port(member, CoordinatorProcesses.Port.ADMIN)));
+        replicas.add(cluster.adminAddress(member));
       }
       try (RegisterClients clients =
           new RegisterClients(() -> replicas, job, PAUSE_BETWEEN_CALLS_MILLIS)) {

@@ -4,26 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.chaos.cluster.Gates;
-import io.cairn.examples.flights.verdict.OutputVerdict;
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.process.failpoint.Failpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes: a job is saved while the leader dies, stopped, and gone on with. */
+/** A job takes a savepoint while the leader dies. It then stops with another one, and continues. */
 @Tag("slow")
 class SavepointEndToEndIT {
   private static final int TASKS = 8;
@@ -42,90 +39,71 @@ class SavepointEndToEndIT {
       run.warmUp();
       saveWhileTheLeaderDies(run, gates);
       stopWithSavepoint(run);
-      String first = "jobs/" + run.jobId();
+      JobHandle first = run.job();
       Path files = savepoints(run);
 
-      run.submitFrom("job-" + run.jobId() + "/last");
+      run.submitFrom("job-" + run.job().id() + "/last");
       AdminException inUse =
-          assertThrows(AdminException.class, () -> delete(run, first, "last"), "it is in use");
+          assertThrows(AdminException.class, () -> delete(first, "last"), "it is in use");
       assertTrue(
           inUse.getMessage().contains("restores from"), "a reason is given: " + inUse.getMessage());
       run.awaitFinished();
-      assertExact(run.verdict());
+      run.assertExact();
 
       assertTrue(count(files) > 0, "savepoints have files");
-      delete(run, first, "before");
-      delete(run, first, "last");
+      delete(first, "before");
+      delete(first, "last");
       Await.until(
           FlightDelaysRun.BOUND, () -> count(files) == 0, () -> "no file left below " + files);
-      assertEquals(List.of(), names(run, first));
+      assertEquals(List.of(), names(first));
     }
   }
 
   private static void saveWhileTheLeaderDies(FlightDelaysRun run, Gates gates) throws Exception {
-    String job = "jobs/" + run.jobId();
+    JobHandle job = run.job();
     String leader = run.leader();
     gates.close("a2", Failpoint.BEFORE_ACK);
-    JsonNode answer =
-        run.cluster().admin().post(job + "/savepoints", request().put("name", "before"));
-    long id = answer.path("checkpointId").asLong();
-    int[] acks = {0};
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> {
-          acks[0] = run.cluster().admin().get(job + "/checkpoints/" + id).path("acks").asInt();
-          return acks[0] >= 1;
-        },
-        () -> "an ack of savepoint " + id);
+    long id = job.command(client -> client.createSavepoint("before")).checkpointId();
+    int acks = job.awaitCheckpoint(id, "has an ack", checkpoint -> checkpoint.acks() >= 1).acks();
     run.cluster().kill(leader);
-    assertTrue(acks[0] < TASKS, "the kill must fall between two acks");
+    assertTrue(acks < TASKS, "the kill must fall between two acks");
     gates.open("a2", Failpoint.BEFORE_ACK);
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> savepoint(run, job, "before").path("state").asText().equals("COMPLETED"),
-        () -> "savepoint " + id + " COMPLETED without " + leader);
-    JsonNode saved = savepoint(run, job, "before");
-    assertEquals(id, saved.path("checkpointId").asLong());
-    assertEquals("SAVEPOINT", saved.path("kind").asText());
+    job.await(
+        "its savepoint completes without " + leader,
+        () ->
+            job.client()
+                .savepoint("before")
+                .filter(one -> one.state().equals("COMPLETED"))
+                .isPresent());
+    SavepointInfo saved = job.client().savepoint("before").orElseThrow();
+    assertEquals(id, saved.checkpointId());
+    assertEquals("SAVEPOINT", saved.kind());
     run.cluster().restart(leader);
-    assertEquals(1, run.job().path("attempt").asLong(), "no task was restarted");
-    assertTrue(
-        run.job().path("lastCompleted").asLong() != id, "it is not what the job restores from");
+    assertEquals(1, run.job().attempt(), "no task was restarted");
+    assertTrue(run.job().lastCompleted() != id, "it is not what the job restores from");
   }
 
   private static void stopWithSavepoint(FlightDelaysRun run) throws Exception {
-    String job = "jobs/" + run.jobId();
-    run.cluster()
-        .admin()
-        .post(job + "/stop", request().put("mode", "savepoint").put("savepoint", "last"));
-    run.awaitFinished();
-    JsonNode last = savepoint(run, job, "last");
-    assertEquals("COMPLETED", last.path("state").asText());
-    assertEquals("FINAL_SAVEPOINT", last.path("kind").asText());
-    assertEquals(List.of("last", "before"), names(run, job), "ended jobs keep their savepoints");
+    JobHandle job = run.job();
+    job.stopWithSavepoint("last");
+    SavepointInfo last = job.client().savepoint("last").orElseThrow();
+    assertEquals("COMPLETED", last.state());
+    assertEquals("FINAL_SAVEPOINT", last.kind());
+    assertEquals(List.of("last", "before"), names(job), "ended jobs keep their savepoints");
     assertTrue(!run.verdict().exact(), "the input was not at its end");
   }
 
-  private static void delete(FlightDelaysRun run, String job, String name) throws Exception {
-    run.cluster().admin().post(job + "/savepoints/" + name + "/delete", request());
+  private static void delete(JobHandle job, String name) {
+    job.command(client -> client.deleteSavepoint(name));
   }
 
-  private static List<String> names(FlightDelaysRun run, String job) throws Exception {
-    return run.cluster().admin().get(job + "/savepoints").findValuesAsText("name");
-  }
-
-  private static JsonNode savepoint(FlightDelaysRun run, String job, String name) throws Exception {
-    for (JsonNode savepoint : run.cluster().admin().get(job + "/savepoints").path("savepoints")) {
-      if (savepoint.path("name").asText().equals(name)) {
-        return savepoint;
-      }
-    }
-    return JsonNodeFactory.instance.objectNode();
+  private static List<String> names(JobHandle job) throws InterruptedException {
+    return job.client().savepoints().stream().map(SavepointInfo::name).toList();
   }
 
   private static Path savepoints(FlightDelaysRun run) {
     return Path.of(URI.create(run.cluster().store()))
-        .resolve("jobs/" + run.jobId() + "/savepoints");
+        .resolve("jobs/" + run.job().id() + "/savepoints");
   }
 
   private static long count(Path directory) throws IOException {
@@ -135,17 +113,5 @@ class SavepointEndToEndIT {
     try (Stream<Path> all = Files.walk(directory)) {
       return all.filter(Files::isRegularFile).count();
     }
-  }
-
-  private static ObjectNode request() {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("requestId", UUID.randomUUID().toString())
-        .put("who", "ada");
-  }
-
-  private static void assertExact(OutputVerdict verdict) {
-    assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
-    assertTrue(verdict.updates() > 0, "there is output at all");
   }
 }

@@ -3,8 +3,9 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,9 +53,8 @@ class ScalingIT {
       assertTrue(down.size() - 1 <= 3, down::toString);
 
       run.cairn("job", "stop", "numbers", "--yes");
-      Await.until(
-          BOUND, () -> run.job().path("state").asText().equals("FINISHED"), () -> "its end");
-      assertEquals(0, run.job().path("restarts").asLong());
+      run.job().within(BOUND).awaitFinished();
+      assertEquals(0, run.job().info().restarts());
       System.out.println(
           "up " + up + ", down " + down + ", " + run.output().assertExact() + " exact lines");
     }
@@ -65,17 +65,19 @@ class ScalingIT {
    */
   private List<Integer> settle(NumbersCluster run, IntPredicate fits) {
     sizes.clear();
+    JobHandle handle = run.job();
     long[] keepsUpSince = {System.nanoTime()};
     Await.until(
         BOUND,
         () -> {
-          JsonNode job = run.job();
-          int size = job.at("/operators/1/parallelism").asInt();
+          JobInfo job = handle.info();
+          String now = job.scaling() == null ? "" : job.scaling().reason();
+          int size = job.operators().get(1).parallelism();
           if (sizes.isEmpty() || sizes.get(sizes.size() - 1) != size) {
             sizes.add(size);
           }
-          if (!job.at("/scaling/reason").asText().equals(reason)) {
-            reason = job.at("/scaling/reason").asText();
+          if (!now.equals(reason)) {
+            reason = now;
             System.out.println(size + " tasks: " + reason);
           }
           if (!reason.startsWith("keeps up") || !fits.test(size)) {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
@@ -45,18 +45,17 @@ class SupervisorIT {
 
       for (String agent : List.of("a1", "a2")) {
         terminate(cluster, agent);
-        assertEquals("STOPPED", stateOf(cluster, agent));
+        assertEquals("STOPPED", cluster.admin().agent(agent).orElseThrow().state());
         run.output().awaitMore(BOUND);
-        String health = cluster.admin().get("health").path("alarms").toString();
+        String health = cluster.admin().health().alarms().toString();
         assertFalse(health.contains("agent-"), health);
         cluster.restart(agent);
-        Await.until(
-            BOUND, () -> stateOf(cluster, agent).equals("REGISTERED"), () -> agent + " is back");
+        Agents.awaitState(BOUND, cluster.admin(), agent, "REGISTERED");
       }
-      run.job().path("placement").forEach(task -> assertEquals("a1", task.path("agent").asText()));
+      run.job().info().placement().forEach(task -> assertEquals("a1", task.agent()));
       handOver(cluster);
       run.output().awaitMore(BOUND);
-      assertEquals(0, run.job().path("restarts").asLong(), "restarts after a failure");
+      assertEquals(0, run.job().info().restarts(), "restarts after a failure");
 
       Files.delete(file);
       Path list = file.getParent();
@@ -64,7 +63,7 @@ class SupervisorIT {
       assertEquals(
           "numbers: stop with a savepoint",
           run.cairn("job", "apply", "-f", list, "--prune").strip());
-      assertEquals(1, cluster.admin().get("jobs/numbers/savepoints").path("savepoints").size());
+      assertEquals(1, run.job().client().savepoints().size());
       int unused = run.output().assertExact();
     }
   }
@@ -119,14 +118,5 @@ class SupervisorIT {
   private static void terminate(LocalCluster cluster, String id) throws Exception {
     assertTrue(cluster.child(id).process().toHandle().destroy());
     assertTrue(cluster.child(id).awaitEnd(BOUND), id + " ends");
-  }
-
-  private static String stateOf(LocalCluster cluster, String agent) throws InterruptedException {
-    for (JsonNode each : cluster.admin().get("agents").path("agents")) {
-      if (each.path("id").asText().equals(agent)) {
-        return each.path("state").asText();
-      }
-    }
-    return "unknown";
   }
 }

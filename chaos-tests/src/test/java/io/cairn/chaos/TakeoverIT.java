@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Loopback;
 import java.io.File;
@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +50,7 @@ class TakeoverIT {
 
   @TempDir Path files;
   private LocalCluster cluster;
+  private JobHandle job;
 
   /** The lease is so long that only the proof of death can explain a takeover. */
   private static final class LongLease extends Loopback {
@@ -74,10 +74,9 @@ class TakeoverIT {
       drainTheNewOwner();
       rescale();
 
-      post("jobs/1/stop", request().put("mode", "drain").without("who"));
-      await("the job finishes", () -> job().path("state").asText().equals("FINISHED"));
+      job.drain();
       audit().assertExact();
-      assertEquals(4, job().path("attempt").asLong());
+      assertEquals(4, job.attempt());
     }
   }
 
@@ -88,20 +87,21 @@ class TakeoverIT {
             RecordLedger.WITNESS, files.resolve("witness").toString(),
             RecordLedger.RATE, "2000",
             RecordLedger.FIXED_PAGE_BYTES, Integer.toString(PAGE_BYTES));
-    var unused =
-        new JobSubmission(
+    job =
+        JobHandle.submit(
+            cluster,
+            new JobSubmission(
                 JobJar.of(RecordLedger.class, files),
                 RecordLedger.class.getName(),
                 "ledger",
                 arguments,
-                new JobSubmission.Policy(0, 120_000, 3, 200))
-            .send(cluster.admin());
-    set("standbyCopies", 1);
+                new JobSubmission.Policy(0, 120_000, 3, 200)));
+    job.set("standbyCopies", 1);
     // Checkpoints begin only now, so each task has all its pages in one file. With more files, a
     // compaction could fall due after the rescale, and its upload would be blamed on the rescale.
     await("all keys have their state", () -> keysWithState() == RecordLedger.KEYS);
-    set("intervalMillis", 1_000);
-    await("the state is in a checkpoint", () -> job().path("lastCompleted").asLong() > 0);
+    job.set("intervalMillis", 1_000);
+    job.awaitCompleted(1);
   }
 
   private long keysWithState() throws IOException {
@@ -115,40 +115,37 @@ class TakeoverIT {
   private void killTheOwner() throws Exception {
     await(
         "the standbys have the state",
-        () -> job().path("standby").path("inStep").asBoolean() && copied() > 0.95 * STATE_BYTES);
-    String owner = agentOfFirstLedger();
+        () -> job.info().standby().inStep() && copied() > 0.95 * STATE_BYTES);
+    String owner = job.agentOf("ledger", 0);
     cluster.kill(owner);
     awaitAttempt(2);
     assertTrue(Files.readString(cluster.log("c1")).contains("agent " + owner + " is dead"));
     assertRestoredLocally();
     Directories.delete(cluster.dataDir(owner));
     cluster.restart(owner);
-    await(owner + " is back", () -> registered() == 3);
+    Agents.awaitRegistered(BOUND, cluster.admin(), 3);
   }
 
   /** The job has no standbys for this move, so its state must be copied first. */
   private void drainTheNewOwner() throws Exception {
-    set("standbyCopies", 0);
-    String owner = agentOfFirstLedger();
-    post("agents/" + owner + "/drain", request());
+    job.set("standbyCopies", 0);
+    String owner = job.agentOf("ledger", 0);
+    var unused = cluster.admin().drainAgent(owner);
     awaitAttempt(3);
-    assertNotEquals(owner, agentOfFirstLedger());
+    assertNotEquals(owner, job.agentOf("ledger", 0));
     assertRestoredLocally();
-    post("agents/" + owner + "/undrain", request());
+    unused = cluster.admin().undrainAgent(owner);
   }
 
   /** The sources keep their parallelism, because the audit of the output relies on it. */
   private void rescale() throws Exception {
-    ObjectNode body = request();
-    body.putObject("operators").put("ledger", 3).put("lines", 3);
-    post("jobs/1/rescale", body);
+    job.command(client -> client.rescale(Map.of("ledger", 3, "lines", 3)));
     awaitAttempt(4);
-    long first = job().path("lastCompleted").asLong();
-    await("two more checkpoints", () -> job().path("lastCompleted").asLong() > first + 1);
+    job.awaitCompleted(job.lastCompleted() + 2);
     long uploaded = 0;
-    for (JsonNode checkpoint : cluster.admin().get("jobs/1/checkpoints").path("checkpoints")) {
-      if (checkpoint.path("attempt").asLong() == 4) {
-        uploaded += checkpoint.path("uploadedBytes").asLong();
+    for (CheckpointInfo checkpoint : job.checkpoints()) {
+      if (checkpoint.attempt() == 4) {
+        uploaded += checkpoint.uploadedBytes();
       }
     }
     assertTrue(uploaded > 0 && uploaded < STATE_BYTES / 4, uploaded + " bytes were uploaded");
@@ -184,55 +181,12 @@ class TakeoverIT {
     return bytes;
   }
 
-  private String agentOfFirstLedger() throws InterruptedException {
-    for (JsonNode place : job().path("placement")) {
-      if (place.path("operator").asText().equals("ledger") && place.path("instance").asInt() == 0) {
-        return place.path("agent").asText();
-      }
-    }
-    throw new AssertionError("ledger/0 runs nowhere");
-  }
-
-  private long registered() throws InterruptedException {
-    return cluster.admin().get("cluster").path("agents").findValuesAsText("state").stream()
-        .filter("REGISTERED"::equals)
-        .count();
-  }
-
-  private void awaitAttempt(long attempt) throws InterruptedException {
-    await(
-        "attempt " + attempt + " runs",
-        () -> {
-          JsonNode job = job();
-          return job.path("attempt").asLong() >= attempt
-              && job.path("state").asText().equals("RUNNING");
-        });
-    long restored = job().path("lastCompleted").asLong();
-    await("it takes a checkpoint", () -> job().path("lastCompleted").asLong() > restored);
-  }
-
-  private void set(String setting, int value) throws InterruptedException {
-    ObjectNode body = request();
-    body.putObject("settings").put(setting, value);
-    post("jobs/1/settings", body);
+  /** Waits until this attempt or a later one runs and has completed a checkpoint. */
+  private void awaitAttempt(long attempt) {
+    job.awaitCompleted(job.awaitAttemptAfter(attempt - 1).lastCompleted() + 1);
   }
 
   private void await(String what, Await.Condition condition) {
     Await.until(BOUND, condition, () -> what + cluster.described(cluster.agents()));
-  }
-
-  private JsonNode job() throws InterruptedException {
-    return cluster.admin().get("jobs/1");
-  }
-
-  private void post(String path, ObjectNode body) throws InterruptedException {
-    JsonNode unused = cluster.admin().post(path, body);
-  }
-
-  private static ObjectNode request() {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("requestId", UUID.randomUUID().toString())
-        .put("who", "ada");
   }
 }

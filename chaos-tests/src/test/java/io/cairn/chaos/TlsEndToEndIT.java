@@ -2,11 +2,8 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.examples.flights.verdict.OutputVerdict;
-import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,19 +23,14 @@ class TlsEndToEndIT {
     ClusterPlan plan =
         ClusterPlan.small("tls", ClusterPlan.Store.FILE, false).withTls().withAccess();
     try (FlightDelaysRun run = FlightDelaysRun.start(plan, 1, POLICY)) {
-      Await.until(
-          FlightDelaysRun.BOUND,
-          () -> run.job().path("lastCompleted").asLong() >= WARM_CHECKPOINTS,
-          () -> WARM_CHECKPOINTS + " checkpoints");
+      run.job().awaitCompleted(WARM_CHECKPOINTS);
       String leader = run.leader();
       run.cluster().kill(leader);
       assertNotEquals(leader, run.leader(), "another replica leads");
       run.cluster().restart(leader);
       run.awaitFinished();
-      OutputVerdict verdict = run.verdict();
-      assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
-      assertTrue(verdict.updates() > 0, "there is output at all");
-      assertEquals(1, run.job().path("attempt").asLong(), "no task was restarted");
+      run.assertExact();
+      assertEquals(1, run.job().attempt(), "no task was restarted");
       for (String process : List.of("c1", "c2", "c3", "a1", "a2")) {
         Path log = run.cluster().directory().resolve("logs").resolve(process + ".log");
         List<String> refusals =

@@ -2,10 +2,13 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.ClusterTls;
+import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.HostPort;
 import io.cairn.process.tls.CertificateAuthority.Issued;
@@ -37,10 +40,7 @@ class TlsPortsIT {
     ClusterPlan plan = ClusterPlan.small("tls-ports", ClusterPlan.Store.FILE, false).withTls();
     cluster = LocalCluster.create(plan, new Unhurried(), System.out::println);
     cluster.start();
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> cluster.admin().get("agents").path("agents").size() == 2,
-        () -> "two agents");
+    Agents.awaitRegistered(FlightDelaysRun.BOUND, cluster.admin(), 2);
   }
 
   @AfterAll
@@ -50,8 +50,8 @@ class TlsPortsIT {
 
   @Test
   void raft() throws Exception {
-    String address = cluster.admin().get("cluster").path("members").path(0).path("raft").asText();
-    String leaderBefore = leader();
+    String address = cluster.admin().cluster().members().get(0).raft();
+    ClusterInfo.Leader leaderBefore = leader();
     assertRefuses("c1", HostPort.parse(address), PeerName.COORDINATOR, Set.of());
     assertEquals(leaderBefore, leader(), "a stranger ends no leadership");
   }
@@ -64,9 +64,9 @@ class TlsPortsIT {
 
   @Test
   void dataChannels() throws Exception {
-    JsonNode agent = cluster.admin().get("agents").path("agents").path(0);
-    HostPort address = new HostPort(agent.path("host").asText(), agent.path("port").asInt());
-    assertRefuses(agent.path("id").asText(), address, PeerName.AGENT, Set.of());
+    AgentInfo agent = cluster.admin().agents().get(0);
+    HostPort address = new HostPort(agent.host(), agent.port());
+    assertRefuses(agent.id(), address, PeerName.AGENT, Set.of());
   }
 
   /** People come with a token, or their certificate: what they may is decided behind TLS. */
@@ -101,11 +101,11 @@ class TlsPortsIT {
 
   @Test
   void eachPortSpeaksTls12And13() throws Exception {
-    String raft = cluster.admin().get("cluster").path("members").path(0).path("raft").asText();
+    String raft = cluster.admin().cluster().members().get(0).raft();
     assertSpeaks(HostPort.parse(raft).port(), PeerName.COORDINATOR);
     assertSpeaks(cluster.sessionAddresses().get(0).port(), PeerName.AGENT);
-    JsonNode agent = cluster.admin().get("agents").path("agents").path(0);
-    assertSpeaks(agent.path("port").asInt(), PeerName.AGENT);
+    AgentInfo agent = cluster.admin().agents().get(0);
+    assertSpeaks(agent.port(), PeerName.AGENT);
     assertSpeaks(cluster.adminAddresses().get(0).port(), PeerName.PERSON);
   }
 
@@ -146,13 +146,13 @@ class TlsPortsIT {
   /** All but the one that a test starts, which may have gone. */
   private static List<String> agents() throws InterruptedException {
     List<String> ids = new ArrayList<>();
-    cluster.admin().get("agents").path("agents").forEach(a -> ids.add(a.path("id").asText()));
+    cluster.admin().agents().forEach(a -> ids.add(a.id()));
     ids.remove("a7");
     return ids;
   }
 
-  private static String leader() throws InterruptedException {
-    return cluster.admin().get("cluster").path("leader").toString();
+  private static ClusterInfo.Leader leader() throws InterruptedException {
+    return Leaders.current(cluster.admin());
   }
 
   private static List<String> refusals(String process) throws IOException {

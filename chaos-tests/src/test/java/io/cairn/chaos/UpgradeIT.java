@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
@@ -83,7 +82,7 @@ class UpgradeIT {
       run.awaitFinished();
       assertTrue(run.verdict().exact(), run.verdict().summary() + " " + run.verdict().first());
       assertEquals(List.of(), lost(run), "no checkpoint is lost");
-      long attempts = run.job().path("attempt").asLong();
+      long attempts = run.job().attempt();
       assertTrue(
           attempts <= 1 + restarted.size(),
           attempts + " attempts for " + restarted.size() + " agents that were replaced");
@@ -104,7 +103,7 @@ class UpgradeIT {
     awaitCheckpoint(run);
   }
 
-  /** Told to stop, as an operator does; then started again with its data. */
+  /** Stops a process with SIGTERM, as an administrator does, and restarts it with its data. */
   private static void replace(FlightDelaysRun run, String id) throws Exception {
     LocalCluster cluster = run.cluster();
     ProcessHandle process = ProcessHandle.of(cluster.child(id).pid()).orElseThrow();
@@ -112,28 +111,24 @@ class UpgradeIT {
     Await.until(Duration.ofMinutes(1), () -> !process.isAlive(), () -> id + " stops");
     cluster.restart(id);
     Await.until(Duration.ofMinutes(1), () -> cluster.ready(id), () -> id + " serves");
-    String[] seen = {"", ""};
     Await.until(
         FlightDelaysRun.BOUND,
-        () -> {
-          seen[0] = run.job().path("state").asText();
-          seen[1] = cluster.admin().get("health").toString();
-          return seen[0].equals("RUNNING") && seen[1].contains("\"status\":\"ok\"");
-        },
-        () -> "all is well after " + id + "; the job is " + seen[0] + ", health " + seen[1]);
+        () ->
+            run.job().info().state().equals("RUNNING")
+                && cluster.admin().health().status().equals("ok"),
+        () ->
+            "the job runs and the replicas agree after "
+                + id
+                + ": "
+                + CliResult.at(cluster, List.of("status")).output());
   }
 
   private static void awaitCheckpoint(FlightDelaysRun run) throws InterruptedException {
-    long before = run.job().path("lastCompleted").asLong();
-    Await.until(
-        FlightDelaysRun.BOUND,
-        () -> run.job().path("lastCompleted").asLong() > before + 1,
-        () -> "checkpoints go on after " + before);
+    run.job().awaitCompleted(run.job().lastCompleted() + 2);
   }
 
   private static int level(FlightDelaysRun run) throws InterruptedException {
-    JsonNode cluster = run.cluster().admin().get("cluster");
-    return FormatLevel.told(cluster.path("formatLevel").asInt());
+    return FormatLevel.told(run.cluster().admin().cluster().formatLevel());
   }
 
   /**

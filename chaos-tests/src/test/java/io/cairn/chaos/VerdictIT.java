@@ -15,6 +15,7 @@ import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.wordcount.WordCount;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -146,9 +147,9 @@ class VerdictIT {
         1,
         "CRITICAL: broken: failed . times since its last checkpoint: .*");
     type(run, "job", "cancel", "job-" + broken, "--yes");
-    type(run, "checkpoint", "pause", "" + run.jobId());
+    type(run, "checkpoint", "pause", "" + run.job().id());
     expect(run, "nothing, but checkpoints are paused", 1, 0, "WARNING: .*paused.*");
-    type(run, "checkpoint", "resume", "" + run.jobId());
+    type(run, "checkpoint", "resume", "" + run.job().id());
   }
 
   /**
@@ -210,7 +211,7 @@ class VerdictIT {
             "broken",
             Map.of("input", "file:///nowhere", "output", "file:///nowhere", "parallelism", "1"),
             FlightDelaysRun.PERIODIC);
-    return submission.send(run.cluster().admin()).path("jobId").asLong();
+    return JobHandle.submit(run.cluster(), submission).id();
   }
 
   private void expect(FlightDelaysRun run, String broken, int check, int health, String first) {

@@ -104,7 +104,7 @@ class DiskFaultsIT {
   /** Nobody has asked it between the fault and its end. */
   private static void assertOthersKnowWhy(FaultyCluster cluster, String halted) throws Exception {
     for (String other : others(cluster, halted)) {
-      String alarms = cluster.admin(List.of(other)).get("health").path("alarms").toString();
+      String alarms = cluster.admin(List.of(other)).health().alarms().toString();
       assertTrue(alarms.contains("it could not write to its disk"), other + ": " + alarms);
     }
   }
@@ -149,7 +149,7 @@ class DiskFaultsIT {
       FlightsUnderFault flights = FlightsUnderFault.submit(cluster, 6);
       for (Damage damage : Damage.values()) {
         flights.awaitProgress(cluster.coordinators());
-        long attempt = flights.view().path("attempt").asLong();
+        long attempt = flights.job().attempt();
         String agent = withMostLocalState(cluster);
         cluster.node(agent).kill();
         List<Path> files = Damage.Target.LOCAL_STATE.files(cluster.directory(agent));
@@ -164,10 +164,7 @@ class DiskFaultsIT {
             FaultyCluster.BOUND,
             () -> dropped(cluster, agent) > droppedBefore,
             () -> agent + " sees the damage, seed " + SEED);
-        Await.until(
-            FaultyCluster.BOUND,
-            () -> flights.view().path("attempt").asLong() > attempt,
-            () -> "a new attempt, seed " + SEED);
+        flights.job().await("a new attempt begins, seed " + SEED, job -> job.attempt() > attempt);
         flights.awaitProgress(cluster.coordinators());
       }
       flights.assertExact();

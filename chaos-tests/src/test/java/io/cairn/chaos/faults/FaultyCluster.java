@@ -6,6 +6,7 @@ import io.cairn.chaos.faults.net.FrontedAddress;
 import io.cairn.cli.admin.AdminClients;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Surroundings;
@@ -26,9 +27,9 @@ import java.util.stream.IntStream;
 /**
  * Real coordinators and agents, all connections between which go through a {@link FaultNetwork}.
  * The directories and the environment of each process can be chosen, for disks and clocks that
- * fail. Of the test's thread.
+ * fail. Only one thread may use an instance.
  */
-final class FaultyCluster implements AutoCloseable {
+final class FaultyCluster implements JobHandle.Cluster, AutoCloseable {
   static final Duration BOUND = Duration.ofSeconds(90);
   private static final int FIRST_AGENT = 100;
   private static final int SLOTS = 8;
@@ -173,8 +174,9 @@ final class FaultyCluster implements AutoCloseable {
     return cluster.adminAddresses();
   }
 
-  AdminClient admin() {
-    return admin(coordinators());
+  @Override
+  public AdminClient admin() {
+    return cluster.admin();
   }
 
   /** Who leads, in the eyes of these coordinators, one of them; waits for one. */
@@ -188,14 +190,7 @@ final class FaultyCluster implements AutoCloseable {
 
   /** Waits until every coordinator has the same state at the same index. */
   void awaitEqual() {
-    String[] last = {""};
-    Await.until(
-        BOUND,
-        () -> {
-          last[0] = admin().get("health").toString();
-          return admin().get("health").path("status").asText().equals("ok");
-        },
-        () -> "equal states; " + last[0]);
+    Leaders.awaitEqualStates(BOUND, admin());
   }
 
   List<HistoryEvent> history(String name) throws IOException {

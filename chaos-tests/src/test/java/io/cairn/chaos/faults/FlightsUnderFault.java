@@ -3,7 +3,7 @@ package io.cairn.chaos.faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.chaos.ExampleFiles;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.FlightDelays;
@@ -11,7 +11,9 @@ import io.cairn.examples.flights.verdict.CommittedOutput;
 import io.cairn.examples.flights.verdict.ExpectedResults;
 import io.cairn.examples.flights.verdict.OutputFiles;
 import io.cairn.examples.flights.verdict.OutputVerdict;
+import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.process.history.HistoryEvent;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,10 +26,10 @@ import java.util.Map;
 final class FlightsUnderFault {
   static final int TASKS = 8;
 
-  /** Between checkpoints, in milliseconds. */
+  /** The checkpoint interval in milliseconds. */
   static final long INTERVAL = 1_500;
 
-  /** Two minutes of input at most, on a machine that has other work too. */
+  /** This allows for two minutes of input on a busy machine. */
   private static final Duration FINISH_BOUND = Duration.ofMinutes(4);
 
   private static final JobSubmission.Policy POLICY =
@@ -36,25 +38,18 @@ final class FlightsUnderFault {
   private final FaultyCluster cluster;
   private final Path output;
   private final long repeat;
-  private final long job;
+  private final JobHandle job;
 
-  private FlightsUnderFault(FaultyCluster cluster, Path output, long repeat, long job) {
+  private FlightsUnderFault(FaultyCluster cluster, Path output, long repeat, JobHandle job) {
     this.cluster = cluster;
     this.output = output;
     this.repeat = repeat;
     this.job = job;
   }
 
-  /** Submits it, with so many rounds of 20,000 flights, read at 2,500 a second. */
+  /** Submits the job with this many rounds of 20,000 flights. It reads 2,500 per second. */
   static FlightsUnderFault submit(FaultyCluster cluster, long repeat) throws Exception {
-    Await.until(
-        FaultyCluster.BOUND,
-        () ->
-            cluster.admin().get("cluster").path("agents").findValuesAsText("state").stream()
-                    .filter("REGISTERED"::equals)
-                    .count()
-                == cluster.agents().size(),
-        () -> "every agent is registered");
+    Agents.awaitRegistered(FaultyCluster.BOUND, cluster.admin(), cluster.agents().size());
     Path output = cluster.root().resolve("output");
     Map<String, String> arguments =
         Map.of(
@@ -66,29 +61,27 @@ final class FlightsUnderFault {
     JobSubmission submission =
         new JobSubmission(
             ExampleFiles.jar(), FlightDelays.class.getName(), "flights", arguments, POLICY);
-    long job = submission.send(cluster.admin()).path("jobId").asLong();
+    JobHandle job = JobHandle.submit(cluster, submission);
     return new FlightsUnderFault(cluster, output, repeat, job);
   }
 
-  JsonNode view() throws InterruptedException {
-    return cluster.admin().get("jobs/" + job);
+  JobHandle job() {
+    return job;
   }
 
-  /** Why checkpoints were aborted, newest first, and why the job was restarted last. */
+  /** Returns why checkpoints were aborted, newest first, and why the job last restarted. */
   List<String> reasons() throws InterruptedException {
     List<String> reasons = new ArrayList<>();
-    for (JsonNode checkpoint :
-        cluster.admin().get("jobs/" + job + "/checkpoints?limit=100").path("checkpoints")) {
-      String reason = checkpoint.path("reason").asText("");
-      if (!reason.isEmpty()) {
-        reasons.add(reason);
+    for (CheckpointInfo checkpoint : job.client().checkpoints(100).checkpoints()) {
+      if (!checkpoint.reason().isEmpty()) {
+        reasons.add(checkpoint.reason());
       }
     }
-    reasons.add(view().path("reason").asText(""));
+    reasons.add(job.info().reason());
     return reasons;
   }
 
-  /** The newest checkpoint that a coordinator has seen completed; 0 if none. */
+  /** Returns the newest checkpoint that a coordinator has seen completed, or 0. */
   long newestCompleted(String coordinator) throws IOException {
     return checkpointEvents(coordinator).stream()
         .filter(event -> event.text("state").equals("COMPLETED"))
@@ -99,7 +92,7 @@ final class FlightsUnderFault {
 
   private List<HistoryEvent> checkpointEvents(String coordinator) throws IOException {
     return cluster.history(coordinator).stream()
-        .filter(event -> event.kind().equals("checkpoint") && event.number("job") == job)
+        .filter(event -> event.kind().equals("checkpoint") && event.number("job") == job.id())
         .toList();
   }
 
@@ -112,7 +105,7 @@ final class FlightsUnderFault {
           List<HistoryEvent> history = cluster.history(leader);
           long newest =
               history.stream()
-                  .filter(e -> e.kind().equals("acks") && e.number("job") == job)
+                  .filter(e -> e.kind().equals("acks") && e.number("job") == job.id())
                   .mapToLong(e -> e.number("checkpoint"))
                   .max()
                   .orElse(0);
@@ -150,19 +143,15 @@ final class FlightsUnderFault {
     awaitCompleted(leader, newestCompleted(leader) + 2);
   }
 
-  /** That a coordinator completed this checkpoint under its id. */
+  /** Returns whether a coordinator has completed this checkpoint under its id. */
   boolean completed(String coordinator, long checkpoint) throws IOException {
     return checkpointEvents(coordinator).stream()
         .anyMatch(e -> e.number("checkpoint") == checkpoint && e.text("state").equals("COMPLETED"));
   }
 
-  /** The state of a checkpoint as a coordinator has it, be it from the log or from a snapshot. */
+  /** Returns the state of a checkpoint as one coordinator knows it. */
   String stateOf(long checkpoint, String coordinator) throws InterruptedException {
-    return cluster
-        .admin(List.of(coordinator))
-        .get("jobs/" + job + "/checkpoints/" + checkpoint)
-        .path("state")
-        .asText();
+    return cluster.admin(List.of(coordinator)).job(job.id()).checkpoint(checkpoint).state();
   }
 
   /** Waits for the job's end; nothing was aborted, no task restarted, the output is exact. */
@@ -176,16 +165,13 @@ final class FlightsUnderFault {
               .toList(),
           "checkpoints aborted, as " + coordinator + " sees it");
     }
-    assertEquals(1, view().path("attempt").asLong(), "no task was restarted");
+    assertEquals(1, job.attempt(), "no task was restarted");
     assertExact();
   }
 
   /** Waits for the job's end; the output is exact. */
   void assertExact() throws Exception {
-    Await.until(
-        FINISH_BOUND,
-        () -> view().path("state").asText().equals("FINISHED"),
-        () -> "the job FINISHED");
+    job.within(FINISH_BOUND).awaitFinished();
     OutputVerdict verdict =
         OutputVerdict.of(
             ExpectedResults.of(ExampleFiles.FLIGHTS, repeat, false),

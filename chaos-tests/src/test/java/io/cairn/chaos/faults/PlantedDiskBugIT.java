@@ -14,6 +14,7 @@ import io.cairn.chaos.workload.RegisterClients;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,6 +134,6 @@ class PlantedDiskBugIT {
             "registers",
             arguments,
             new JobSubmission.Policy(0, RegisterClients.REGISTERS.get("timeoutMillis"), 3, 200));
-    return submission.send(cluster.admin().within(FaultyCluster.BOUND)).path("jobId").asLong();
+    return JobHandle.submit(cluster, submission).id();
   }
 }

@@ -1,8 +1,8 @@
 package io.cairn.flink;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.cairn.admin.AdminException;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.api.JobArguments;
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.admin.JobSubmission;
@@ -10,6 +10,8 @@ import io.cairn.cli.demo.JobJar;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.PlanFile;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
+import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Loopback;
 import io.cairn.process.launch.Jvm;
@@ -40,9 +42,9 @@ import picocli.CommandLine;
  *
  * <pre>{@code
  * try (FlinkCluster cluster = FlinkCluster.named("kills").coordinators(3).start()) {
- *   ClusterJob job = cluster.submit("counts", program);
- *   job.awaitCheckpoint();
- *   job.killAgent();
+ *   JobHandle job = cluster.submit("counts", program);
+ *   job.awaitNextCheckpoint();
+ *   cluster.killAgent(job, "a1");
  *   cluster.killLeader();
  *   job.awaitFinished();
  * }
@@ -54,6 +56,9 @@ import picocli.CommandLine;
 public final class FlinkCluster implements Closeable {
   /** The longest wait for any condition. It allows for a machine that runs other tests too. */
   private static final Duration BOUND = Duration.ofMinutes(4);
+
+  /** A kill causes one or two restarts. More than this many in one wait mean a crash loop. */
+  private static final int MOST_RESTARTS_IN_A_WAIT = 5;
 
   private static final Duration POLL = Duration.ofMillis(200);
 
@@ -215,7 +220,7 @@ public final class FlinkCluster implements Closeable {
   }
 
   /** Does the same as {@link #submit(String, FlinkProgram, Map)} without arguments. */
-  public ClusterJob submit(String name, FlinkProgram program) throws Exception {
+  public JobHandle submit(String name, FlinkProgram program) throws Exception {
     return submit(name, program, Map.of());
   }
 
@@ -223,15 +228,15 @@ public final class FlinkCluster implements Closeable {
    * Plans a program in this process and submits it, without waiting for it to run. Flink's settings
    * in the program decide about checkpoints and restarts, so enable checkpoints there.
    */
-  public ClusterJob submit(String name, FlinkProgram program, Map<String, String> arguments)
+  public JobHandle submit(String name, FlinkProgram program, Map<String, String> arguments)
       throws Exception {
     return submit(submission(name, program, arguments, JobSubmission.Restore.FRESH));
   }
 
   /** Submits a job, without waiting for it to run. */
-  public ClusterJob submit(JobSubmission submission) throws Exception {
+  public JobHandle submit(JobSubmission submission) throws Exception {
     awaitLeader();
-    return job(submission.send(processes.admin().within(BOUND)).path("jobId").asLong());
+    return patient(JobHandle.submit(this::admin, submission));
   }
 
   /** Plans a program in this process, and returns a submission that may be sent many times. */
@@ -255,7 +260,7 @@ public final class FlinkCluster implements Closeable {
   }
 
   /** Runs {@code cairn flink sql} on a script that starts one job, and returns that job. */
-  public ClusterJob sql(String script, String... options) throws Exception {
+  public JobHandle sql(String script, String... options) throws Exception {
     Path files = Files.createTempDirectory(processes.directory(), "sql");
     List<String> words = new ArrayList<>(List.of("flink", "sql"));
     words.add(Files.writeString(files.resolve("job.sql"), script).toString());
@@ -272,8 +277,17 @@ public final class FlinkCluster implements Closeable {
   }
 
   /** Returns a job that has been submitted, by its number. */
-  public ClusterJob job(long id) {
-    return new ClusterJob(this, id);
+  public JobHandle job(long id) {
+    return patient(JobHandle.of(this::admin, id));
+  }
+
+  /** Returns the newest job with this name. */
+  public JobHandle job(String name) {
+    return patient(JobHandle.of(this::admin, name));
+  }
+
+  private static JobHandle patient(JobHandle job) {
+    return job.within(BOUND).givingUpAfter(MOST_RESTARTS_IN_A_WAIT);
   }
 
   /** Runs a {@code cairn} command in this process. It must succeed. Returns what it has printed. */
@@ -299,46 +313,15 @@ public final class FlinkCluster implements Closeable {
         .collect(Collectors.joining(","));
   }
 
-  /** Reads from the HTTP API, and tries again while there is no leader. */
-  public JsonNode get(String path) throws Exception {
-    return retried(path, () -> processes.admin().get(path));
-  }
-
-  /** Sends a command to the HTTP API, and tries again while there is no leader. */
-  @CanIgnoreReturnValue
-  public JsonNode post(String path, JsonNode body) throws Exception {
-    return retried(path, () -> processes.admin().post(path, body));
-  }
-
-  private static JsonNode retried(String path, Callable<JsonNode> request) throws Exception {
-    JsonNode[] answer = new JsonNode[1];
-    await(
-        () -> "the cluster answers " + path,
-        () -> {
-          try {
-            answer[0] = request.call();
-            return true;
-          } catch (AdminException e) {
-            if (e.isRetryable()) {
-              return false;
-            }
-            throw e;
-          }
-        });
-    return answer[0];
+  /** Returns a client that repeats a request while there is no leader. */
+  public AdminClient admin() {
+    return processes.admin().retryingFor(BOUND);
   }
 
   /** Waits until there is a leader, and returns its id. */
   @CanIgnoreReturnValue
   public String awaitLeader() throws Exception {
-    String[] leader = {""};
-    await(
-        () -> "a coordinator leads",
-        () -> {
-          leader[0] = get("cluster").path("leader").path("id").asText("");
-          return processes.coordinators().contains(leader[0]);
-        });
-    return leader[0];
+    return Leaders.await(BOUND, processes.admin(), processes.coordinators());
   }
 
   /** Kills the leader and starts it again. Returns when it is ready and a later term has begun. */
@@ -350,8 +333,21 @@ public final class FlinkCluster implements Closeable {
     await(() -> "a term after " + term + " has a leader", () -> term() > term);
   }
 
-  private long term() throws Exception {
-    return get("cluster").path("leader").path("term").asLong();
+  private long term() throws InterruptedException {
+    ClusterInfo.Leader leader = admin().cluster().leader();
+    return leader == null ? 0 : leader.term();
+  }
+
+  /** Kills an agent of a running job, starts it again, and waits until a later attempt runs. */
+  public void killAgent(JobHandle job, String agent) throws Exception {
+    long before = job.awaitRunning().attempt();
+    if (!job.agentsOf("").contains(agent)) {
+      throw new AssertionError(
+          agent + " has no task of " + job.name() + ", so a kill proves nothing");
+    }
+    processes.kill(agent);
+    restart(agent);
+    job.awaitAttemptAfter(before);
   }
 
   /** Starts a killed process again, and waits until it is ready. */

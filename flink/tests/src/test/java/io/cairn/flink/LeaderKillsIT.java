@@ -2,6 +2,7 @@ package io.cairn.flink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.localcluster.JobHandle;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -20,20 +21,20 @@ class LeaderKillsIT {
   void noTaskRestartsAndNoCheckpointIsAborted() throws Exception {
     NexmarkRun run = new NexmarkRun(List.of(4, 7), 20_000, directory);
     try (FlinkCluster cluster = NexmarkRun.cluster("leader-kills").coordinators(3).start()) {
-      ClusterJob job = run.submitTo(cluster);
-      job.awaitCheckpoint();
+      JobHandle job = run.submitTo(cluster);
+      job.awaitNextCheckpoint();
       assertEquals(Set.of("a1", "a2"), job.agentsOf(""));
       for (int kill = 0; kill < KILLS; kill++) {
         run.releaseOneOf(KILLS + 1);
         cluster.killLeader();
-        job.awaitCheckpoint();
+        job.awaitNextCheckpoint();
       }
       run.releaseAll();
       job.awaitFinished();
 
-      System.out.printf("%d kills, checkpoints: %s%n", KILLS, job.show().path("counts"));
+      System.out.printf("%d kills, checkpoints: %s%n", KILLS, job.info().counts());
       assertEquals(1, job.attempt());
-      assertEquals(0, job.abortedCheckpoints());
+      assertEquals(0, job.info().counts().aborted());
     }
     run.assertSameAsOnFlink();
   }

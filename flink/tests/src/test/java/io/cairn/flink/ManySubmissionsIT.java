@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.admin.JobSubmission;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Launch;
 import java.nio.file.Files;
@@ -46,8 +47,8 @@ class ManySubmissionsIT {
       List<String> before = threadsOutsidePools();
 
       // The first job waits for input, and so is the first code in the agent that sets a timeout.
-      ClusterJob first = cluster.submit(sql);
-      first.awaitCheckpoint();
+      JobHandle first = cluster.submit(sql);
+      first.awaitNextCheckpoint();
       assertTrue(loaders() > 0, "the count of class loaders does not see a running job");
       assertNotEquals(before, threadsOutsidePools());
       nexmark.releaseAll();
@@ -56,9 +57,9 @@ class ManySubmissionsIT {
         if (number % 2 == 0) {
           cluster.submit(sql).awaitFinished();
         } else {
-          ClusterJob job = cluster.submit(endless);
+          JobHandle job = cluster.submit(endless);
           job.awaitCompleted(job.triggerCheckpoint());
-          job.stop("cancel");
+          job.cancel();
         }
       }
 

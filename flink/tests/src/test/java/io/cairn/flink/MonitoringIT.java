@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.ProgressInfo;
+import io.cairn.localcluster.JobHandle;
 import java.io.InputStream;
 import java.net.URI;
 import java.util.List;
@@ -21,32 +23,38 @@ class MonitoringIT {
   @Test
   void aFlinkJobShowsItsBottleneckLagWatermarkAlarmsAndMetrics() throws Exception {
     try (FlinkCluster cluster = FlinkCluster.named("monitoring").agents(1, 8).start()) {
-      ClusterJob job = cluster.submit("slow", SlowSinkProgram.program());
-      String movement = "jobs/" + job.id() + "/movement";
+      JobHandle job = cluster.submit("slow", SlowSinkProgram.program());
+
       job.await(
           "it has lag, late records and a bottleneck",
           () -> {
-            JsonNode now = cluster.get(movement);
-            return now.path("input").path("read").asLong() > 0
-                && !now.path("troubles").isEmpty()
-                && now.path("slowest").asText().startsWith("slow-")
-                && now.path("recordsPerSecond").asDouble() > 0
-                && now.path("time").asText().startsWith("2023");
+            ProgressInfo now = job.client().progress();
+            return now.input() != null
+                && now.input().read() > 0
+                && !now.troubles().isEmpty()
+                && String.valueOf(now.slowest()).startsWith("slow-")
+                && now.recordsPerSecond() != null
+                && now.recordsPerSecond() > 0
+                && String.valueOf(now.time()).startsWith("2023");
           });
 
-      String shown = cluster.cairn("job", "show", job.id()).replaceAll("\\s+", " ");
+      String shown = cluster.cairn("job", "show", job.name()).replaceAll("\\s+", " ");
       assertHas("slow-\\w+/\\d is busy \\d+ % at .* and backpressures " + SOURCE, shown);
       assertHas("which has read 0 % of its input", shown);
       assertHas("2023-11-14 22:\\S+ UTC, .* behind; held by " + SOURCE, shown);
       assertHas("windows-\\w+ drops late records", shown);
       job.await(
           "the cluster has the alarm, and no other",
-          () -> cluster.get("health").findValuesAsText("kind").equals(List.of("late-records")));
+          () ->
+              cluster.admin().health().alarms().stream()
+                  .map(AlarmInfo::kind)
+                  .toList()
+                  .equals(List.of("late-records")));
 
       String metrics = metricsOfAgent(cluster);
       assertHas("flink_slow_pages_total\\{job_id=\"1\",task=\"slow-\\w+/1\"} [1-9]", metrics);
       assertHas("flink_pending_records\\{job_id=\"1\",task=\"" + SOURCE + "\"} 9", metrics);
-      assertFalse(cluster.cairn("job", "logs", job.id()).contains("HashMapStateBackend"));
+      assertFalse(cluster.cairn("job", "logs", job.name()).contains("HashMapStateBackend"));
       assertEquals(1, job.attempt());
     }
   }

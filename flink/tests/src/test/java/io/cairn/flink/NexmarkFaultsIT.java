@@ -2,6 +2,7 @@ package io.cairn.flink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.localcluster.JobHandle;
 import io.cairn.nexmark.NexmarkSql;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,7 @@ class NexmarkFaultsIT {
     try (FlinkCluster cluster =
         NexmarkRun.cluster("nexmark").coordinators(3).agents(2, 128).agentJvm("-Xmx1g").start()) {
       // The test triggers the checkpoints, so each kill loses work that a checkpoint does not have.
-      ClusterJob job = run.submitTo(cluster, "-D" + NexmarkRun.INTERVAL + "=1 h");
+      JobHandle job = run.submitTo(cluster, "-D" + NexmarkRun.INTERVAL + "=1 h");
       run.readOneOf(PORTIONS, job);
       long interrupted = job.triggerCheckpoint();
       cluster.killLeader();
@@ -31,14 +32,14 @@ class NexmarkFaultsIT {
       assertEquals(1, job.attempt());
 
       run.readOneOf(PORTIONS, job);
-      job.killAgent("a1");
+      cluster.killAgent(job, "a1");
       run.readOneOf(PORTIONS, job);
       job.rescale(3);
       run.readOneOf(PORTIONS, job);
       job.awaitCompleted(job.triggerCheckpoint());
       run.readOneOf(PORTIONS, job);
       job.triggerCheckpoint();
-      job.killAgent("a2");
+      cluster.killAgent(job, "a2");
       cluster.killLeader();
       run.readOneOf(PORTIONS, job);
       job.rescale(1);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cairn.examples.nexmark.Events;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.nexmark.CommittedRows;
 import io.cairn.nexmark.NexmarkSql;
 import io.cairn.nexmark.ReleaseFile;
@@ -64,7 +65,7 @@ final class NexmarkRun {
   }
 
   /** Submits the same job as a SQL file. The options may override the checkpoint interval. */
-  ClusterJob submitTo(FlinkCluster cluster, String... options) throws Exception {
+  JobHandle submitTo(FlinkCluster cluster, String... options) throws Exception {
     Stream<String> usual = Stream.of("--name=nexmark", "-p", "2", "-D" + INTERVAL + "=1 s");
     return cluster.sql(
         script(Optional.of(release), "cairn").text(),
@@ -94,7 +95,7 @@ final class NexmarkRun {
   }
 
   /** Releases a portion, and waits until query 0 has written output from it. */
-  void readOneOf(int portions, ClusterJob job) throws Exception {
+  void readOneOf(int portions, JobHandle job) throws Exception {
     long before = writtenBytes(0);
     releaseOneOf(portions);
     job.await("it has written more", () -> writtenBytes(0) > before);

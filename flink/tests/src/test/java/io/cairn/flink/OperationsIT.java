@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.snapshot.Directories;
+import io.cairn.localcluster.JobHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ class OperationsIT {
   @TempDir Path directory;
   private NexmarkRun run;
   private FlinkCluster cluster;
-  private ClusterJob job;
+  private JobHandle job;
 
   @Test
   void theOutputIsExactAfterATakeoverADrainAndASavepoint() throws Exception {
@@ -38,11 +39,11 @@ class OperationsIT {
       read();
       drainAnAgent();
       read();
-      job.stop("savepoint");
-      String savepoint = job.id() + "/" + job.newestSavepoint().path("name").asText();
+      job.stopWithSavepoint("");
+      String savepoint = job.name() + "/" + job.client().savepoints().get(0).name();
       job = run.submitTo(cluster, "-s", savepoint, "-Dtable.exec.resource.default-parallelism=3");
-      assertEquals(1, job.show().path("origin").path("jobId").asLong());
-      assertEquals(3, job.show().path("operators").path(1).path("parallelism").asInt());
+      assertEquals(1, job.info().origin().jobId());
+      assertEquals(3, job.info().operators().get(1).parallelism());
       run.releaseAll();
       job.awaitFinished();
     }
@@ -52,15 +53,15 @@ class OperationsIT {
   private void read() throws Exception {
     job.awaitRunning();
     run.readOneOf(PORTIONS, job);
-    job.awaitCheckpoint();
+    job.awaitNextCheckpoint();
   }
 
   private void loseAnAgentWithItsDisk() throws Exception {
     // A standby copies only the tasks that have more than 64 KiB of state.
     job.await("the join has thousands of bids", () -> run.committed(0).size() > 3_000);
-    cluster.cairn("checkpoint", "pause", job.id());
+    cluster.cairn("checkpoint", "pause", job.name());
     job.awaitCompleted(job.triggerCheckpoint());
-    job.await("the standbys are in step", () -> job.show().at("/standby/inStep").asBoolean());
+    job.await("the standbys are in step", now -> now.standby() != null && now.standby().inStep());
     String owner = job.agentsOf("join").first();
     long before = job.attempt();
     cluster.processes().kill(owner);
@@ -68,7 +69,7 @@ class OperationsIT {
     assertRestoredFromLocalDisks();
     Directories.delete(cluster.processes().dataDir(owner));
     cluster.restart(owner);
-    cluster.cairn("checkpoint", "resume", job.id());
+    cluster.cairn("checkpoint", "resume", job.name());
   }
 
   private void assertRestoredFromLocalDisks() throws Exception {

@@ -168,8 +168,8 @@ final class ContainerCluster implements AutoCloseable {
   }
 
   private long registered() throws Exception {
-    return admin(coordinators()).get("cluster").path("agents").findValuesAsText("state").stream()
-        .filter("REGISTERED"::equals)
+    return admin(coordinators()).agents().stream()
+        .filter(agent -> agent.state().equals("REGISTERED"))
         .count();
   }
 

@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.chaos.ExampleFiles;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.hdfs.HadoopFiles;
 import io.cairn.examples.flights.verdict.CommittedOutput;
 import io.cairn.examples.flights.verdict.ExpectedResults;
 import io.cairn.examples.flights.verdict.OutputVerdict;
-import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.Leaders;
 import java.io.IOException;
 import java.net.URI;
@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +48,7 @@ class ContainersIT {
   private static final long FLIGHTS_PER_SECOND = 2_500;
 
   private @Nullable ContainerCluster cluster;
-  private long job;
+  private JobHandle job;
 
   private record InFlight(String leader, long checkpoint) {}
 
@@ -90,7 +89,8 @@ class ContainersIT {
             arguments,
             new JobSubmission.Policy(2_000, 120_000, 3, 200),
             restore);
-    job = submission.send(admin(ContainerCluster.coordinators())).path("jobId").asLong();
+    AdminClient admin = admin(ContainerCluster.coordinators());
+    job = JobHandle.submit(() -> admin, submission).within(BOUND);
   }
 
   private static String output() {
@@ -136,10 +136,7 @@ class ContainersIT {
   @Order(4)
   void theOutputOnHdfsIsExact() throws Exception {
     goOnAtFullSpeed();
-    Await.until(
-        FINISH_BOUND,
-        () -> view().path("state").asText().equals("FINISHED"),
-        () -> "the job FINISHED");
+    job.within(FINISH_BOUND).awaitFinished();
     URI committed = URI.create(output() + "/committed");
     OutputVerdict verdict =
         OutputVerdict.of(
@@ -153,13 +150,7 @@ class ContainersIT {
 
   /** What is left of the input would take minutes at the pace that the faults needed. */
   private void goOnAtFullSpeed() throws Exception {
-    admin(ContainerCluster.coordinators())
-        .post(
-            "jobs/" + job + "/stop",
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("requestId", UUID.randomUUID().toString())
-                .put("mode", "cancel"));
+    job.cancel();
     submit(new JobSubmission.Restore("", List.of()), 0);
   }
 
@@ -171,10 +162,6 @@ class ContainersIT {
     return ContainerCluster.admin(of);
   }
 
-  private JsonNode view() throws InterruptedException {
-    return admin(ContainerCluster.coordinators()).get("jobs/" + job);
-  }
-
   private static List<String> others(String but) {
     return ContainerCluster.coordinators().stream().filter(name -> !name.equals(but)).toList();
   }
@@ -183,64 +170,37 @@ class ContainersIT {
     return Leaders.await(BOUND, admin(among), among);
   }
 
-  private JsonNode newest(List<String> among) throws InterruptedException {
-    return admin(among).get("jobs/" + job + "/checkpoints?limit=1").path("checkpoints").path(0);
+  /** Returns a handle of the job that asks only these coordinators. */
+  private JobHandle jobAt(List<String> coordinators) {
+    AdminClient admin = admin(coordinators);
+    return JobHandle.of(() -> admin, job.id()).within(BOUND);
   }
 
   private InFlight awaitSomeAcks() {
     String leader = leader(ContainerCluster.coordinators());
-    long[] found = {0};
-    Await.until(
-        BOUND,
-        () -> {
-          JsonNode newest = newest(List.of(leader));
-          found[0] = newest.path("id").asLong();
-          return newest.path("acks").asInt() >= 1
-              && newest.path("acks").asInt() < newest.path("taskCount").asInt();
-        },
-        () -> "a checkpoint with some of its acks; the newest is " + found[0]);
-    return new InFlight(leader, found[0]);
+    CheckpointInfo found =
+        jobAt(List.of(leader))
+            .awaitNewestCheckpoint(
+                "has some of its acks",
+                newest -> newest.acks() >= 1 && newest.acks() < newest.taskCount());
+    return new InFlight(leader, found.id());
   }
 
   private void awaitCompletedBy(List<String> survivors, InFlight inFlight) throws Exception {
-    String path = "jobs/" + job + "/checkpoints/" + inFlight.checkpoint();
-    Await.until(
-        BOUND,
-        () -> admin(survivors).get(path).path("status").asText().equals("COMPLETED"),
-        () -> "checkpoint " + inFlight.checkpoint() + " COMPLETED without " + inFlight.leader());
+    jobAt(survivors).awaitSucceeded(inFlight.checkpoint());
     assertNotEquals(inFlight.leader(), leader(survivors));
     awaitProgress(survivors);
   }
 
   private void awaitProgress(List<String> among) throws Exception {
-    long before = completed(among);
-    Await.until(BOUND, () -> completed(among) >= before + 2, () -> "two more checkpoints");
-  }
-
-  private long completed(List<String> among) throws InterruptedException {
-    return admin(among)
-        .get("jobs/" + job + "/checkpoints?limit=1")
-        .path("counts")
-        .path("completed")
-        .asLong();
+    JobHandle seen = jobAt(among);
+    seen.awaitCompletedCount(seen.info().counts().completed() + 2);
   }
 
   private void assertUnharmed() throws Exception {
-    String[] health = {""};
-    Await.until(
-        BOUND,
-        () -> {
-          JsonNode answer = admin(ContainerCluster.coordinators()).get("health");
-          health[0] = answer.toString();
-          return answer.path("status").asText().equals("ok");
-        },
-        () -> "equal states of three coordinators; " + health[0]);
-    JsonNode aborted =
-        admin(ContainerCluster.coordinators())
-            .get("jobs/" + job + "/checkpoints?limit=1")
-            .path("counts")
-            .path("aborted");
-    assertTrue(aborted.isIntegralNumber() && aborted.asLong() == 0, "aborted: " + aborted);
-    assertEquals(1, view().path("attempt").asLong(), "no task was restarted");
+    Leaders.awaitEqualStates(BOUND, admin(ContainerCluster.coordinators()));
+    JobInfo now = job.info();
+    assertEquals(0, now.counts().aborted(), "no checkpoint was aborted");
+    assertEquals(1, now.attempt(), "no task was restarted");
   }
 }

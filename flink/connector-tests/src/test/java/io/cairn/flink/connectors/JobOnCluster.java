@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.flink.ClusterJob;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.flink.FlinkCluster;
 import io.cairn.flink.adapter.plan.Plan;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -20,12 +20,12 @@ final class JobOnCluster implements RunningJob {
   private static final String SOURCE = "source";
 
   private final FlinkCluster cluster;
-  private final ClusterJob job;
+  private final JobHandle job;
 
   /** The last attempt that the injected faults explain. */
   private long explainedAttempt = 1;
 
-  private JobOnCluster(FlinkCluster cluster, ClusterJob job) {
+  private JobOnCluster(FlinkCluster cluster, JobHandle job) {
     this.cluster = cluster;
     this.job = job;
   }
@@ -38,7 +38,7 @@ final class JobOnCluster implements RunningJob {
             .libraries(program.libraries().toArray(String[]::new))
             .start();
     try {
-      ClusterJob job = cluster.submit("connectors", program.configured());
+      JobHandle job = cluster.submit("connectors", program.configured());
       job.awaitRunning();
       assertEquals(Set.of("a1", "a2"), job.agentsOf(SOURCE));
       return new JobOnCluster(cluster, job);
@@ -69,13 +69,14 @@ final class JobOnCluster implements RunningJob {
 
   private void killLeader() throws Exception {
     cluster.killLeader();
-    job.awaitCheckpoint();
+    job.awaitNextCheckpoint();
     assertEquals(explainedAttempt, job.attempt(), "the leader's death has restarted the job");
   }
 
   private void killAgent(boolean withControlTask) throws Exception {
     Set<String> control = job.agentsOf(Plan.CONTROL_ID);
-    job.killAgent(
+    cluster.killAgent(
+        job,
         job.agentsOf("").stream()
             .filter(agent -> control.contains(agent) == withControlTask)
             .findFirst()
@@ -84,31 +85,27 @@ final class JobOnCluster implements RunningJob {
 
   private void rescale(int parallelism) throws Exception {
     job.rescale(parallelism);
-    JsonNode tasks = job.show().path("placement");
     assertEquals(
         parallelism,
-        tasks
-            .valueStream()
-            .filter(task -> task.path("operator").asText().contains(SOURCE))
-            .count());
+        job.info().placement().stream().filter(task -> task.operator().contains(SOURCE)).count());
   }
 
   @Override
   public void drain() throws Exception {
-    job.stop("drain");
+    job.drain();
     assertHealthy();
   }
 
   @Override
   public void assertHealthy() throws Exception {
-    JsonNode now = job.show();
-    assertNotEquals("FAILED", now.path("state").asText(), now::toString);
-    assertTrue(now.path("attempt").asLong() <= explainedAttempt, now::toString);
+    JobInfo now = job.info();
+    assertNotEquals("FAILED", now.state(), now::toString);
+    assertTrue(now.attempt() <= explainedAttempt, now::toString);
   }
 
   @Override
   public String describe() throws Exception {
-    return job.show().toString();
+    return job.info().toString();
   }
 
   @Override

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CairnMain;
-import io.cairn.flink.ClusterJob;
 import io.cairn.flink.FlinkCluster;
 import io.cairn.flink.FlinkProgram;
 import io.cairn.flink.exact.Lines;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.nexmark.CommittedRows;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -182,9 +182,9 @@ class FlinkCommandsIT {
   void theSqlFileOfTheManualCommitsOutput() throws Exception {
     String manual = Files.readString(Path.of("../../docs/flink.md"));
     String script = manual.split("```sql", 2)[1].split("```", 2)[0];
-    ClusterJob job = cluster.sql(script.replace("/tmp/", scratch + "/"), "-p", "2");
+    JobHandle job = cluster.sql(script.replace("/tmp/", scratch + "/"), "-p", "2");
     job.await("it commits output", () -> !CommittedRows.files(scratch.resolve("large")).isEmpty());
-    job.stop("cancel");
+    job.cancel();
   }
 
   @Test
@@ -204,13 +204,13 @@ class FlinkCommandsIT {
     cairnFlink(0, "run", words + arguments);
     int committed = awaitMoreLines(0);
     cluster.cairn("job", "cancel", "trip", "--yes");
-    awaitState("CANCELLED");
+    cluster.job("trip").awaitState("CANCELLED");
 
     String printed = cairnFlink(0, "run", "--continue -p 2 " + words + arguments);
     assertTrue(printed.contains("continues from checkpoint"), printed);
     awaitMoreLines(committed);
     cluster.cairn("job", "stop", "trip", "--savepoint", "one", "--yes");
-    awaitState("FINISHED");
+    cluster.job("trip").awaitState("FINISHED");
 
     committed = lines("trip").size();
     JobClient job =
@@ -249,11 +249,5 @@ class FlinkCommandsIT {
     FlinkCluster.await(
         () -> "over " + count + " lines are committed", () -> lines("trip").size() > count);
     return lines("trip").size();
-  }
-
-  private static void awaitState(String state) throws Exception {
-    FlinkCluster.await(
-        () -> "the job is " + state,
-        () -> cluster.get("jobs/trip").path("state").asText().equals(state));
   }
 }

@@ -3,68 +3,52 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.cairn.admin.answer.KeyState;
 import io.cairn.api.files.TransactionalFileSink;
-import io.cairn.cli.CairnMain;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.Await;
-import io.cairn.localcluster.ClusterPlan;
-import io.cairn.localcluster.LocalCluster;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A person looks inside a running job, repairs its state, and starts it again. */
-@Tag("slow")
-@SuppressWarnings("ClosingStandardOutputStreams") // The cluster only prints to it.
-class InspectionIT {
+abstract class InspectionScenario extends SharedClusterScenario {
   private static final long REPAIRED = 1_000_000;
   private static final long FIRST_STATE = 500;
 
   @TempDir Path directory;
-  private LocalCluster cluster;
 
   @Test
   void aJobIsSeededInspectedAndRepairedWithoutLosingOrRepeatingOutput() throws Exception {
-    ClusterPlan plan =
-        ClusterPlan.small("inspection", ClusterPlan.Store.FILE, false)
-            .withAgents(List.of("a1"), 8, List.of());
-    try (LocalCluster started = LocalCluster.create(plan, new Unhurried(), System.out::println)) {
-      cluster = started;
-      cluster.start();
-      startWithFirstState();
-      look();
-      if (Browser.isInstalled()) {
-        lookInTheDashboard();
-      }
-      long numbers = repair();
-      Await.until(FlightDelaysRun.BOUND, () -> output().size() > numbers + 10, () -> "output");
-      cairn(0, "job", "stop", "shops", "--yes");
-      awaitState("FINISHED");
 
-      List<String> lines = output();
-      Set<String> expected = new HashSet<>();
-      for (long number = 0; number < lines.size(); number++) {
-        long total = number / 2 + 1;
-        if (number % 2 == 1) {
-          total += number < numbers ? FIRST_STATE : REPAIRED - numbers / 2;
-        }
-        expected.add(number + " " + total);
-      }
-      assertEquals(expected, new HashSet<>(lines));
+    startWithFirstState();
+    look();
+    if (Browser.isInstalled()) {
+      lookInTheDashboard();
     }
+    long numbers = repair();
+    Await.until(FlightDelaysRun.BOUND, () -> output().size() > numbers + 10, () -> "output");
+    cairn(0, "job", "stop", "shops", "--yes");
+    job().awaitFinished();
+
+    List<String> lines = output();
+    Set<String> expected = new HashSet<>();
+    for (long number = 0; number < lines.size(); number++) {
+      long total = number / 2 + 1;
+      if (number % 2 == 1) {
+        total += number < numbers ? FIRST_STATE : REPAIRED - numbers / 2;
+      }
+      expected.add(number + " " + total);
+    }
+    assertEquals(expected, new HashSet<>(lines));
   }
 
   private void startWithFirstState() throws Exception {
@@ -95,14 +79,9 @@ class InspectionIT {
     assertSays(cairn(0, "state", "get", "shops", "numbers"), "splits", "{\"next\":");
     assertSays(cairn(0, "state", "top", "shops"), "in 2 keys");
     assertSays(cairn(0, "job", "tap", "shops", "count", "--limit=3"), "\"total\":");
-    JsonNode found =
-        cluster
-            .admin()
-            .post(
-                "jobs/shops/state",
-                JsonNodeFactory.instance.objectNode().put("operator", "count").put("key", "slow"));
-    assertTrue(found.at("/states/0/value").asLong() > FIRST_STATE, found::toString);
-    String culprit = found.path("task").asText() + " delayed the barrier by";
+    KeyState found = job().client().lookUp("count", "slow");
+    assertTrue(found.states().get(0).value().asLong() > FIRST_STATE, found::toString);
+    String culprit = found.task() + " delayed the barrier by";
     Await.until(
         FlightDelaysRun.BOUND,
         () -> cairn(0, "checkpoint", "show", "shops").contains(culprit),
@@ -112,7 +91,7 @@ class InspectionIT {
   private void lookInTheDashboard() throws Exception {
     try (Browser browser = Browser.start()) {
       browser.desktop();
-      String page = "/#/jobs/" + job().path("id").asLong() + "/inspect/count";
+      String page = "/#/jobs/" + job().id() + "/inspect/count";
       browser.open("http://" + cluster.adminAddresses().get(0) + page);
       browser.awaitText("State of a key");
       browser.fillForm("who", "ada");
@@ -131,7 +110,7 @@ class InspectionIT {
     Path file = Files.writeString(directory.resolve("fix.csv"), "key;state\nslow;" + REPAIRED);
     String outdated = imported("shops", "--from", file);
     cairn(0, "job", "stop", "shops", "--savepoint", "stopped", "--yes");
-    awaitState("FINISHED");
+    job().awaitFinished();
     long numbers = output().size();
     assertSays(cairn(1, "job", "restore", outdated), "would be committed again", "--older");
     String repaired = imported("shops/stopped", "count", "--from", file, "--name", "repaired");
@@ -158,33 +137,8 @@ class InspectionIT {
     return lines;
   }
 
-  private String cairn(int exitCode, Object... words) {
-    List<String> arguments = new ArrayList<>(Stream.of(words).map(Object::toString).toList());
-    arguments.add("--request-timeout=60");
-    arguments.add("--coordinators");
-    arguments.add(
-        cluster.adminAddresses().stream().map(String::valueOf).collect(Collectors.joining(",")));
-    StringWriter output = new StringWriter();
-    PrintWriter both = new PrintWriter(output, true);
-    int code =
-        CairnMain.commandLine().setOut(both).setErr(both).execute(arguments.toArray(String[]::new));
-    System.out.println("$ cairn " + List.of(words) + "\n" + output);
-    assertEquals(exitCode, code, output::toString);
-    return output.toString();
-  }
-
-  private static void assertSays(String output, String... parts) {
-    for (String part : parts) {
-      assertTrue(output.contains(part), () -> part + " is not in: " + output);
-    }
-  }
-
-  private JsonNode job() throws InterruptedException {
-    return cluster.admin().get("jobs/shops");
-  }
-
-  private void awaitState(String state) {
-    Await.until(
-        FlightDelaysRun.BOUND, () -> job().path("state").asText().equals(state), () -> state);
+  /** Returns the newest job named shops. Each restore submits a new one. */
+  private JobHandle job() {
+    return JobHandle.of(cluster, "shops");
   }
 }

@@ -4,17 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.CairnMain;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.jdbc.Database;
 import io.cairn.localcluster.Await;
-import io.cairn.localcluster.ClusterPlan;
-import io.cairn.localcluster.Leaders;
-import io.cairn.localcluster.LocalCluster;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.servers.PostgresServer;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -23,19 +17,13 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One job file leads a job through its life on a cluster, with PostgreSQL as its sink. */
-@Tag("slow")
-@SuppressWarnings("ClosingStandardOutputStreams") // The cluster only prints to it.
-class JobApplyIT {
+abstract class JobApplyScenario extends SharedClusterScenario {
   @TempDir Path directory;
-  private LocalCluster cluster;
+
   private String database;
 
   @Test
@@ -47,19 +35,13 @@ class JobApplyIT {
         RegionalCounts.class,
         Database.class,
         org.postgresql.Driver.class);
-    ClusterPlan plan =
-        ClusterPlan.small("apply", ClusterPlan.Store.FILE, false)
-            .withAgents(List.of("a1"), 8, List.of());
-    try (PostgresServer server = PostgresServer.start(directory);
-        LocalCluster started = LocalCluster.create(plan, new Unhurried(), System.out::println)) {
-      cluster = started;
+    try (PostgresServer server = PostgresServer.start(directory)) {
       database = server.url();
-      cluster.start();
       submitAndChange();
       refuseBadVersions();
       upgrade();
-      cairn(0, "job stop counts --yes");
-      awaitState("FINISHED");
+      cairnLine(0, "job stop counts --yes");
+      job().awaitFinished();
       assertSays(apply(0, "Second", "", ""), "nothing to do; it is FINISHED");
 
       long rows = number("select count(*) from counts");
@@ -74,7 +56,7 @@ class JobApplyIT {
 
   private void submitAndChange() throws Exception {
     assertSays(apply(1, "First", "", ""), "counts: submit", "FAILED      table", "counts");
-    assertEquals(0, cluster.admin().get("jobs").path("jobs").size());
+    assertTrue(cluster.admin().jobs().stream().noneMatch(job -> job.name().equals("counts")));
     execute("create table counts (number bigint, total bigint)");
     assertSays(apply(0, "First", "", ""), "counts: submit", "checked     table: can write");
     Await.until(
@@ -84,40 +66,40 @@ class JobApplyIT {
     String more = "operators: {count: 2}\nsettings: {intervalMillis: 200, retained: 5}";
     assertSays(
         apply(0, "First", more, "--dry-run"), "would rescale", "count: 1 -> 2", "retained: 3 -> 5");
-    assertEquals(3, job().path("tasks").asInt());
+    assertEquals(3, job().info().tasks());
     apply(0, "First", more, "");
-    assertEquals(2, job().at("/operators/1/parallelism").asInt());
-    assertEquals(5, cluster.admin().get("jobs/counts/settings").at("/settings/retained").asInt());
+    assertEquals(2, job().info().operators().get(1).parallelism());
+    assertEquals(5, job().client().settings().numbers().get("retained"));
   }
 
   private void refuseBadVersions() throws Exception {
-    long attempt = job().path("attempt").asLong();
+    long attempt = job().attempt();
     assertSays(apply(1, "Second", "", ""), "FAILED      table", "note", "nothing was changed");
     execute("alter table counts add note text");
     String upgrade =
         "job upgrade counts " + directory.resolve("job.jar") + " --class " + named("Second");
     assertSays(
-        cairn(1, upgrade + " --set mistake=renames"),
+        cairnLine(1, upgrade + " --set mistake=renames"),
         "FAILED      count",
         "--drop-state count/total");
     assertSays(
         apply(0, "Second", "", "--dry-run"), "would upgrade", "count: opens with the job's state");
-    assertEquals(attempt, job().path("attempt").asLong(), "no check has touched the job");
+    assertEquals(attempt, job().attempt(), "no check has touched the job");
 
     assertSays(
-        cairn(1, upgrade + " --set mistake=throws"),
+        cairnLine(1, upgrade + " --set mistake=throws"),
         "the old version goes on",
         "this version cannot count");
-    awaitState("RUNNING");
+    job().awaitRunning();
   }
 
   /** The command ends early and the leader dies. The same command then finds the work done. */
   private void upgrade() throws Exception {
     assertSays(apply(0, "Second", "", "--no-wait"), "count: stays 2", "upgrade 2 has begun");
-    cluster.kill(Leaders.await(FlightDelaysRun.BOUND, cluster.admin(), cluster.coordinators()));
+    cluster.kill(gated.leader());
     assertSays(apply(0, "Second", "", ""), "nothing to do");
-    assertEquals("DONE", job().at("/upgrade/status").asText());
-    assertEquals(2, job().at("/operators/1/parallelism").asInt());
+    assertEquals("DONE", job().info().upgrade().status());
+    assertEquals(2, job().info().operators().get(1).parallelism());
     Await.until(
         FlightDelaysRun.BOUND, () -> number("select count(note) from counts") > 0, () -> "notes");
   }
@@ -140,37 +122,11 @@ class JobApplyIT {
                 database,
                 more.isEmpty() ? "settings: {intervalMillis: 200}" : more);
     Path path = Files.writeString(directory.resolve("job.yaml"), file);
-    return cairn(exitCode, ("job apply -f " + path + " " + options).strip());
+    return cairnLine(exitCode, ("job apply -f " + path + " " + options).strip());
   }
 
-  private String cairn(int exitCode, String words) {
-    List<String> arguments = new ArrayList<>(List.of(words.split(" ", -1)));
-    arguments.add("--request-timeout=60");
-    arguments.add("--coordinators");
-    arguments.add(
-        cluster.adminAddresses().stream().map(String::valueOf).collect(Collectors.joining(",")));
-    StringWriter output = new StringWriter();
-    PrintWriter both = new PrintWriter(output, true);
-    int code =
-        CairnMain.commandLine().setOut(both).setErr(both).execute(arguments.toArray(String[]::new));
-    System.out.println("$ cairn " + words + "\n" + output);
-    assertEquals(exitCode, code, output::toString);
-    return output.toString();
-  }
-
-  private static void assertSays(String output, String... parts) {
-    for (String part : parts) {
-      assertTrue(output.contains(part), () -> part + " is not in: " + output);
-    }
-  }
-
-  private JsonNode job() throws InterruptedException {
-    return cluster.admin().get("jobs/counts");
-  }
-
-  private void awaitState(String state) {
-    Await.until(
-        FlightDelaysRun.BOUND, () -> job().path("state").asText().equals(state), () -> state);
+  private JobHandle job() {
+    return JobHandle.of(cluster, "counts");
   }
 
   private void execute(String sql) throws SQLException {
