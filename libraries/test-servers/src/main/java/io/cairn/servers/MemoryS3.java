@@ -51,29 +51,36 @@ public final class MemoryS3 implements Closeable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<InetSocketAddress> clients = ConcurrentHashMap.newKeySet();
   private volatile Function<String, Fault> faults = request -> Fault.NONE;
+  private volatile String authorization = "";
 
   /**
    * The fault to inject into one request.
    *
    * @param status the HTTP error to return instead of executing the request, or 0 to execute it
+   * @param code S3's code for that error
    * @param answerLost whether the connection is closed instead of sending the response
    * @param delay how long to wait before handling the request
    */
-  public record Fault(int status, boolean answerLost, Duration delay) {
+  public record Fault(int status, String code, boolean answerLost, Duration delay) {
     /** Handles the request normally. */
-    public static final Fault NONE = new Fault(0, false, Duration.ZERO);
+    public static final Fault NONE = new Fault(0, "", false, Duration.ZERO);
 
     /** Executes the request, but loses its response. */
-    public static final Fault ANSWER_LOST = new Fault(0, true, Duration.ZERO);
+    public static final Fault ANSWER_LOST = new Fault(0, "", true, Duration.ZERO);
 
     /** Returns a fault that rejects the request with an HTTP error. */
     public static Fault refusal(int status) {
-      return new Fault(status, false, Duration.ZERO);
+      return refusal(status, status == 503 ? "SlowDown" : "Refused");
+    }
+
+    /** Returns a fault that rejects the request with an HTTP error and an error code of S3. */
+    public static Fault refusal(int status, String code) {
+      return new Fault(status, code, false, Duration.ZERO);
     }
 
     /** Returns a fault that only delays the request. */
     public static Fault slow(Duration delay) {
-      return new Fault(0, false, delay);
+      return new Fault(0, "", false, delay);
     }
   }
 
@@ -127,6 +134,11 @@ public final class MemoryS3 implements Closeable {
     return bucket.keys();
   }
 
+  /** Returns the signature of the last request, which names the id of its access key. */
+  public String lastAuthorization() {
+    return authorization;
+  }
+
   /** Returns how many connections clients have opened so far. */
   public int connections() {
     return clients.size();
@@ -143,6 +155,7 @@ public final class MemoryS3 implements Closeable {
 
   private void serve(HttpExchange exchange) throws IOException {
     clients.add(exchange.getRemoteAddress());
+    authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
     String path = exchange.getRequestURI().getPath();
     String key = path.substring(Math.min(path.length(), BUCKET.length() + 2));
     String query = exchange.getRequestURI().getRawQuery();
@@ -153,7 +166,7 @@ public final class MemoryS3 implements Closeable {
     Reply reply =
         fault.status() == 0
             ? answer(exchange, key, parameters(query), body)
-            : Reply.error(fault.status(), fault.status() == 503 ? "SlowDown" : "Refused");
+            : Reply.error(fault.status(), fault.code());
     if (fault.answerLost()) {
       exchange.close();
       throw new IOException("the connection is closed on purpose, to lose the response");

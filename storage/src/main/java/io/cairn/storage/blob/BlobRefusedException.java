@@ -14,4 +14,9 @@ public final class BlobRefusedException extends IOException {
   public BlobRefusedException(String path, IOException cause) {
     super(path + " is refused: " + cause.getMessage(), cause);
   }
+
+  /** Creates a copy whose message begins with the reason for the refusal. */
+  BlobRefusedException(BlobRefusedException refusal, String reason) {
+    super(reason + ": " + refusal.getMessage(), refusal.getCause());
+  }
 }

@@ -149,6 +149,13 @@ public final class BlobStores {
   }
 
   /**
+   * Returns whether an object store has throttled a request of this process in the last seconds.
+   */
+  public static boolean isThrottled() {
+    return Throttling.isRecent();
+  }
+
+  /**
    * Opens a store. A {@code file://} store uses the JDK's file API and syncs its files to disk.
    * Every other scheme uses Hadoop. The root directory does not have to exist.
    *
@@ -171,7 +178,11 @@ public final class BlobStores {
     if (scheme.equals("file")) {
       return new LocalBlobStore(Path.of(path));
     }
-    LateBlobStore.Opening opening = () -> HadoopBlobStore.open(root, hadoopSettings);
+    LateBlobStore.Opening opening =
+        () -> {
+          BlobStore store = HadoopBlobStore.open(root, hadoopSettings);
+          return scheme.equals("s3a") ? new S3BlobStore(store) : store;
+        };
     try {
       return opening.open();
     } catch (StoreNotReadyException e) {

@@ -36,7 +36,11 @@ final class HadoopSettings {
     Configuration site = site(directory == null ? System.getenv("HADOOP_CONF_DIR") : directory);
     Configuration all = new Configuration();
     site.forEach(property -> all.set(property.getKey(), property.getValue()));
-    defaults.forEach(
+    Configuration given = new Configuration(site);
+    named.forEach(given::set);
+    Map<String, String> fallbacks = new LinkedHashMap<>(defaults);
+    fallbacks.putAll(S3CredentialSources.defaults(given, System.getenv()));
+    fallbacks.forEach(
         (key, value) -> {
           if (site.get(key) == null) {
             all.set(key, value);

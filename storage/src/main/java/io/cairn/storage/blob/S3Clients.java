@@ -27,7 +27,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 /**
  * Creates S3 clients for Hadoop, which loads this class through the property {@code
  * fs.s3a.s3.client.factory.impl}. This class is thread-safe. It differs from Hadoop's own factory
- * in three ways that no Hadoop property can express:
+ * in four ways that no Hadoop property can express:
  *
  * <ul>
  *   <li>The pause between retries has an upper limit, so work resumes soon after even a long
@@ -37,6 +37,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  *   <li>The way to address a bucket is chosen automatically, unless it is configured. If the DNS
  *       name {@code BUCKET.HOST} exists, requests use it, as AWS and some other providers expect.
  *       Otherwise, they use the path style {@code HOST/BUCKET}.
+ *   <li>{@link Throttling} is noticed while a request is still being retried.
  * </ul>
  */
 final class S3Clients extends DefaultS3ClientFactory {
@@ -115,6 +116,7 @@ final class S3Clients extends DefaultS3ClientFactory {
             TimeUnit.MILLISECONDS);
     return super.createClientOverrideConfiguration(parameters, configuration)
         .addExecutionInterceptor(new UploadTime(Duration.ofMillis(upload)))
+        .addExecutionInterceptor(new Answers())
         .retryStrategy(
             AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(1 + Math.max(0, further))
@@ -124,6 +126,14 @@ final class S3Clients extends DefaultS3ClientFactory {
                 // retries, even for requests that still have attempts left.
                 .circuitBreakerEnabled(false)
                 .build());
+  }
+
+  /** Sees the answer to each attempt of a request. */
+  private static final class Answers implements ExecutionInterceptor {
+    @Override
+    public void afterTransmission(Context.AfterTransmission context, ExecutionAttributes unused) {
+      Throttling.answered(context.httpResponse().statusCode());
+    }
   }
 
   /** Sets the upload timeout on conditional uploads. */

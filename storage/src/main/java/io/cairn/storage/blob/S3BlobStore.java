@@ -1,0 +1,175 @@
+package io.cairn.storage.blob;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * Wraps a store on S3, so that the message of each failure begins with its {@link StoreTrouble}.
+ * This class is thread-safe.
+ */
+final class S3BlobStore implements BlobStore {
+
+  private final BlobStore store;
+  private final S3Troubles troubles;
+
+  private interface Request<T> {
+    T send() throws IOException;
+  }
+
+  private interface Action {
+    void run() throws IOException;
+  }
+
+  S3BlobStore(BlobStore store) {
+    this.store = store;
+    this.troubles = new S3Troubles(store);
+  }
+
+  private <T> T ask(Request<T> request) throws IOException {
+    try {
+      return request.send();
+    } catch (IOException e) {
+      throw troubles.explained(e, StoreTrouble.ACCESS_DENIED);
+    }
+  }
+
+  private void run(Action action) throws IOException {
+    try {
+      action.run();
+    } catch (IOException e) {
+      throw troubles.explained(e, StoreTrouble.ACCESS_DENIED);
+    }
+  }
+
+  private boolean deleted(Request<Boolean> deletion) throws IOException {
+    try {
+      return deletion.send();
+    } catch (IOException e) {
+      throw troubles.explained(e, StoreTrouble.DELETION_DENIED);
+    }
+  }
+
+  @Override
+  public BlobOutput create(String path) throws IOException {
+    return new Output(ask(() -> store.create(path)));
+  }
+
+  @Override
+  public BlobInput open(String path) throws IOException {
+    return new Input(ask(() -> store.open(path)));
+  }
+
+  @Override
+  public BlobInput openForeign(String path) throws IOException {
+    return new Input(ask(() -> store.openForeign(path)));
+  }
+
+  @Override
+  public BlobInput openSealed(String path) throws IOException {
+    return new Input(ask(() -> store.openSealed(path)));
+  }
+
+  @Override
+  public boolean exists(String path) throws IOException {
+    return ask(() -> store.exists(path));
+  }
+
+  @Override
+  public void publish(String from, String to) throws IOException {
+    run(() -> store.publish(from, to));
+  }
+
+  @Override
+  public boolean delete(String path) throws IOException {
+    return deleted(() -> store.delete(path));
+  }
+
+  @Override
+  public boolean deleteTree(String path) throws IOException {
+    return deleted(() -> store.deleteTree(path));
+  }
+
+  @Override
+  public List<BlobInfo> list(String directory) throws IOException {
+    return ask(() -> store.list(directory));
+  }
+
+  @Override
+  public List<ForeignFile> listForeign(String directory) throws IOException {
+    return ask(() -> store.listForeign(directory));
+  }
+
+  @Override
+  public void close() throws IOException {
+    store.close();
+  }
+
+  private final class Output extends BlobOutput {
+    private final BlobOutput out;
+
+    Output(BlobOutput out) {
+      this.out = out;
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      run(() -> out.write(bytes, offset, length));
+    }
+
+    @Override
+    public void close() throws IOException {
+      run(out::close);
+    }
+
+    @Override
+    public void abort() {
+      out.abort();
+    }
+  }
+
+  private final class Input implements BlobInput {
+    private final BlobInput file;
+
+    Input(BlobInput file) {
+      this.file = file;
+    }
+
+    @Override
+    public long length() {
+      return file.length();
+    }
+
+    @Override
+    public void readFully(long position, byte[] bytes, int offset, int length) throws IOException {
+      run(() -> file.readFully(position, bytes, offset, length));
+    }
+
+    @Override
+    public void readFully(long position, ByteBuffer target) throws IOException {
+      run(() -> file.readFully(position, target));
+    }
+
+    @Override
+    public InputStream stream(long from) throws IOException {
+      return new FilterInputStream(ask(() -> file.stream(from))) {
+        @Override
+        public int read() throws IOException {
+          return ask(in::read);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+          return ask(() -> in.read(bytes, offset, length));
+        }
+      };
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
+    }
+  }
+}
