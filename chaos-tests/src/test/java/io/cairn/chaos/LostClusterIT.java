@@ -70,7 +70,9 @@ class LostClusterIT {
       String root = store + "/jobs/" + run.job().id();
       SortedMap<String, Long> before = files(run.cluster(), store);
       long kept = before.keySet().stream().filter(path -> path.endsWith("/_metadata")).count();
-      assertTrue(kept < policy.retained() + 3, "older checkpoints were deleted: " + before);
+      assertTrue(
+          kept < policy.settings().get("retained") + 3,
+          "older checkpoints were deleted: " + before);
       try (LocalCluster fresh = newCluster()) {
         fresh.startOn(store + "-2");
         CliResult restored = CliResult.at(fresh, List.of("job", "restore", root));

@@ -1,6 +1,5 @@
 package io.cairn.agent;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,7 +7,6 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.Partitioning;
-import java.util.List;
 
 /**
  * Writes a job's plan as JSON, for the field {@code graph} of a {@code POST /jobs} request. A field
@@ -16,8 +14,6 @@ import java.util.List;
  * does not know.
  */
 public final class GraphJson {
-  private static final String UNCHAINED = "unchained";
-  private static final String SIDE = "side";
 
   private GraphJson() {}
 
@@ -49,28 +45,12 @@ public final class GraphJson {
               .put("to", plan.nodes().get(edge.to()).id())
               .put("partitioning", edge.coordinatorPartitioning().name());
       if (edge.partitioning() == Partitioning.FORWARD && !edge.isChained()) {
-        written.put(UNCHAINED, true);
+        written.put("unchained", true);
       }
       if (!edge.side().isEmpty()) {
-        written.put(SIDE, edge.side());
+        written.put("side", edge.side());
       }
     }
     return json;
-  }
-
-  /**
-   * Removes the fields {@code unchained} and {@code side} from all edges, because coordinators
-   * before release 0.4.0 refuse these fields. The job runs the same without them.
-   *
-   * @param graph a result of {@link #of}, which is changed in place
-   * @return whether the graph had such a field
-   */
-  public static boolean removeEdgeDetails(JsonNode graph) {
-    boolean removed = false;
-    for (JsonNode edge : graph.path("edges")) {
-      removed |= edge.has(UNCHAINED) || edge.has(SIDE);
-      ((ObjectNode) edge).remove(List.of(UNCHAINED, SIDE));
-    }
-    return removed;
   }
 }

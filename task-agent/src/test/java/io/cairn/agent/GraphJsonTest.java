@@ -1,8 +1,6 @@
 package io.cairn.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -61,8 +59,5 @@ final class GraphJsonTest {
  {"from": "read", "to": "write", "partitioning": "FORWARD", "unchained": true}]
 """),
         graph.path("edges"));
-    assertTrue(GraphJson.removeEdgeDetails(graph));
-    graph.path("edges").forEach(edge -> assertEquals(3, edge.size(), edge.toString()));
-    assertFalse(GraphJson.removeEdgeDetails(graph));
   }
 }

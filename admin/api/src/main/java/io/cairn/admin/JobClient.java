@@ -37,6 +37,9 @@ public final class JobClient {
   private final String queries;
   private final String commands;
 
+  /** The id by which the caller has named the job, or 0 if the caller gave a text. */
+  private final long id;
+
   /** Whether the job is given by a number that could be one job's id and another job's name. */
   private final boolean ambiguous;
 
@@ -44,6 +47,7 @@ public final class JobClient {
     this.calls = calls;
     this.queries = "jobs/" + id; // In a query, a number is an id in every release.
     this.commands = "jobs/id:" + id;
+    this.id = id;
     this.ambiguous = false;
   }
 
@@ -53,6 +57,7 @@ public final class JobClient {
     this.calls = calls;
     this.queries = "jobs/" + job.substring(0, start) + Calls.segment("job", job.substring(start));
     this.commands = queries;
+    this.id = 0;
     this.ambiguous = NUMBER.matcher(job).matches();
   }
 
@@ -286,7 +291,15 @@ public final class JobClient {
   }
 
   private <R> R post(String rest, ObjectNode body, Class<R> type) throws InterruptedException {
-    return calls.post(commands + rest, body, type);
+    try {
+      return calls.post(commands + rest, body, type);
+    } catch (AdminException e) {
+      // Release 0.1.0 does not know the prefix "id:".
+      if (id != 0 && e.code().equals("no-such-job") && info().id() == id) {
+        return calls.post(queries + rest, body, type);
+      }
+      throw e;
+    }
   }
 
   private Accepted command(String rest, ObjectNode body) throws InterruptedException {

@@ -131,7 +131,7 @@ final class NarrowTerminalTest {
       api.record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
           .record("POST /api/v1/jobs", 200, "{\"jobId\":7}")
           .record(
-              "GET /api/v1/jobs/job-7",
+              "GET /api/v1/jobs/7",
               200,
               "{\"id\":7,\"name\":\"count\",\"state\":\"FAILED\",\"reason\":\"" + reason + "\"}");
       String text = run(true, submit, api.address());

@@ -1,8 +1,8 @@
 package io.cairn.localcluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.AgentInfo;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,9 +17,9 @@ final class RegisteredAgents {
   static List<String> of(AdminClient admin) {
     List<String> ids = new ArrayList<>();
     try {
-      for (JsonNode agent : admin.get("cluster?consistency=stale").path("agents")) {
-        if (agent.path("state").asText().equals("REGISTERED")) {
-          ids.add(agent.path("id").asText());
+      for (AgentInfo agent : admin.stale().cluster().agents()) {
+        if (agent.state().equals("REGISTERED")) {
+          ids.add(agent.id());
         }
       }
     } catch (AdminException e) {

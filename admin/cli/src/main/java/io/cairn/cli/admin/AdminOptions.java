@@ -3,12 +3,15 @@ package io.cairn.cli.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.OriginalJson;
 import io.cairn.cli.CliException;
 import io.cairn.cli.output.OutputOptions;
 import io.cairn.cli.terminal.Look;
-import io.cairn.cli.terminal.Table;
 import io.cairn.process.ExitCode;
 import io.cairn.process.config.HomeDirectory;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -21,8 +24,7 @@ import picocli.CommandLine.Option;
  * print results.
  */
 public final class AdminOptions {
-  private static final Pattern JOB_PREFIX = Pattern.compile("(id|name):");
-  private static final Pattern NUMBER = Pattern.compile("(job-)?[0-9]+");
+  private static final Pattern JOB_PREFIX = Pattern.compile("^(id|name):");
 
   @Option(
       names = "--coordinators",
@@ -41,17 +43,11 @@ public final class AdminOptions {
 
   @Mixin private OutputOptions output = new OutputOptions();
 
-  /** One request to the cluster. */
-  public interface Call {
-    JsonNode with(AdminClient client) throws InterruptedException;
-  }
+  private final OriginalJson originals = new OriginalJson();
 
-  /**
-   * Renders a response as lines of text. The lines are the same for every output format and
-   * terminal.
-   */
-  public interface View {
-    Iterable<String> lines(JsonNode answer);
+  /** One request to the cluster. */
+  public interface Call<C, T> {
+    T with(C client) throws InterruptedException;
   }
 
   /**
@@ -59,13 +55,19 @@ public final class AdminOptions {
    *
    * @throws CliException if no coordinator responds, or the response is an error
    */
-  public JsonNode ask(Call call) throws InterruptedException {
+  public <T> T ask(Call<AdminClient, T> call) throws InterruptedException {
     AdminClient client = client();
     try {
       return call.with(client);
     } catch (AdminException e) {
       throw failed(e);
     }
+  }
+
+  /** Works like {@link #ask}, for a request about the job that the user named. */
+  public <T> T askJob(String typed, Call<JobClient, T> call) throws InterruptedException {
+    String job = job(typed);
+    return ask(client -> call.with(client.job(job)));
   }
 
   /** Returns whether an option, a variable or the configuration file says where the cluster is. */
@@ -98,7 +100,8 @@ public final class AdminOptions {
           .forCommand(
               requestTimeout.find(System.getenv(), config.requestTimeout()),
               RequestTimeoutOption.ADVICE)
-          .as(token.find(System.getenv(), config.tokenFile()));
+          .as(token.find(System.getenv(), config.tokenFile()))
+          .remembering(originals);
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, from + ": " + e.getMessage(), e);
     }
@@ -122,56 +125,39 @@ public final class AdminOptions {
    * Prints a response in the selected format. Use this method if the text for people does not
    * depend on the terminal or on {@code -o wide}.
    */
-  public void show(CommandSpec spec, JsonNode answer, View view) {
-    output.show(spec, answer, (tree, look) -> view.lines(tree));
+  public <T> void show(CommandSpec spec, T answer, Function<T, Iterable<String>> view) {
+    show(spec, answer, (same, look) -> view.apply(same));
   }
 
   /**
    * Prints a response in the selected format. Use this method if the text for people depends on the
    * terminal or on {@code -o wide}, as a table does.
    */
-  public void show(CommandSpec spec, JsonNode answer, OutputOptions.Drawing drawing) {
-    output.show(spec, answer, drawing);
+  public <T> void show(CommandSpec spec, T answer, BiFunction<T, Look, Iterable<String>> view) {
+    output.show(spec, json(answer), (tree, look) -> view.apply(answer, look));
   }
 
-  /** Adds the table row for one element of a JSON array. */
-  interface Row {
-    void add(Table table, JsonNode element);
+  /**
+   * Returns what programs get for an answer, or for a part of one. That is exactly what the
+   * coordinator sent, and not what this release understands of it. A command's own JSON is returned
+   * as it is.
+   */
+  public JsonNode json(Object answer) {
+    return answer instanceof JsonNode own ? own : originals.of(answer);
   }
 
   /** Returns the current settings for rendering text, such as the terminal's width. */
-  Look look() {
+  public Look look() {
     return output.look();
   }
 
-  static Iterable<String> table(Table table, JsonNode array, Row row, Look look) {
-    array.forEach(element -> row.add(table, element));
-    return table.lines(look);
-  }
-
   /**
-   * Returns the API path of the job that the user named, for use in a POST request. The user may
-   * give a number, an id such as {@code job-7}, or a name. Since a name can also be a number, the
-   * user may write {@code id:7} or {@code name:7} to say which is meant.
+   * Returns the user's name for a job after checking its form. It may be a number, an id such as
+   * {@code job-7}, or a name, and may begin with {@code id:} or {@code name:}.
    */
   public static String job(String typed) {
-    int colon = JOB_PREFIX.matcher(typed).lookingAt() ? typed.indexOf(':') + 1 : 0;
-    return "jobs/" + typed.substring(0, colon) + segment("job", typed.substring(colon));
-  }
-
-  /**
-   * Returns the API path of one of a job's resources, for use in a GET request.
-   *
-   * <p>If the user named the job by a number, that number could be one job's id and another job's
-   * name. In this case the path gets the parameter {@code typed=true}, which tells the coordinator
-   * to refuse an ambiguous number. POST requests need no such parameter, because the coordinator
-   * always checks them for ambiguity.
-   */
-  public static String ofJob(String typed, String rest) {
-    String path = job(typed) + rest;
-    return NUMBER.matcher(typed).matches()
-        ? path + (rest.contains("?") ? "&" : "?") + "typed=true"
-        : path;
+    var unused = segment("job", JOB_PREFIX.matcher(typed).replaceFirst(""));
+    return typed;
   }
 
   /**

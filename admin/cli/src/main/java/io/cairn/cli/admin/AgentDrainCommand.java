@@ -1,8 +1,11 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.cairn.admin.answer.AgentInfo;
 import io.cairn.process.ExitCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,19 +49,18 @@ public final class AgentDrainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     String agent = AdminOptions.segment("agent's id", id);
-    String path = "agents/" + agent + (undo ? "/undrain" : "/drain");
-    admin.ask(client -> client.post(path, RequestBodies.byPerson()));
-    JsonNode now =
+    admin.ask(client -> undo ? client.undrainAgent(agent) : client.drainAgent(agent));
+    Optional<AgentInfo> now =
         wait && !undo
             ? new DrainWait(admin.client(), agent, bound.seconds(), CopyWatch.standardError(spec))
                 .await("the agent keeps draining")
-            : admin.ask(client -> DrainWait.find(client, agent));
-    admin.show(spec, now, found -> List.of(line(agent, found)));
+            : admin.ask(client -> client.agent(agent));
+    JsonNode json = now.map(admin::json).orElseGet(JsonNodeFactory.instance::objectNode);
+    admin.show(spec, json, shown -> List.of(line(agent, now.map(DrainWait::tasksOf).orElse(0))));
     return ExitCode.OK;
   }
 
-  private String line(String agent, JsonNode found) {
-    int tasks = DrainWait.tasksOf(found);
+  private String line(String agent, int tasks) {
     if (undo) {
       return "agent " + agent + " may get tasks again";
     }

@@ -1,11 +1,13 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.AgentInfo;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HostPort;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,32 +26,30 @@ public final class AgentListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    JsonNode answer = admin.ask(client -> client.get("agents"));
-    admin.show(spec, answer, (found, look) -> lines(found.path("agents"), look));
+    admin.show(spec, admin.ask(AdminClient::agents), AgentListCommand::lines);
     return ExitCode.OK;
   }
 
   /** Renders the table. It has a column for zones only if an agent names its zone. */
-  private static Iterable<String> lines(JsonNode agents, Look look) {
+  private static Iterable<String> lines(List<AgentInfo> agents, Look look) {
     String[] heads = {"AGENT", "STATE", "SINCE", "RUN", "DATA", "SLOTS USED", "DRAINED BY", "ZONE"};
-    int columns = agents.findValue("zone") == null ? heads.length - 1 : heads.length;
-    return AdminOptions.table(
-        new Table(Arrays.copyOf(heads, columns)),
-        agents,
-        (table, agent) -> table.row(Arrays.copyOf(row(agent, look), columns)),
-        look);
+    int columns =
+        agents.stream().allMatch(agent -> agent.zone().isEmpty()) ? heads.length - 1 : heads.length;
+    Table table = new Table(Arrays.copyOf(heads, columns));
+    agents.forEach(agent -> table.row(Arrays.copyOf(row(agent, look), columns)));
+    return table.lines(look);
   }
 
-  private static Object[] row(JsonNode agent, Look look) {
+  private static Object[] row(AgentInfo agent, Look look) {
     return new Object[] {
-      agent.path("id").asText(),
-      agent.path("state").asText(),
-      look.ago(agent.path("since").asLong(0)),
-      agent.path("incarnation").asLong(),
-      HostPort.text(agent.path("host").asText(), agent.path("port").asInt()),
-      agent.path("usedSlots").asInt() + "/" + agent.path("slots").asInt(),
-      agent.path("drain").path("who").asText(""),
-      agent.path("zone").asText("")
+      agent.id(),
+      agent.state(),
+      look.ago(agent.since()),
+      agent.incarnation(),
+      HostPort.text(agent.host(), agent.port()),
+      agent.usedSlots() + "/" + agent.slots(),
+      agent.drain() == null ? "" : agent.drain().who(),
+      agent.zone()
     };
   }
 }

@@ -1,5 +1,7 @@
 package io.cairn.cli.admin;
 
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -31,7 +33,7 @@ public final class AgentVerbs {
 
     @Override
     public Integer call() throws InterruptedException {
-      return tell(admin, spec, id, "undrain", " may get tasks again");
+      return tell(admin, spec, id, AdminClient::undrainAgent, " may get tasks again");
     }
   }
 
@@ -54,17 +56,21 @@ public final class AgentVerbs {
 
     @Override
     public Integer call() throws InterruptedException {
-      return tell(admin, spec, id, "remove", " is removed");
+      return tell(admin, spec, id, AdminClient::removeAgent, " is removed");
     }
   }
 
-  private static int tell(AdminOptions admin, CommandSpec spec, String id, String verb, String done)
+  private interface Verb {
+    Accepted send(AdminClient client, String agent) throws InterruptedException;
+  }
+
+  private static int tell(AdminOptions admin, CommandSpec spec, String id, Verb verb, String done)
       throws InterruptedException {
     String agent = AdminOptions.segment("agent's id", id);
-    String path = "agents/" + agent + "/" + verb;
+
     admin.show(
         spec,
-        admin.ask(client -> client.post(path, RequestBodies.byPerson())),
+        admin.ask(client -> verb.send(client, agent)),
         answer -> List.of("agent " + agent + done));
     return ExitCode.OK;
   }

@@ -1,9 +1,10 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.MoveInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -14,34 +15,34 @@ import java.util.function.Predicate;
  * @param timeoutSeconds how long to wait without progress
  * @param progress receives a line when the change enters another step
  */
-record ChangeWatch(PatientClient client, int timeoutSeconds, Consumer<String> progress) {
+record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> progress) {
   private static final long POLL_MILLIS = 100;
-  private static final Set<String> UPGRADING = Set.of("PREPARING", "CUTTING", "STARTING");
 
-  /** Returns whether the job, as {@code GET jobs/JOB} shows it, is being upgraded or rescaled. */
-  static boolean isChanging(JsonNode job) {
-    return isUpgrading(job) || job.has("rescale");
+  /** Returns whether the job is being upgraded or rescaled. */
+  static boolean isChanging(JobInfo job) {
+    return isUpgrading(job) || job.rescale() != null;
   }
 
-  static boolean isUpgrading(JsonNode job) {
-    return UPGRADING.contains(job.at("/upgrade/status").asText());
+  static boolean isUpgrading(JobInfo job) {
+    return job.upgrade() != null && job.upgrade().inProgress();
   }
 
   /** Waits until no upgrade or rescale is in progress, and returns the job. */
-  JsonNode settled(String path) throws InterruptedException {
-    return until(path, job -> !isChanging(job));
+  JobInfo settled(long id) throws InterruptedException {
+    return until(id, job -> !isChanging(job));
   }
 
   /** Waits until an upgrade has ended, or a later one has begun, and returns the job. */
-  JsonNode upgraded(String path, long upgrade) throws InterruptedException {
-    return until(path, job -> job.at("/upgrade/id").asLong() != upgrade || !isUpgrading(job));
+  JobInfo upgraded(long id, long upgrade) throws InterruptedException {
+    return until(
+        id, job -> job.upgrade() == null || job.upgrade().id() != upgrade || !isUpgrading(job));
   }
 
-  private JsonNode until(String path, Predicate<JsonNode> done) throws InterruptedException {
+  private JobInfo until(long id, Predicate<JobInfo> done) throws InterruptedException {
     CopyWatch copying = new CopyWatch(timeoutSeconds, System::nanoTime, progress);
     String shown = "";
     while (true) {
-      JsonNode job = client.get(path);
+      JobInfo job = client.job(id).info();
       if (done.test(job)) {
         return job;
       }
@@ -51,22 +52,26 @@ record ChangeWatch(PatientClient client, int timeoutSeconds, Consumer<String> pr
         progress.accept(step);
         copying = new CopyWatch(timeoutSeconds, System::nanoTime, progress);
       }
-      if (copying.isOverdue(job.at("/move/missingBytes").asLong())) {
+      MoveInfo move = job.move();
+      if (copying.isOverdue(move == null ? 0 : move.missingBytes())) {
         throw new CliException(
             ExitCode.FAILED,
             "no progress for %d s (%s); the cluster goes on, see 'cairn job show %s'"
-                .formatted(timeoutSeconds, step, job.path("name").asText()));
+                .formatted(timeoutSeconds, step, job.name()));
       }
-      if (job.at("/move/missingBytes").asLong() > 0) {
-        copying.show(CopyLines.move(job.path("move")));
+      if (move != null && move.missingBytes() > 0) {
+        copying.show(CopyLines.move(move));
       }
       Thread.sleep(POLL_MILLIS);
     }
   }
 
-  private static String step(JsonNode job) {
-    String upgrade = "upgrade " + job.at("/upgrade/id").asLong() + ": ";
-    return switch (job.at("/upgrade/status").asText()) {
+  private static String step(JobInfo job) {
+    if (job.upgrade() == null) {
+      return "rescaling";
+    }
+    String upgrade = "upgrade " + job.upgrade().id() + ": ";
+    return switch (job.upgrade().status()) {
       case "PREPARING" -> upgrade + "agents fetch the new version; the old one keeps running";
       case "CUTTING" -> upgrade + "the old version takes its last checkpoint";
       case "STARTING" -> upgrade + "the new version starts, and must complete a checkpoint";

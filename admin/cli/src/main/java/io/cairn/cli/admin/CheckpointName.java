@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.OptionalLong;
@@ -55,10 +56,9 @@ public record CheckpointName(String job, @Nullable String checkpoint) {
     if (checkpoint.matches(ID)) {
       return OptionalLong.of(Long.parseLong(checkpoint));
     }
-    JsonNode answer = admin.ask(client -> client.get(AdminOptions.ofJob(job, "/savepoints")));
-    for (JsonNode savepoint : answer.path("savepoints")) {
-      if (savepoint.path("name").asText().equals(checkpoint)) {
-        return OptionalLong.of(savepoint.path("checkpointId").asLong());
+    for (SavepointInfo savepoint : admin.askJob(job, JobClient::savepoints)) {
+      if (savepoint.name().equals(checkpoint)) {
+        return OptionalLong.of(savepoint.checkpointId());
       }
     }
     throw new CliException(

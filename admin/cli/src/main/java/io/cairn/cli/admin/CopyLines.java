@@ -1,12 +1,15 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.MoveInfo;
+import io.cairn.admin.answer.StandbyInfo;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Renders the fields {@code standby} and {@code move} of a job. A standby is an agent that keeps a
@@ -22,30 +25,29 @@ final class CopyLines {
   private CopyLines() {}
 
   /** Returns a line about the job's move, if any, and a line about its standbys, if any. */
-  static List<String> of(JsonNode job) {
+  static List<String> of(JobInfo job) {
     List<String> lines = new ArrayList<>();
-    if (job.has("move")) {
-      lines.add("move: " + move(job.path("move")));
+    if (job.move() != null) {
+      lines.add("move: " + move(job.move()));
     }
-    if (job.has("standby")) {
-      lines.add("standbys: " + standbys(job));
+    if (job.standby() != null) {
+      lines.add("standbys: " + standbys(job.standby(), job.state()));
     }
     return lines;
   }
 
   /** Returns a text such as {@code copying state to a2: 700 B of 1000 B (70 %)}. */
-  static String move(JsonNode move) {
-    if (!move.path("fits").asBoolean()) {
+  static String move(MoveInfo move) {
+    if (!move.fits()) {
       return "waits for free slots";
     }
-    long total = move.path("totalBytes").asLong();
+    long total = move.totalBytes();
     if (total == 0) {
       return "has no state to copy";
     }
-    long copied = total - move.path("missingBytes").asLong();
-    List<String> targets = new ArrayList<>();
-    move.path("targets").forEach(agent -> targets.add(agent.asText()));
-    String trouble = move.path("trouble").asText();
+    long copied = total - move.missingBytes();
+    List<String> targets = move.targets();
+    String trouble = move.trouble();
     return "copying state to "
         + (targets.size() > MAX_NAMED ? "several agents" : String.join(", ", targets))
         + ": "
@@ -59,67 +61,60 @@ final class CopyLines {
   }
 
   /** Returns a text such as {@code 3 of 4 in step, 1 copying; 1.5 GiB to copy}. */
-  static String standbys(JsonNode job) {
-    JsonNode standby = job.path("standby");
-    if (!standby.path("known").asBoolean()) {
-      String state = job.path("state").asText();
+  static String standbys(StandbyInfo standby, String state) {
+    if (!standby.known()) {
+
       return state.equals("RUNNING")
           ? "not known at the moment"
           : "not known while the job is " + state;
     }
-    JsonNode counts = standby.path("counts");
+    StandbyInfo.Counts counts = standby.counts();
     StringBuilder text = new StringBuilder();
-    text.append(counts.path("inStep").asInt()).append(" of ").append(chains(standby));
+    text.append(counts.inStep()).append(" of ").append(standby.counts().chains());
     text.append(" in step");
-    for (String state : List.of("copying", "behind", "missing")) {
-      if (counts.path(state).asInt() > 0) {
-        text.append(", ").append(counts.path(state).asInt()).append(' ').append(state);
-      }
-    }
-    long missing = standby.path("missingBytes").asLong();
-    if (missing > 0 && !standby.path("inStep").asBoolean()) {
+    text.append(count(counts.copying(), "copying"))
+        .append(count(counts.behind(), "behind"))
+        .append(count(counts.missing(), "missing"));
+    long missing = standby.missingBytes();
+    if (missing > 0 && !standby.inStep()) {
       text.append("; ").append(Words.bytes(missing)).append(" to copy");
     }
     // The standbys that cannot copy are listed first.
-    JsonNode worst = standby.path("tasks").path(0);
-    if (!worst.path("trouble").asText().isEmpty()) {
-      text.append("; agent ").append(worst.path("agent").asText());
-      text.append(" cannot copy: ").append(worst.path("trouble").asText());
+    StandbyInfo.Chain worst = standby.tasks().isEmpty() ? null : standby.tasks().get(0);
+    if (worst != null && !worst.trouble().isEmpty()) {
+      text.append("; agent ").append(worst.agent());
+      text.append(" cannot copy: ").append(worst.trouble());
     }
     return text.toString();
   }
 
-  private static int chains(JsonNode standby) {
-    int chains = 0;
-    for (JsonNode count : standby.path("counts")) {
-      chains += count.asInt();
-    }
-    return chains;
+  private static String count(int chains, String state) {
+    return chains > 0 ? ", " + chains + " " + state : "";
   }
 
   /** Returns a table with the standby of each operator chain, or nothing if none is known. */
-  static List<String> table(JsonNode standby, Look look) {
-    JsonNode listed = standby.path("tasks");
+  static List<String> table(StandbyInfo standby, Look look) {
+    List<StandbyInfo.Chain> listed = standby.tasks();
     if (listed.isEmpty()) {
       return List.of();
     }
     Table table = new Table("CHAIN", "AGENT", "STANDBY", "ZONE", "COPY", "BEHIND", "TO COPY");
-    for (JsonNode chain : listed) {
-      long behind = chain.path("behindMillis").asLong();
-      long missing = chain.path("missingBytes").asLong();
+    for (StandbyInfo.Chain chain : listed) {
+      long behind = chain.behindMillis();
+      long missing = chain.missingBytes();
       table.row(
-          chain.path("task").asText(),
-          chain.path("owner").asText(),
-          chain.path("agent").asText(),
-          chain.path("sameZone").asBoolean() ? "same" : chain.path("zone").asText(),
-          chain.path("state").asText().toLowerCase(Locale.ROOT).replace('_', ' '),
+          chain.task(),
+          chain.owner(),
+          Objects.requireNonNullElse(chain.agent(), ""),
+          chain.sameZone() ? "same" : chain.zone(),
+          chain.state().toLowerCase(Locale.ROOT).replace('_', ' '),
           behind == 0 ? "" : Words.millis(behind),
           missing == 0 ? "" : Words.bytes(missing));
     }
     List<String> lines = new ArrayList<>(List.of(""));
     lines.addAll(table.lines(look));
-    if (chains(standby) > listed.size()) {
-      lines.add("and " + Words.count(chains(standby) - listed.size(), "more chain"));
+    if (standby.counts().chains() > listed.size()) {
+      lines.add("and " + Words.count(standby.counts().chains() - listed.size(), "more chain"));
     }
     return lines;
   }

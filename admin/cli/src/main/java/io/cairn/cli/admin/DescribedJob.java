@@ -1,8 +1,9 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.agent.GraphJson;
+import io.cairn.admin.JobCode;
+import io.cairn.admin.JobRequest;
+import io.cairn.admin.Restore;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.agent.app.JobClassPath;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
@@ -35,7 +36,7 @@ public record DescribedJob(JobSpec spec, JobClassPath classPath, Map<String, Pat
     WantedJob wanted = WantedJob.read(file);
     List<Path> libraries = wanted.libraries().orElse(List.of());
     try {
-      JobSpec spec = JobCommands.specOf(submission(wanted, libraries).toString());
+      JobSpec spec = JobCommands.specOf(submission(wanted, libraries).toJson());
       Map<String, Path> byHash = new HashMap<>();
       for (Path library : libraries) {
         byHash.put(LibraryJars.sha256(library), library);
@@ -51,7 +52,7 @@ public record DescribedJob(JobSpec spec, JobClassPath classPath, Map<String, Pat
     }
   }
 
-  private static ObjectNode submission(WantedJob wanted, List<Path> libraries) throws IOException {
+  private static JobRequest submission(WantedJob wanted, List<Path> libraries) throws IOException {
     JobSubmission.requireReferences(wanted.jar(), wanted.arguments());
     JobSubmission job =
         new JobSubmission(
@@ -59,17 +60,17 @@ public record DescribedJob(JobSpec spec, JobClassPath classPath, Map<String, Pat
                 wanted.entryClass(),
                 wanted.name(),
                 wanted.arguments(),
-                JobSubmission.Policy.every(0))
+                JobSubmission.Policy.DEFAULTS)
             .withLibraries(libraries);
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("name", wanted.name());
-    body.put("entryClass", wanted.entryClass()).put("jarSha256", LibraryJars.sha256(wanted.jar()));
-    body.set("libraries", LibraryJars.read(libraries).json());
-    body.set(
-        "graph",
+    JobCode code =
+        new JobCode(
+            LibraryJars.sha256(wanted.jar()),
+            wanted.entryClass(),
+            wanted.arguments(),
+            LibraryJars.read(libraries).refs());
+    GraphInfo graph =
         new WantedParallelism(wanted.operators(), OptionalInt.empty(), Map.of())
-            .applyTo(GraphJson.of(job.definition().plan())));
-    wanted.arguments().forEach(body.putObject("arguments")::put);
-    wanted.settings().forEach(body.putObject("policy")::put);
-    return body;
+            .applyTo(job.graph());
+    return new JobRequest(wanted.name(), code, graph, wanted.settings(), Restore.CONTINUE);
   }
 }

@@ -1,9 +1,10 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.JobCopyInfo;
+import io.cairn.admin.answer.StandbyInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
@@ -14,8 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -41,8 +40,8 @@ public final class DrainWait {
   private final String agent;
   private final int seconds;
   private final Consumer<String> notes;
-  private JsonNode found = JsonNodeFactory.instance.objectNode();
-  private JsonNode jobs = JsonNodeFactory.instance.arrayNode();
+  private Optional<AgentInfo> found = Optional.empty();
+  private List<JobCopyInfo> jobs = List.of();
 
   /**
    * What the drain still waits for.
@@ -66,21 +65,21 @@ public final class DrainWait {
   }
 
   /**
-   * Waits, and returns the agent as the API describes it.
+   * Waits, and returns the agent, unless the cluster does not know it.
    *
    * @param advice the end of the message if the wait fails
    * @throws CliException if the drain has made no progress for too long
    */
-  public JsonNode await(String advice) throws InterruptedException {
+  public Optional<AgentInfo> await(String advice) throws InterruptedException {
     until(this::tasks, advice);
     until(this::standbys, advice);
-    for (JsonNode job : jobs) {
-      int missing = job.at("/standby/counts/missing").asInt();
+    for (JobCopyInfo job : jobs) {
+      int missing = job.standby() == null ? 0 : job.standby().counts().missing();
       if (missing > 0) {
         notes.accept(
             VisibleText.of(
                 "note: "
-                    + job.path("name").asText()
+                    + job.name()
                     + " has "
                     + Words.count(missing, "chain")
                     + " without a standby, because no other agent has room"));
@@ -121,7 +120,7 @@ public final class DrainWait {
   /** Reads the cluster's state. It returns false if no leader answers, as during an election. */
   private boolean look(CopyWatch watch) throws InterruptedException {
     try {
-      found = find(client, agent);
+      found = client.agent(agent);
       jobs = copies();
       return true;
     } catch (AdminException e) {
@@ -132,83 +131,68 @@ public final class DrainWait {
     }
   }
 
-  private JsonNode copies() throws InterruptedException {
+  private List<JobCopyInfo> copies() throws InterruptedException {
     try {
-      return client.get("copies").path("jobs");
+      return client.copies();
     } catch (AdminException e) {
       if (!e.isNotFound()) {
         throw e;
       }
       // Releases before 0.4.0 do not have this route, and copy no state.
-      return JsonNodeFactory.instance.arrayNode();
+      return List.of();
     }
-  }
-
-  /** Returns the agent as the API describes it, or an empty object if there is no such agent. */
-  static JsonNode find(AdminClient client, String agent) throws InterruptedException {
-    for (JsonNode listed : client.get("agents").path("agents")) {
-      if (listed.path("id").asText().equals(agent)) {
-        return listed;
-      }
-    }
-    return JsonNodeFactory.instance.objectNode();
   }
 
   /**
    * Returns an agent's number of tasks. Coordinators of older versions report only the number of
    * used slots. In those versions, each task uses one slot.
    */
-  static int tasksOf(JsonNode agent) {
-    return agent.path("tasks").asInt(agent.path("usedSlots").asInt());
+  static int tasksOf(AgentInfo agent) {
+    return agent.tasks() > 0 ? agent.tasks() : agent.usedSlots();
   }
 
   private Optional<Obstacle> tasks() {
-    if (found.path("usedSlots").asInt() == 0) {
-      return Optional.empty();
+    List<String> moves = new ArrayList<>();
+    long missingBytes = 0;
+    for (JobCopyInfo job : jobs) {
+      if (job.move() != null) {
+        moves.add(job.name() + ": " + CopyLines.move(job.move()));
+        missingBytes += job.move().missingBytes();
+      }
     }
-    List<JsonNode> moving = jobs(job -> job.has("move"));
-    return Optional.of(
-        new Obstacle(
-            "still has " + tasksOf(found) + " tasks",
-            describe(moving, job -> CopyLines.move(job.path("move"))),
-            sum(moving, "/move/missingBytes")));
+    int tasks = found.map(DrainWait::tasksOf).orElse(0);
+    return tasks == 0
+        ? Optional.empty()
+        : Optional.of(new Obstacle("still has " + tasks + " tasks", describe(moves), missingBytes));
   }
 
   private Optional<Obstacle> standbys() {
-    List<JsonNode> waiting = jobs(DrainWait::isCatchingUp);
+    List<String> waiting = new ArrayList<>();
+    long missingBytes = 0;
+    for (JobCopyInfo job : jobs) {
+      StandbyInfo standby = job.standby();
+      if (standby != null && ACTIVE.contains(job.state()) && isCatchingUp(standby)) {
+        waiting.add(job.name() + ": standbys " + CopyLines.standbys(standby, job.state()));
+        missingBytes += standby.missingBytes();
+      }
+    }
     return waiting.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Obstacle(
-                "has no tasks, but standbys are not in step",
-                describe(waiting, job -> "standbys " + CopyLines.standbys(job)),
-                sum(waiting, "/standby/missingBytes")));
+                "has no tasks, but standbys are not in step", describe(waiting), missingBytes));
   }
 
-  private static boolean isCatchingUp(JsonNode job) {
-    JsonNode standby = job.path("standby");
-    return standby.isObject()
-        && ACTIVE.contains(job.path("state").asText())
-        && (!standby.path("known").asBoolean()
-            || standby.at("/counts/copying").asInt() + standby.at("/counts/behind").asInt() > 0);
+  private static boolean isCatchingUp(StandbyInfo standby) {
+    return !standby.known() || standby.counts().copying() + standby.counts().behind() > 0;
   }
 
-  private List<JsonNode> jobs(Predicate<JsonNode> wanted) {
-    List<JsonNode> all = new ArrayList<>();
-    jobs.forEach(all::add);
-    return all.stream().filter(wanted).toList();
-  }
-
-  private static long sum(List<JsonNode> jobs, String pointer) {
-    return jobs.stream().mapToLong(job -> job.at(pointer).asLong()).sum();
-  }
-
-  /** Describes the first of the jobs, and counts the others. */
-  private static String describe(List<JsonNode> jobs, Function<JsonNode, String> text) {
+  /** Returns the line of the first job, and counts the others. */
+  private static String describe(List<String> jobs) {
     if (jobs.isEmpty()) {
       return "";
     }
     String more = jobs.size() > 1 ? "; and " + Words.count(jobs.size() - 1, "more job") : "";
-    return jobs.get(0).path("name").asText() + ": " + text.apply(jobs.get(0)) + more;
+    return jobs.get(0) + more;
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.OrphanInfo;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
@@ -39,7 +40,7 @@ public final class GcCommand implements Runnable {
       footer = {"", "Examples:", "  cairn gc plan", "  cairn gc plan -o wide"},
       mixinStandardHelpOptions = true)
   int plan(@Mixin AdminOptions admin) throws InterruptedException {
-    admin.show(spec, admin.ask(client -> client.getSlow("gc/plan")), GcCommand::planLines);
+    admin.show(spec, admin.ask(AdminClient::findOrphans), GcCommand::planLines);
     return ExitCode.OK;
   }
 
@@ -56,77 +57,63 @@ public final class GcCommand implements Runnable {
   int run(@Mixin AdminOptions admin, @Mixin Confirmation confirmation) throws InterruptedException {
     if (!confirmation.isGiven()) {
       PrintWriter err = spec.commandLine().getErr();
-      planLines(admin.ask(client -> client.getSlow("gc/plan")), admin.output().look())
-          .forEach(err::println);
+      planLines(admin.ask(AdminClient::findOrphans), admin.output().look()).forEach(err::println);
     }
     confirmation.require(spec, "Delete these?");
-    admin.show(
-        spec,
-        admin.ask(client -> client.postSlow("gc/run", RequestBodies.plain())),
-        GcCommand::runLines);
+    admin.show(spec, admin.ask(AdminClient::deleteOrphans), GcCommand::runLines);
     return ExitCode.OK;
   }
 
-  private static List<String> planLines(JsonNode plan, Look look) {
+  private static List<String> planLines(OrphanInfo plan, Look look) {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        plan.path("count").asLong()
-            + " orphans, "
-            + Words.bytes(plan.path("bytes").asLong())
-            + " to delete");
-    lines.addAll(orphans(plan.path("delete"), look));
-    lines.addAll(kept(plan.path("keep"), look));
+    lines.add(plan.count() + " orphans, " + Words.bytes(plan.bytes()) + " to delete");
+    lines.addAll(orphans(plan.delete(), look));
+    lines.addAll(kept(plan.keep(), look));
     Table space = new Table("JOB", "SEGMENTS", "STATE", "AMPLIFICATION");
-    for (JsonNode job : plan.path("space")) {
+    for (OrphanInfo.Space job : plan.space()) {
       space.row(
-          "job-" + job.path("jobId").asLong(),
-          Words.bytes(job.path("liveBytes").asLong()),
-          Words.bytes(job.path("stateBytes").asLong()),
-          String.format(Locale.ROOT, "%.2f", job.path("amplification").asDouble()));
+          "job-" + job.jobId(),
+          Words.bytes(job.liveBytes()),
+          Words.bytes(job.stateBytes()),
+          String.format(Locale.ROOT, "%.2f", job.amplification()));
     }
     lines.addAll(space.lines(look));
     return lines;
   }
 
-  private static List<String> runLines(JsonNode swept, Look look) {
+  private static List<String> runLines(OrphanInfo.Deletion swept, Look look) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "deleted "
-            + swept.path("count").asLong()
+            + swept.count()
             + " orphans, "
-            + Words.bytes(swept.path("bytes").asLong())
+            + Words.bytes(swept.bytes())
             + "; "
-            + swept.path("left").asLong()
+            + swept.left()
             + " left for the next run");
-    lines.addAll(orphans(swept.path("deleted"), look));
-    lines.addAll(kept(swept.path("keep"), look));
+    lines.addAll(orphans(swept.deleted(), look));
+    lines.addAll(kept(swept.keep(), look));
     return lines;
   }
 
-  private static List<String> orphans(JsonNode rows, Look look) {
+  private static List<String> orphans(List<OrphanInfo.Orphan> rows, Look look) {
     if (rows.isEmpty()) {
       return List.of();
     }
     Table table = new Table("WHY", "SIZE", "PATH");
-    for (JsonNode row : rows) {
-      table.row(
-          row.path("why").asText(),
-          Words.bytes(row.path("bytes").asLong()),
-          row.path("path").asText());
+    for (OrphanInfo.Orphan row : rows) {
+      table.row(row.why(), Words.bytes(row.bytes()), row.path());
     }
     return table.lines(look);
   }
 
-  private static List<String> kept(JsonNode rows, Look look) {
+  private static List<String> kept(List<OrphanInfo.Kept> rows, Look look) {
     if (rows.isEmpty()) {
       return List.of();
     }
     Table table = new Table("LEFT FOR A PERSON", "SIZE", "BECAUSE");
-    for (JsonNode row : rows) {
-      table.row(
-          row.path("path").asText(),
-          Words.bytes(row.path("bytes").asLong()),
-          row.path("reason").asText());
+    for (OrphanInfo.Kept row : rows) {
+      table.row(row.path(), Words.bytes(row.bytes()), row.reason());
     }
     return table.lines(look);
   }

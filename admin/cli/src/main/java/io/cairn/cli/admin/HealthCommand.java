@@ -1,6 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.HealthInfo;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
@@ -32,43 +34,39 @@ public final class HealthCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    JsonNode answer = admin.ask(client -> client.get("health"));
+    HealthInfo answer = admin.ask(AdminClient::health);
     admin.show(spec, answer, HealthCommand::lines);
-    boolean well =
-        answer.path("status").asText().equals("ok")
-            && !answer.path("verdict").asText().equals("critical");
-    return well ? ExitCode.OK : ExitCode.FAILED;
+    return answer.healthy() ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private static List<String> lines(JsonNode answer, Look look) {
+  private static List<String> lines(HealthInfo answer, Look look) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        answer.path("status").asText()
+        answer.status()
             + "  leader "
-            + answer.path("leader").asText()
+            + answer.leader()
             + "  term "
-            + answer.path("term").asLong()
+            + answer.term()
             + "  index "
-            + answer.path("index").asLong()
+            + answer.index()
             + "  state "
-            + answer.path("stateHash").asText());
-    for (JsonNode alarm : answer.path("alarms")) {
-      if (alarm.path("severity").asText().equals("critical")) {
-        String why = alarm.path("why").asText();
+            + answer.stateHash());
+    for (AlarmInfo alarm : answer.alarms()) {
+      if (alarm.critical()) {
+        String why = alarm.why();
         lines.add(
             "critical: "
-                + alarm.path("subject").asText()
+                + alarm.subject()
                 + ": "
-                + alarm.path("what").asText()
+                + alarm.what()
                 + (why.isEmpty() ? "" : ": " + why));
       }
     }
-    String churn = answer.path("churn").path("what").asText("");
-    if (!churn.isEmpty()) {
-      lines.add(churn);
+    if (answer.churn() != null) {
+      lines.add(answer.churn().what());
     }
     lines.add("");
-    lines.addAll(MemberCommand.lines(answer.path("members"), look));
+    lines.addAll(MemberCommand.lines(answer.members(), look));
     return lines;
   }
 }

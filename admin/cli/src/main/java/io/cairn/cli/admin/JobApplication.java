@@ -1,14 +1,19 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.JobRequest;
+import io.cairn.admin.Restore;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.OperatorCheck;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.JobChange.Action;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +34,14 @@ final class JobApplication {
   private final AdminOptions admin;
   private final CommandSpec spec;
   private final ApplyOptions options;
-  private final PatientClient client;
+  private final AdminClient client;
   private final ChangeWatch watch;
 
   JobApplication(AdminOptions admin, CommandSpec spec, ApplyOptions options) {
     this.admin = admin;
     this.spec = spec;
     this.options = options;
-    this.client = new PatientClient(admin.client());
+    this.client = admin.client().retryingFor(Deployments.PATIENCE);
     this.watch =
         new ChangeWatch(
             client, options.timeoutSeconds() + GRACE_SECONDS, CopyWatch.standardError(spec));
@@ -45,16 +50,16 @@ final class JobApplication {
   /**
    * Applies a job, and returns the command's exit code.
    *
-   * @param path the API path of the job, which need not exist
-   * @param wish returns the wanted job. It gets the job at that path, or null if there is none.
+   * @param name the job as the user names it, which need not exist
+   * @param wish returns the wanted job. It gets the job of that name, or null if there is none.
    * @throws CliException if a check fails, or the cluster refuses or takes back the change
    */
-  int run(String path, Function<@Nullable DeployedJob, WantedJob> wish)
+  int run(String name, Function<@Nullable DeployedJob, WantedJob> wish)
       throws InterruptedException {
     try {
-      JsonNode found = find(path);
+      JobInfo found = find(AdminOptions.job(name));
       boolean joins = found != null && ChangeWatch.isChanging(found);
-      JsonNode job = found != null && joins ? watch.settled(DeployedJob.pathOf(found)) : found;
+      JobInfo job = found != null && joins ? watch.settled(found.id()) : found;
       DeployedJob old = job == null ? null : DeployedJob.read(client, job);
       WantedJob wanted = wish.apply(old);
       JobChange change =
@@ -72,9 +77,9 @@ final class JobApplication {
   }
 
   /** This first request is not repeated, so that a wrong address is reported at once. */
-  private @Nullable JsonNode find(String path) throws InterruptedException {
+  private @Nullable JobInfo find(String name) throws InterruptedException {
     try {
-      return client.client().get(path);
+      return client.retryingFor(Duration.ZERO).job(name).info();
     } catch (AdminException e) {
       if (e.isNotFound()) {
         return null;
@@ -84,11 +89,12 @@ final class JobApplication {
   }
 
   /** Returns whether the job was being upgraded to the wanted jar, and still has another jar. */
-  private static boolean isUpgradeTo(JsonNode job, JobChange change) {
+  private static boolean isUpgradeTo(JobInfo job, JobChange change) {
     String jar = change.version().jarSha256();
-    return ChangeWatch.isUpgrading(job)
-        && job.at("/upgrade/newJarSha256").asText().equals(jar)
-        && !job.at("/upgrade/oldJarSha256").asText().equals(jar);
+    return job.upgrade() != null
+        && job.upgrade().inProgress()
+        && job.upgrade().newJarSha256().equals(jar)
+        && !job.upgrade().oldJarSha256().equals(jar);
   }
 
   private void apply(String name, @Nullable DeployedJob old, JobChange change)
@@ -107,7 +113,7 @@ final class JobApplication {
       if (old == null || change.action() == Action.SUBMIT) {
         submit(name, change, result);
       } else if (change.action() == Action.UPGRADE) {
-        upgrade(DeployedJob.pathOf(old.job()), body(name, change), result);
+        upgrade(old.job().id(), request(name, change), result);
       } else {
         adjust(old.job(), change);
       }
@@ -121,31 +127,31 @@ final class JobApplication {
         switch (action) {
           case NONE -> "";
           case SETTINGS -> "change settings";
-          case SUBMIT -> old == null ? "submit" : "submit, continuing job-" + old.job().path("id");
+          case SUBMIT -> old == null ? "submit" : "submit, continuing job-" + old.job().id();
           default -> action.word();
         };
     if (verb.isEmpty()) {
-      return "nothing to do" + (old == null ? "" : "; it is " + old.job().path("state").asText());
+      return "nothing to do" + (old == null ? "" : "; it is " + old.job().state());
     }
     return options.dryRun() ? "would " + verb : verb;
   }
 
   private void check(String name, JobChange change, ObjectNode result) throws InterruptedException {
-    JsonNode answer;
+    List<OperatorCheck> answer;
     try {
-      answer = client.post("checks", body(name, change));
+      answer = client.check(request(name, change));
     } catch (AdminException e) {
-      throw PatientClient.explained(e);
+      throw Deployments.explained(e);
     }
-    result.set("checks", answer.path("operators"));
+    answer.stream().map(admin::json).forEach(result.putArray("checks")::add);
     List<String> lines = new ArrayList<>();
     List<String> failed = new ArrayList<>();
-    for (JsonNode operator : answer.path("operators")) {
-      String id = operator.path("operator").asText();
-      String outcome = operator.path("result").asText();
+    for (OperatorCheck operator : answer) {
+      String id = operator.operator();
+      String outcome = operator.result();
       String word =
           Map.of("PASSED", "checked", "SKIPPED", "not checked").getOrDefault(outcome, outcome);
-      lines.add("  %-12s%s: %s".formatted(word, id, operator.path("detail").asText()));
+      lines.add("  %-12s%s: %s".formatted(word, id, operator.detail()));
       if (outcome.equals("FAILED")) {
         failed.add(id);
       }
@@ -159,79 +165,76 @@ final class JobApplication {
     }
   }
 
-  /** Returns the body of a submission, which is also that of a check and of an upgrade. */
-  private ObjectNode body(String name, JobChange change) {
-    ObjectNode body = change.version().into(RequestBodies.plain().put("name", name));
-    body.set("graph", change.graph());
-    change.settings().forEach(body.putObject("policy")::put);
-    options.dropState().forEach(body.putObject("restore").putArray("dropState")::add);
-    return body;
+  /** Returns the request of a submission, which is also that of a check and of an upgrade. */
+  private JobRequest request(String name, JobChange change) {
+    return new JobRequest(
+        name,
+        change.version().code(),
+        change.graph(),
+        change.settings(),
+        new Restore("", options.dropState()));
   }
 
   private void submit(String name, JobChange change, ObjectNode result)
       throws InterruptedException {
-    long id = client.post("jobs", body(name, change)).path("jobId").asLong();
+    long id = client.submit(request(name, change)).jobId();
     result.put("jobId", id);
     if (options.waits()) {
-      int unused = JobStart.follow(admin, spec, "job-" + id, JobStart.LONGEST_RESTORE);
+      int unused = JobStart.follow(admin, spec, id, JobStart.LONGEST_RESTORE);
     }
   }
 
-  private void upgrade(String path, ObjectNode body, ObjectNode result)
+  private void upgrade(long jobId, JobRequest version, ObjectNode result)
       throws InterruptedException {
-    body.setAll(RequestBodies.byPerson().put("timeoutMillis", options.timeoutSeconds() * 1_000L));
-    long id = client.post(path + "/upgrade", body).path("id").asLong();
+    long id = client.job(jobId).upgrade(version, Duration.ofSeconds(options.timeoutSeconds())).id();
     result.putObject("upgrade").put("id", id);
     if (!options.waits()) {
       say(List.of("upgrade " + id + " has begun; 'cairn job show' has its state"));
       return;
     }
-    JsonNode job = watch.upgraded(path, id);
-    if (job.at("/upgrade/id").asLong() != id) {
+    JobInfo job = watch.upgraded(jobId, id);
+    if (job.upgrade() == null || job.upgrade().id() != id) {
       throw new CliException(
           ExitCode.FAILED,
           "upgrade " + id + " has ended, and somebody has begun another; see 'cairn job show'");
     }
-    result.set("upgrade", job.path("upgrade"));
+    result.set("upgrade", admin.json(job.upgrade()));
     requireDone(job);
     say(List.of("upgrade " + id + " is done: the new version has completed a checkpoint"));
   }
 
-  private static void requireDone(JsonNode job) {
-    if (!job.at("/upgrade/status").asText().equals("DONE")) {
+  private static void requireDone(JobInfo job) {
+    if (job.upgrade() != null && !job.upgrade().status().equals("DONE")) {
       throw new CliException(
           ExitCode.FAILED,
           "upgrade %s was rolled back%s: %s"
               .formatted(
-                  job.at("/upgrade/id"),
-                  DeployedJob.hasEnded(job) ? "" : ", and the old version goes on",
-                  job.at("/upgrade/reason").asText()));
+                  job.upgrade().id(),
+                  job.hasEnded() ? "" : ", and the old version goes on",
+                  job.upgrade().reason()));
     }
   }
 
   /** Changes the settings, and then the parallelism. */
-  private void adjust(JsonNode before, JobChange change) throws InterruptedException {
-    String path = DeployedJob.pathOf(before);
+  private void adjust(JobInfo before, JobChange change) throws InterruptedException {
+
     if (!change.settings().isEmpty()) {
-      ObjectNode body = RequestBodies.byPerson();
-      change.settings().forEach(body.putObject("settings")::put);
-      var unused = client.post(path + "/settings", body);
+      client.job(before.id()).changeSettings(change.settings());
       say(List.of("the settings are changed"));
     }
     if (change.action() != Action.RESCALE) {
       return;
     }
-    ObjectNode body = RequestBodies.byPerson();
+
     Map<String, Integer> wanted = WantedParallelism.of(change.graph());
     Map<String, Integer> changed = new TreeMap<>(wanted);
-    changed.entrySet().removeAll(WantedParallelism.of(before).entrySet());
-    changed.forEach(body.putObject("operators")::put);
-    var unused = client.post(path + "/rescale", body);
+    changed.entrySet().removeAll(before.parallelism().entrySet());
+    client.job(before.id()).rescale(changed);
     if (options.waits()) {
-      JsonNode job = watch.settled(path);
-      if (!WantedParallelism.of(job).equals(wanted)) {
+      JobInfo job = watch.settled(before.id());
+      if (!job.parallelism().equals(wanted)) {
         throw new CliException(
-            ExitCode.FAILED, "the job keeps its old parallelism: " + job.path("reason").asText());
+            ExitCode.FAILED, "the job keeps its old parallelism: " + job.reason());
       }
       say(List.of(JobShowCommand.summary(job)));
     }

@@ -1,9 +1,9 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.nio.file.Path;
@@ -80,16 +80,14 @@ final class JobApplyCommand implements Callable<Integer> {
     if (wanted.isEmpty() && list == null) {
       throw new CliException(ExitCode.USAGE, files.get(0) + " has no file named *.yaml or *.yml");
     }
-    JobList jobs =
-        new JobList(
-            new PatientClient(admin.client()), Duration.ofSeconds(options.timeoutSeconds()));
+    JobList jobs = new JobList(admin.client(), Duration.ofSeconds(options.timeoutSeconds()));
     List<String> failures = new ArrayList<>();
     try {
       if (agents > 0) {
         jobs.awaitAgents(agents);
       }
       if (list != null) { // Stopping comes first, because it frees slots.
-        for (JsonNode job : jobs.takenOff(list, wanted)) {
+        for (JobInfo job : jobs.takenOff(list, wanted)) {
           prune(jobs, job, failures);
         }
       }
@@ -114,13 +112,11 @@ final class JobApplyCommand implements Callable<Integer> {
 
   private void apply(WantedJob wanted) throws InterruptedException {
     int unused =
-        new JobApplication(admin, spec, options)
-            .run(AdminOptions.job("name:" + wanted.name()), old -> wanted);
+        new JobApplication(admin, spec, options).run("name:" + wanted.name(), old -> wanted);
   }
 
-  private void prune(JobList jobs, JsonNode job, List<String> failures)
-      throws InterruptedException {
-    String name = job.path("name").asText();
+  private void prune(JobList jobs, JobInfo job, List<String> failures) throws InterruptedException {
+    String name = job.name();
     String line = name + (options.dryRun() ? ": would stop" : ": stop") + " with a savepoint";
     ObjectNode result = JsonNodeFactory.instance.objectNode().put("action", "stop");
     admin.show(

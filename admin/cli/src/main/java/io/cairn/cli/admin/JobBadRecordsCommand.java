@@ -1,13 +1,15 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.BadRecordRule;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,13 +73,14 @@ final class JobBadRecordsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    String path = AdminOptions.job(job) + "/bad-records";
+    String target = AdminOptions.job(job);
     if (operator == null && limit == null) {
-      admin.show(spec, admin.ask(client -> client.get(path)), this::table);
+      admin.show(spec, admin.askJob(target, JobClient::badRecords), this::table);
       return ExitCode.OK;
     }
     String chosen = action.toLowerCase(Locale.ROOT).replace('_', '-');
-    if (!ACTIONS.contains(chosen)) {
+    String named = operator;
+    if (named == null || !ACTIONS.contains(chosen)) {
       throw new CliException(
           ExitCode.USAGE,
           "give an operator and one of these actions: " + String.join(", ", ACTIONS));
@@ -85,34 +88,32 @@ final class JobBadRecordsCommand implements Callable<Integer> {
     if (limit != null && limit < 1) {
       throw new CliException(ExitCode.USAGE, "--limit must be 1 or more, but is " + limit);
     }
-    ObjectNode body =
-        RequestBodies.byPerson().put("operator", operator).put("action", chosen.replace('-', '_'));
-    if (limit != null) {
-      body.put("limit", limit);
-    }
+    OptionalLong most = limit == null ? OptionalLong.empty() : OptionalLong.of(limit);
     String change = "bad records of " + operator + ": " + chosen;
     confirmation.require(spec, "restart " + job + " with " + change + "?");
-    JsonNode answer = admin.ask(client -> client.post(path, body));
-    if (!answer.has("jobId")) {
+    Accepted.Job answer =
+        admin.askJob(
+            target, client -> client.overrideBadRecords(named, chosen.replace('-', '_'), most));
+    if (answer.jobId() == 0) {
       admin.show(spec, answer, done -> List.of(change));
       return ExitCode.OK;
     }
-    String id = "job-" + answer.path("jobId").asLong();
+    String id = "job-" + answer.jobId();
     admin.show(spec, answer, begun -> List.of(change, job + " begins again as " + id));
-    return JobStart.follow(admin, spec, id, JobStart.LONGEST_RESTORE);
+    return JobStart.follow(admin, spec, answer.jobId(), JobStart.LONGEST_RESTORE);
   }
 
-  private List<String> table(JsonNode answer, Look look) {
-    if (answer.path("overrides").isEmpty()) {
+  private List<String> table(List<BadRecordRule> overrides, Look look) {
+    if (overrides.isEmpty()) {
       return List.of("nothing is set: the job's code decides about bad records");
     }
     Table table = new Table("OPERATOR", "ACTION", "LIMIT", "SET BY");
-    for (JsonNode override : answer.path("overrides")) {
+    for (BadRecordRule override : overrides) {
       table.row(
-          override.path("operator").asText(),
-          override.path("action").asText().toLowerCase(Locale.ROOT).replace('_', '-'),
-          override.path("limit").asLong(),
-          override.path("who").asText());
+          override.operator(),
+          override.action().toLowerCase(Locale.ROOT).replace('_', '-'),
+          override.limit(),
+          override.who());
     }
     return table.lines(look);
   }

@@ -1,13 +1,14 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,7 +24,7 @@ import java.util.TreeSet;
 record JobChange(
     Action action,
     JobVersion version,
-    ObjectNode graph,
+    GraphInfo graph,
     SortedMap<String, Long> settings,
     List<Difference> differences,
     SortedMap<String, Integer> kept) {
@@ -50,19 +51,22 @@ record JobChange(
   static JobChange from(
       DeployedJob old,
       JobVersion version,
-      ObjectNode graph,
+      GraphInfo graph,
       SortedMap<String, Long> wantedSettings,
       Map<String, Integer> rescaled,
       boolean dropsState) {
     List<Difference> differences = new ArrayList<>(version.since(old.version()));
-    boolean newCode = !differences.isEmpty() || !shape(old.job()).equals(shape(graph));
-    Map<String, Integer> before = WantedParallelism.of(old.job());
+    boolean newCode =
+        !differences.isEmpty()
+            || !shape(old.job().operators(), old.job().edges())
+                .equals(shape(graph.operators(), graph.edges()));
+    Map<String, Integer> before = old.job().parallelism();
     Map<String, Integer> after = WantedParallelism.of(graph);
     differences.addAll(operators(before, after));
     SortedMap<String, Long> settings = new TreeMap<>();
     wantedSettings.forEach(
         (name, value) -> {
-          String now = old.settings().path(name).asText();
+          String now = Objects.toString(old.settings().get(name), "");
           if (!now.equals(value.toString())) {
             settings.put(name, value);
             differences.add(new Difference("setting", name, now, value.toString()));
@@ -84,7 +88,7 @@ record JobChange(
       return new JobChange(action, version, graph, new TreeMap<>(), List.of(), kept);
     }
     if (action == Action.SUBMIT) {
-      for (Map.Entry<String, Long> setting : old.numericSettings().entrySet()) {
+      for (Map.Entry<String, Long> setting : old.settings().entrySet()) {
         // A job that was taken off a list does not return to it by being submitted again.
         if (!setting.getKey().equals(Setting.JOB_LIST.shown())) {
           settings.putIfAbsent(setting.getKey(), setting.getValue());
@@ -95,15 +99,16 @@ record JobChange(
   }
 
   /** Returns the submission of a job whose name the cluster does not know. */
-  static JobChange first(JobVersion version, ObjectNode graph, SortedMap<String, Long> settings) {
+  static JobChange first(JobVersion version, GraphInfo graph, SortedMap<String, Long> settings) {
     return new JobChange(Action.SUBMIT, version, graph, settings, List.of(), new TreeMap<>());
   }
 
   /** Returns what a rescale cannot change in a graph. The argument {@code parallelism} may. */
-  private static List<String> shape(JsonNode graph) {
-    List<String> parts = new ArrayList<>(WantedParallelism.of(graph).keySet());
-    for (JsonNode edge : graph.path("edges")) {
-      parts.add(edge.path("from") + " " + edge.path("partitioning") + " " + edge.path("to"));
+  private static List<String> shape(
+      List<GraphInfo.Operator> operators, List<GraphInfo.Edge> edges) {
+    List<String> parts = new ArrayList<>(operators.stream().map(GraphInfo.Operator::id).toList());
+    for (GraphInfo.Edge edge : edges) {
+      parts.add(edge.from() + " " + edge.partitioning() + " " + edge.to());
     }
     return parts;
   }

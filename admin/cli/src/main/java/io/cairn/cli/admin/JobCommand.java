@@ -1,7 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
@@ -55,10 +56,7 @@ public final class JobCommand implements Runnable {
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn job list -o json"})
   int list(@Mixin AdminOptions admin) throws InterruptedException {
-    admin.show(
-        spec,
-        admin.ask(client -> client.get("jobs")),
-        (answer, look) -> table(answer.path("jobs"), look));
+    admin.show(spec, admin.ask(AdminClient::jobs), JobCommand::table);
     return ExitCode.OK;
   }
 
@@ -107,7 +105,7 @@ public final class JobCommand implements Runnable {
       throws InterruptedException {
     CommandLine stop = spec.subcommands().getOrDefault("stop", spec.commandLine());
     StopArguments words = StopArguments.of(stop, typedJob, typedSavepoint);
-    String job = words.job();
+    String job = AdminOptions.job(words.job());
     String savepoint = words.savepoint();
     if (cancel && savepoint != null) {
       throw new CliException(ExitCode.USAGE, "give either --cancel or --savepoint, not both");
@@ -115,18 +113,16 @@ public final class JobCommand implements Runnable {
     if (takeBack) {
       return takeBack(admin, job, cancel || savepoint != null);
     }
-    String mode = cancel ? "cancel" : savepoint == null ? "drain" : "savepoint";
-    String path = AdminOptions.job(job) + "/stop";
-    ObjectNode body =
-        (savepoint == null ? RequestBodies.plain() : RequestBodies.byPerson()).put("mode", mode);
-    if (savepoint != null && !savepoint.isEmpty()) {
-      body.put("savepoint", savepoint);
-    }
-    String message = savepoint == null ? mode : "stop with a savepoint";
+    String message = cancel ? "cancel" : savepoint == null ? "drain" : "stop with a savepoint";
     confirmation.require(spec, "Tell " + job + " to " + message + "?");
     admin.show(
         spec,
-        admin.ask(client -> client.post(path, body)),
+        admin.askJob(
+            job,
+            client ->
+                cancel
+                    ? client.cancel()
+                    : savepoint == null ? client.drain() : client.stopWithSavepoint(savepoint)),
         answer -> List.of("told " + job + " to " + message));
     return ExitCode.OK;
   }
@@ -136,15 +132,15 @@ public final class JobCommand implements Runnable {
       throw new CliException(
           ExitCode.USAGE, "--take-back cannot be combined with --cancel or --savepoint");
     }
-    ObjectNode body = RequestBodies.byPerson().put("mode", "continue");
+
     admin.show(
         spec,
-        admin.ask(client -> client.post(AdminOptions.job(job) + "/stop", body)),
+        admin.askJob(job, JobClient::takeBackStop),
         answer -> List.of(job + " keeps running"));
     return ExitCode.OK;
   }
 
-  static List<String> table(JsonNode jobs, Look look) {
+  static List<String> table(List<JobInfo> jobs, Look look) {
     if (jobs.isEmpty()) {
       return List.of("no jobs");
     }
@@ -162,22 +158,22 @@ public final class JobCommand implements Runnable {
             "+CHECKPOINTING",
             "+SINCE");
     List<String> reasons = new ArrayList<>();
-    for (JsonNode j : jobs) {
+    for (JobInfo job : jobs) {
       table.row(
-          "job-" + j.path("id").asLong(),
-          j.path("name").asText(),
-          j.path("state").asText(),
-          j.path("attempt").asLong(),
-          j.path("runningTasks").asInt() + "/" + j.path("tasks").asInt(),
-          j.path("lastCompleted").asLong(),
-          j.path("counts").path("aborted").asLong(),
-          j.path("counts").path("completed").asLong(),
-          j.path("restarts").asLong(),
-          j.path("checkpointing").asText(),
-          j.path("since").isNumber() ? look.since(j.path("since").asLong()) : "");
-      String reason = j.path("reason").asText("");
+          "job-" + job.id(),
+          job.name(),
+          job.state(),
+          job.attempt(),
+          job.runningTasks() + "/" + job.tasks(),
+          job.lastCompleted(),
+          job.counts().aborted(),
+          job.counts().completed(),
+          job.restarts(),
+          job.checkpointing(),
+          job.since() != null ? look.since(job.since()) : "");
+      String reason = job.reason();
       if (!reason.isEmpty()) {
-        reasons.add("job-" + j.path("id").asLong() + ": " + reason);
+        reasons.add("job-" + job.id() + ": " + reason);
       }
     }
     List<String> lines = new ArrayList<>(table.lines(look));

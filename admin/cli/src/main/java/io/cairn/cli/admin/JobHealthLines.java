@@ -1,10 +1,13 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.JobHealth;
+import io.cairn.admin.answer.JobTrouble;
+import io.cairn.admin.answer.ProgressInfo;
 import io.cairn.cli.terminal.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Renders the part of {@code cairn job show} that describes a job's sinks, dropped records and
@@ -16,30 +19,29 @@ final class JobHealthLines {
   private JobHealthLines() {}
 
   /**
-   * Renders the response of {@code GET jobs/JOB/movement}, which reports a job's progress and
-   * health. The result is empty if the coordinator's version is too old to report the health.
+   * Renders a job's health. The result is empty if the coordinator's version is too old to report
+   * the health.
    */
-  static List<String> of(JsonNode movement) {
+  static List<String> of(ProgressInfo progress) {
     List<String> lines = new ArrayList<>();
-    JsonNode health = movement.path("health");
-    for (JsonNode sink : health.path("sinks")) {
-      lines.add(sink(sink, hasAlarm(sink, movement)));
+    JobHealth health = progress.health();
+    for (JobHealth.Sink sink : health.sinks()) {
+      lines.add(sink(sink, hasAlarm(sink, progress)));
     }
-    counts(lines, "late records dropped", health.path("lateRecords"));
-    counts(lines, "timestamps far ahead of the clock", health.path("futureRecords"));
-    counts(lines, "bad records left out", health.path("badRecords"));
-    for (JsonNode trouble : movement.path("troubles")) {
-      String mark = trouble.path("severity").asText().equals("critical") ? "!! " : " ! ";
-      lines.add(mark + trouble.path("what").asText() + ": " + trouble.path("why").asText());
-      lines.add(INDENT + trouble.path("next").asText());
+    counts(lines, "late records dropped", health.lateRecords());
+    counts(lines, "timestamps far ahead of the clock", health.futureRecords());
+    counts(lines, "bad records left out", health.badRecords());
+    for (JobTrouble trouble : progress.troubles()) {
+      String mark = trouble.severity().equals("critical") ? "!! " : " ! ";
+      lines.add(mark + trouble.what() + ": " + trouble.why());
+      lines.add(INDENT + trouble.next());
     }
     return lines;
   }
 
-  private static boolean hasAlarm(JsonNode sink, JsonNode movement) {
-    for (JsonNode trouble : movement.path("troubles")) {
-      if (trouble.path("kind").asText().equals("output-waits")
-          && trouble.path("operator").equals(sink.path("operator"))) {
+  private static boolean hasAlarm(JobHealth.Sink sink, ProgressInfo progress) {
+    for (JobTrouble trouble : progress.troubles()) {
+      if (trouble.kind().equals("output-waits") && trouble.operator().equals(sink.operator())) {
         return true;
       }
     }
@@ -50,48 +52,47 @@ final class JobHealthLines {
    * Renders one sink. The sink's last error is left out if the sink has an alarm, because the alarm
    * shows that error.
    */
-  private static String sink(JsonNode sink, boolean hasAlarm) {
-    String store = sink.path("store").asText();
+  private static String sink(JobHealth.Sink sink, boolean hasAlarm) {
+    String store = sink.store();
     List<String> parts = new ArrayList<>();
-    if (sink.has("deliveredRecords")) {
+    if (sink.deliveredRecords() != null) {
       parts.add(
-          Words.count(sink.path("deliveredRecords").asLong(), "record")
+          Words.count(sink.deliveredRecords(), "record")
               + " delivered, now "
-              + rate(sink.path("deliveredPerSecond")));
+              + rate(Objects.requireNonNullElse(sink.deliveredPerSecond(), 0.0)));
     }
-    long bytes = sink.path("waitingBytes").asLong();
-    long millis = sink.path("waitingMillis").asLong();
+    long bytes = Objects.requireNonNullElse(sink.waitingBytes(), 0L);
+    long millis = sink.waitingMillis();
     if (bytes > 0) {
       parts.add(Words.bytes(bytes) + " waiting, the oldest output for " + Words.millis(millis));
     } else {
       parts.add(millis > 0 ? "waiting for " + Words.millis(millis) : "nothing waits");
     }
-    String error = sink.path("lastError").asText();
+    String error = sink.lastError();
     if (!error.isEmpty() && !hasAlarm) {
       parts.add("last error: " + error);
     }
     return "sink "
-        + sink.path("operator").asText()
+        + sink.operator()
         + (store.isEmpty() ? "" : " to " + store)
         + ": "
         + String.join("; ", parts);
   }
 
-  private static void counts(List<String> lines, String what, JsonNode counts) {
-    for (JsonNode count : counts) {
+  private static void counts(List<String> lines, String what, List<JobHealth.Count> counts) {
+    for (JobHealth.Count count : counts) {
       lines.add(
           String.format(
               Locale.ROOT,
               "%s: %,d at %s, now %s",
               what,
-              count.path("total").asLong(),
-              count.path("operator").asText(),
-              rate(count.path("perSecond"))));
+              count.total(),
+              count.operator(),
+              rate(count.perSecond())));
     }
   }
 
-  private static String rate(JsonNode perSecond) {
-    double rate = perSecond.asDouble();
+  private static String rate(double rate) {
     return String.format(Locale.ROOT, rate < 10 ? "%.1f/s" : "%,.0f/s", rate);
   }
 }

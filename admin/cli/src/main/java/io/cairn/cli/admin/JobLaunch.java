@@ -1,8 +1,9 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
@@ -32,20 +33,18 @@ public final class JobLaunch {
    * @throws CliException if the job cannot be defined, is refused, or fails at its start
    */
   public int run(JobSubmission submission, boolean wait) throws InterruptedException {
-    JsonNode job = submit(submission);
+    JobInfo job = submit(submission);
     if (wait) {
       follow(submission, job);
     }
     return ExitCode.OK;
   }
 
-  /**
-   * Submits the job without waiting for its start, and returns the job as the HTTP API shows it.
-   */
-  public JsonNode submit(JobSubmission submission) throws InterruptedException {
-    JsonNode answer = admin.ask(client -> send(client, submission));
-    String id = "job-" + answer.path("jobId").asLong();
-    JsonNode job = admin.ask(client -> client.get("jobs/" + id));
+  /** Submits the job without waiting for its start, and returns it. */
+  public JobInfo submit(JobSubmission submission) throws InterruptedException {
+    Accepted.Job answer = admin.ask(client -> send(client, submission));
+    String id = "job-" + answer.jobId();
+    JobInfo job = admin.ask(client -> client.job(answer.jobId()).info());
     admin.show(spec, answer, a -> List.of(id + " " + submission.name() + " submitted" + from(job)));
     if (!submission.arguments().containsKey("parallelism")) {
       noteChangedParallelism(job);
@@ -54,24 +53,24 @@ public final class JobLaunch {
   }
 
   /** Watches the start of the job that {@link #submit} returned. */
-  public void follow(JobSubmission submission, JsonNode job) throws InterruptedException {
+  public void follow(JobSubmission submission, JobInfo job) throws InterruptedException {
     // The agents may have to download the libraries first, which takes as long as a restore.
-    boolean slow = job.has("origin") || !submission.libraries().isEmpty();
-    String id = "job-" + job.path("id").asLong();
-    JobStart.follow(admin, spec, id, slow ? JobStart.LONGEST_RESTORE : JobStart.PATIENCE);
+    boolean slow = job.origin() != null || !submission.libraries().isEmpty();
+
+    JobStart.follow(admin, spec, job.id(), slow ? JobStart.LONGEST_RESTORE : JobStart.PATIENCE);
   }
 
   /**
    * Prints a note to standard error if the new job continues an earlier job with a different
    * parallelism. This happens, for example, if the earlier job was rescaled.
    */
-  private void noteChangedParallelism(JsonNode job) throws InterruptedException {
-    JsonNode origin = job.path("origin");
-    if (!origin.isObject() || origin.has("store")) {
+  private void noteChangedParallelism(JobInfo job) throws InterruptedException {
+    JobInfo.Origin origin = job.origin();
+    if (origin == null || origin.store() != null) {
       return;
     }
     try {
-      JsonNode earlier = admin.client().get("jobs/id:" + origin.path("jobId").asLong());
+      JobInfo earlier = admin.client().job(origin.jobId()).info();
       ParallelismChange.between(earlier, job).ifPresent(spec.commandLine().getErr()::println);
     } catch (AdminException forgotten) {
       // The job has been submitted, so the command must not fail just because the note cannot be
@@ -79,20 +78,17 @@ public final class JobLaunch {
     }
   }
 
-  private static String from(JsonNode job) {
-    JsonNode origin = job.path("origin");
-    return origin.isMissingNode()
+  private static String from(JobInfo job) {
+    JobInfo.Origin origin = job.origin();
+    return origin == null
         ? ""
-        : "; continues from checkpoint "
-            + origin.path("checkpointId").asLong()
-            + " of job-"
-            + origin.path("jobId").asLong();
+        : "; continues from checkpoint " + origin.checkpointId() + " of job-" + origin.jobId();
   }
 
-  private static JsonNode send(AdminClient client, JobSubmission submission)
+  private static Accepted.Job send(AdminClient client, JobSubmission submission)
       throws InterruptedException {
     try {
-      return submission.send(client);
+      return submission.submit(client);
     } catch (JobDefinitionException | IOException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }

@@ -1,7 +1,10 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.process.ExitCode;
@@ -26,11 +29,11 @@ import java.util.stream.Stream;
 final class JobList {
   private static final long POLL_MILLIS = 500;
 
-  private final PatientClient client;
+  private final AdminClient client;
   private final Duration timeout;
 
-  JobList(PatientClient client, Duration timeout) {
-    this.client = client;
+  JobList(AdminClient client, Duration timeout) {
+    this.client = client.retryingFor(Deployments.PATIENCE);
     this.timeout = timeout;
   }
 
@@ -81,9 +84,9 @@ final class JobList {
   }
 
   private String lack(int wanted) throws InterruptedException {
-    JsonNode cluster;
+    ClusterInfo cluster;
     try {
-      cluster = client.client().get("cluster");
+      cluster = client.retryingFor(Duration.ZERO).cluster();
     } catch (AdminException e) {
       if (e.isRefusal()) {
         throw e;
@@ -91,26 +94,25 @@ final class JobList {
       return String.valueOf(e.getMessage());
     }
     int registered = 0;
-    for (JsonNode agent : cluster.path("agents")) {
-      registered += agent.path("state").asText().equals("REGISTERED") ? 1 : 0;
+    for (AgentInfo agent : cluster.agents()) {
+      registered += agent.state().equals("REGISTERED") ? 1 : 0;
     }
     if (registered < wanted) {
       return registered + " of " + wanted + " agents are registered";
     }
-    return cluster.path("formatLevel").asInt() < FormatLevel.NEWEST
+    return cluster.formatLevel() < FormatLevel.NEWEST
         ? "not all its processes run this release"
         : "";
   }
 
   /** Returns the jobs that belong to the list and have not ended, but have no file any more. */
-  List<JsonNode> takenOff(int list, List<WantedJob> wanted) throws InterruptedException {
+  List<JobInfo> takenOff(int list, List<WantedJob> wanted) throws InterruptedException {
     Set<String> names = wanted.stream().map(WantedJob::name).collect(Collectors.toSet());
-    List<JsonNode> found = new ArrayList<>();
-    for (JsonNode job : client.get("jobs").path("jobs")) {
-      if (!DeployedJob.hasEnded(job) && !names.contains(job.path("name").asText())) {
-        JsonNode settings =
-            client.get(DeployedJob.pathOf(job) + "/settings?limit=1").path("settings");
-        if (settings.path(Setting.JOB_LIST.shown()).asInt() == list) {
+    List<JobInfo> found = new ArrayList<>();
+    for (JobInfo job : client.jobs()) {
+      if (!job.hasEnded() && !names.contains(job.name())) {
+        Map<String, Long> settings = client.job(job.id()).settings(1).numbers();
+        if (settings.getOrDefault(Setting.JOB_LIST.shown(), 0L) == list) {
           found.add(job);
         }
       }
@@ -119,19 +121,19 @@ final class JobList {
   }
 
   /** Stops a job with a savepoint. If {@code waits} is set, this returns when the job has ended. */
-  void stop(JsonNode job, boolean waits) throws InterruptedException {
-    String path = DeployedJob.pathOf(job);
-    if (!job.path("state").asText().equals("STOPPING")) {
-      var unused = client.post(path + "/stop", RequestBodies.byPerson().put("mode", "savepoint"));
+  void stop(JobInfo job, boolean waits) throws InterruptedException {
+
+    if (!job.state().equals("STOPPING")) {
+      client.job(job.id()).stopWithSavepoint("");
     }
     long deadline = System.nanoTime() + timeout.toNanos();
     while (waits) {
-      JsonNode now = client.get(path);
-      String state = now.path("state").asText();
+      JobInfo now = client.job(job.id()).info();
+      String state = now.state();
       if (state.equals("FINISHED")) {
         return;
       }
-      if (DeployedJob.hasEnded(now) || System.nanoTime() - deadline > 0) {
+      if (now.hasEnded() || System.nanoTime() - deadline > 0) {
         throw new CliException(
             ExitCode.FAILED,
             "it has not stopped with a savepoint, and is " + state + "; see 'cairn job show'");

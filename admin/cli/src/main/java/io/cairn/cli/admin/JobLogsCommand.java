@@ -1,8 +1,10 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.LogLine;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
@@ -62,6 +64,9 @@ final class JobLogsCommand implements Callable<Integer> {
     ERROR
   }
 
+  /** A line to show, with the number of lines that were dropped before it. */
+  private record Selected(LogLine line, long leftOut) {}
+
   @Mixin private AdminOptions admin = new AdminOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -91,22 +96,22 @@ final class JobLogsCommand implements Callable<Integer> {
     LeaderFirst cluster = new LeaderFirst(admin.client());
     int wanted = Math.max(1, limit);
     // The API cannot filter by level. So all lines are read, and the limit is applied here.
-    String path = AdminOptions.ofJob(job, "/logs?limit=" + (level == null ? wanted : ALL_LINES));
-    JsonNode answer = admin.ask(client -> cluster.get(path));
-    List<JsonNode> selected = select(answer, Set.of());
-    ObjectNode newest = JsonNodeFactory.instance.objectNode();
-    newest
-        .putArray("lines")
-        .addAll(selected.subList(Math.max(0, selected.size() - wanted), selected.size()));
-    admin.show(spec, newest, (shown, look) -> lines(shown.path("lines"), look));
-    Set<JsonNode> known = known(answer);
+    int asked = level == null ? wanted : ALL_LINES;
+    String target = AdminOptions.job(job);
+    AdminOptions.Call<AdminClient, List<LogLine>> read =
+        any -> cluster.ask(client -> client.job(target).logs(asked));
+    List<LogLine> answer = admin.ask(read);
+    List<Selected> selected = select(answer, Set.of());
+    List<Selected> newest =
+        selected.subList(Math.max(0, selected.size() - wanted), selected.size());
+    admin.show(spec, json(newest), (shown, look) -> lines(newest, look));
     while (follow) {
       TimeUnit.SECONDS.sleep(1);
-      JsonNode next = admin.ask(client -> cluster.get(path));
-      for (JsonNode line : select(next, known)) {
+      Set<LogLine> known = new HashSet<>(answer);
+      answer = admin.ask(read);
+      for (Selected line : select(answer, known)) {
         admin.output().print(spec.commandLine().getOut(), text(line, admin.look()));
       }
-      known = known(next);
     }
     return ExitCode.OK;
   }
@@ -119,16 +124,15 @@ final class JobLogsCommand implements Callable<Integer> {
    * may have been errors. So if a line with a count is filtered out, the count moves to the next
    * line from the same agent.
    */
-  private List<JsonNode> select(JsonNode answer, Set<JsonNode> known) {
-    List<JsonNode> selected = new ArrayList<>();
+  private List<Selected> select(List<LogLine> answer, Set<LogLine> known) {
+    List<Selected> selected = new ArrayList<>();
     Map<String, Long> dropped = new HashMap<>();
-    for (JsonNode line : answer.path("lines")) {
-      if (line instanceof ObjectNode fields && !known.contains(line)) {
-        String agent = line.path("agent").asText();
-        long leftOut = dropped.merge(agent, line.path("leftOut").asLong(), Long::sum);
-        if (!isBelowLevel(line.path("level").asText())) {
-          selected.add(leftOut == 0 ? line : fields.deepCopy().put("leftOut", leftOut));
-          dropped.remove(agent);
+    for (LogLine line : answer) {
+      if (!known.contains(line)) {
+        long leftOut = dropped.merge(line.agent(), line.leftOut(), Long::sum);
+        if (!isBelowLevel(line.level())) {
+          selected.add(new Selected(line, leftOut));
+          dropped.remove(line.agent());
         }
       }
     }
@@ -142,13 +146,17 @@ final class JobLogsCommand implements Callable<Integer> {
             .anyMatch(each -> each.name().equals(name) && each.compareTo(least) < 0);
   }
 
-  private static Set<JsonNode> known(JsonNode answer) {
-    Set<JsonNode> known = new HashSet<>();
-    answer.path("lines").forEach(known::add);
-    return known;
+  private ObjectNode json(List<Selected> lines) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ArrayNode list = json.putArray("lines");
+    for (Selected each : lines) {
+      ObjectNode line = admin.json(each.line()).deepCopy();
+      list.add(each.leftOut() == 0 ? line : line.put("leftOut", each.leftOut()));
+    }
+    return json;
   }
 
-  private List<String> lines(JsonNode logged, Look look) {
+  private List<String> lines(List<Selected> logged, Look look) {
     if (logged.isEmpty()) {
       return List.of(
           level == null
@@ -160,22 +168,23 @@ final class JobLogsCommand implements Callable<Integer> {
     return lines;
   }
 
-  private static List<String> text(JsonNode line, Look look) {
+  private static List<String> text(Selected selected, Look look) {
+    LogLine line = selected.line();
     List<String> lines = new ArrayList<>();
-    if (line.path("leftOut").asLong() > 0) {
-      lines.add("(" + line.path("leftOut").asLong() + " lines from this agent were dropped here)");
+    if (selected.leftOut() > 0) {
+      lines.add("(" + selected.leftOut() + " lines from this agent were dropped here)");
     }
-    Instant at = Instant.ofEpochMilli(line.path("atMillis").asLong());
-    String from = line.path("task").asText();
+    Instant at = Instant.ofEpochMilli(line.atMillis());
+    String from = line.task();
     if (look.wide()) {
-      from = line.path("agent").asText() + " " + from;
+      from = line.agent() + " " + from;
     }
-    List<String> text = line.path("text").asText().lines().toList();
+    List<String> text = line.text().lines().toList();
     lines.add(
         "%s %-5s %s %s"
             .formatted(
                 TIME.format(at.atZone(ZoneId.systemDefault())),
-                line.path("level").asText(),
+                line.level(),
                 VisibleText.of(from).strip(),
                 text.isEmpty() ? "" : VisibleText.of(text.get(0))));
     text.stream().skip(1).map(more -> "    " + VisibleText.of(more.strip())).forEach(lines::add);

@@ -1,8 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +25,13 @@ final class JobPlanning {
    */
   private static final String FLINK = "io.cairn.flink.";
 
-  private final PatientClient client;
+  private final AdminClient client;
   private final WantedJob wanted;
   private final @Nullable DeployedJob old;
-  private final Map<JobVersion, JsonNode> graphs = new HashMap<>();
+  private final Map<JobVersion, GraphInfo> graphs = new HashMap<>();
 
   /** Plans against {@code old}, which is null if the cluster has no job of the wanted name. */
-  JobPlanning(PatientClient client, WantedJob wanted, @Nullable DeployedJob old) {
+  JobPlanning(AdminClient client, WantedJob wanted, @Nullable DeployedJob old) {
     this.client = client;
     this.wanted = wanted;
     this.old = old;
@@ -46,7 +47,7 @@ final class JobPlanning {
     JobVersion version = upload();
     Map<String, Integer> rescaled = wanted.namesParallelism() ? new HashMap<>() : rescaled();
     rescaled.keySet().removeAll(wanted.operators().keySet());
-    ObjectNode graph =
+    GraphInfo graph =
         new WantedParallelism(wanted.operators(), unreadParallelism(version), rescaled)
             .applyTo(graphOf(version));
     return old == null
@@ -73,11 +74,11 @@ final class JobPlanning {
             wanted.entryClass(),
             old != null && wanted.libraries().isEmpty()
                 ? old.version().libraries()
-                : libraries.json(),
+                : libraries.refs(),
             wanted.argumentsAfter(old == null ? Map.of() : old.version().arguments()));
     // The files of a job that has ended may have been deleted.
     if (old == null || old.hasEnded() || !version.since(old.version()).isEmpty()) {
-      client.upload(wanted.jar(), version.jarSha256(), libraries);
+      Deployments.upload(client, wanted.jar(), version.jarSha256(), libraries);
     }
     return version;
   }
@@ -88,13 +89,13 @@ final class JobPlanning {
       return new HashMap<>();
     }
     try {
-      return WantedParallelism.rescaled(old.job(), graphOf(old.version()));
+      return WantedParallelism.rescaled(old.job().parallelism(), graphOf(old.version()));
     } catch (AdminException e) {
       if (!e.isRefusal()) {
         throw e;
       }
       // The old code is gone or no longer loads, which must not prevent its replacement.
-      return WantedParallelism.of(old.job());
+      return old.job().parallelism();
     }
   }
 
@@ -105,9 +106,9 @@ final class JobPlanning {
       return OptionalInt.empty();
     }
     int value = Integer.parseInt(named);
-    JsonNode graph = graphOf(version);
+    GraphInfo graph = graphOf(version);
     try {
-      JsonNode other = graphOf(version.with(WantedJob.PARALLELISM, Integer.toString(value + 1)));
+      GraphInfo other = graphOf(version.with(WantedJob.PARALLELISM, Integer.toString(value + 1)));
       return other.equals(graph) ? OptionalInt.of(value) : OptionalInt.empty();
     } catch (AdminException e) {
       if (!e.isRefusal()) {
@@ -117,10 +118,12 @@ final class JobPlanning {
     }
   }
 
-  private JsonNode graphOf(JobVersion version) throws InterruptedException {
-    JsonNode graph = graphs.get(version);
+  private GraphInfo graphOf(JobVersion version) throws InterruptedException {
+    GraphInfo graph = graphs.get(version);
     if (graph == null) {
-      graph = client.post("plans", version.into(RequestBodies.plain())).path("graph");
+      graph =
+          Objects.requireNonNull(
+              client.plan(version.code()).graph(), "a plan of a class has a graph");
       graphs.put(version, graph);
     }
     return graph;

@@ -1,17 +1,19 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.ProgressInfo;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,84 +22,61 @@ final class JobProgress {
   private JobProgress() {}
 
   /**
-   * Reads a job's description from the admin API. If the job is running, also reads its progress,
-   * and adds the progress to the description as the field {@code movement}.
+   * Returns a job's progress, or nothing if the job does not run or the cluster does not report it.
    */
-  static JsonNode with(AdminClient client, String path) throws InterruptedException {
-    JsonNode job = client.get(path);
+  static Optional<ProgressInfo> read(AdminClient client, JobInfo job) throws InterruptedException {
     // A stopping job counts as running here, because it may wait a long time for an external system
     // to accept its last output.
-    boolean runs = Set.of("RUNNING", "STOPPING").contains(job.path("state").asText());
-    if (job instanceof ObjectNode shown && runs) {
-      try {
-        shown.set("movement", client.get("jobs/id:" + job.path("id").asLong() + "/movement"));
-      } catch (AdminException unknown) {
-        // Either the coordinator is too old to report progress, or there is no leader. The job is
-        // shown without its progress.
-      }
+    if (!Set.of("RUNNING", "STOPPING").contains(job.state())) {
+      return Optional.empty();
     }
-    return job;
+    try {
+      return Optional.of(client.job(job.id()).progress());
+    } catch (AdminException unknown) {
+      // Either the coordinator is too old to report progress, or there is no leader.
+      return Optional.empty();
+    }
   }
 
   /** Renders a table with one row for each task that is placed on an agent. */
-  static Iterable<String> table(JsonNode placement, JsonNode movement, Look look) {
-    Map<Integer, JsonNode> paces = new HashMap<>();
-    movement.path("tasks").forEach(task -> paces.put(task.path("task").asInt(), task));
-    if (paces.isEmpty()) {
-      return AdminOptions.table(
-          new Table("TASK", "AGENT", "PHASE"),
-          placement,
-          (table, task) -> table.row(name(task), agent(task), phase(task)),
-          look);
-    }
-    boolean timed = paces.values().stream().anyMatch(pace -> pace.has("timeMillis"));
+  static Iterable<String> table(
+      List<JobInfo.Task> placement, List<ProgressInfo.Task> progress, Look look) {
+    Map<Integer, ProgressInfo.Task> paces = new HashMap<>();
+    progress.forEach(task -> paces.put(task.task(), task));
+
+    boolean timed = paces.values().stream().anyMatch(pace -> pace.timeMillis() != null);
     String[] heads = {
       "TASK", "AGENT", "PHASE", "BUSY", "BACKPRESSURE", "RECORDS/S", "INPUT READ", "WATERMARK"
     };
-    int columns = timed ? heads.length : heads.length - 1;
-    return AdminOptions.table(
-        new Table(Arrays.copyOf(heads, columns)),
-        placement,
-        (table, task) ->
-            table.row(Arrays.copyOf(row(task, paces.get(task.path("task").asInt())), columns)),
-        look);
+    int columns = paces.isEmpty() ? 3 : timed ? heads.length : heads.length - 1;
+    Table table = new Table(Arrays.copyOf(heads, columns));
+    placement.forEach(task -> table.row(Arrays.copyOf(row(task, paces.get(task.task())), columns)));
+    return table.lines(look);
   }
 
-  private static Object[] row(JsonNode task, @Nullable JsonNode pace) {
+  private static Object[] row(JobInfo.Task task, ProgressInfo.@Nullable Task pace) {
     if (pace == null) {
-      return new Object[] {name(task), agent(task), phase(task), "", "", "", "", ""};
+      return new Object[] {task.name(), task.agent(), task.phase(), "", "", "", "", ""};
     }
     return new Object[] {
-      name(task),
-      agent(task),
-      phase(task),
-      pace.path("busyPercent").asInt() + " %",
-      pace.path("blockedPercent").asInt() + " %",
+      task.name(),
+      task.agent(),
+      task.phase(),
+      pace.busyPercent() + " %",
+      pace.blockedPercent() + " %",
       records(pace),
-      input(pace.path("input")),
-      time(pace.path("timeMillis"))
+      input(pace.input()),
+      time(pace.timeMillis())
     };
-  }
-
-  private static String name(JsonNode task) {
-    return task.path("operator").asText() + "/" + task.path("instance").asInt();
-  }
-
-  private static String agent(JsonNode task) {
-    return task.path("agent").asText();
-  }
-
-  private static String phase(JsonNode task) {
-    return task.path("phase").asText();
   }
 
   /**
    * Formats a task's rate in records per second. For a source, the rate counts the emitted records.
    * For any other task, it counts the records that the task reads.
    */
-  private static String records(JsonNode pace) {
-    double read = pace.path("readPerSecond").asDouble();
-    double perSecond = read > 0 ? read : pace.path("emittedPerSecond").asDouble();
+  private static String records(ProgressInfo.Task pace) {
+    double read = pace.readPerSecond();
+    double perSecond = read > 0 ? read : pace.emittedPerSecond();
     return String.format(Locale.ROOT, perSecond < 10 ? "%.1f" : "%,.0f", perSecond);
   }
 
@@ -105,21 +84,18 @@ final class JobProgress {
    * Formats a task's watermark as a time of day in UTC. The date is shown in a line above the
    * table.
    */
-  private static String time(JsonNode millis) {
-    return millis.isMissingNode()
+  private static String time(@Nullable Long millis) {
+    return millis == null
         ? ""
-        : Instant.ofEpochMilli(millis.asLong())
-            .truncatedTo(ChronoUnit.SECONDS)
-            .toString()
-            .substring(11, 19);
+        : Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString().substring(11, 19);
   }
 
-  private static String input(JsonNode input) {
-    if (input.isMissingNode()) {
+  private static String input(ProgressInfo.@Nullable Input input) {
+    if (input == null) {
       return "";
     }
-    double read = input.path("read").asDouble();
-    double all = read + input.path("left").asDouble();
+    double read = input.read();
+    double all = read + input.left();
     return all == 0 ? "" : (int) Math.floor(100 * read / all) + " %";
   }
 }

@@ -1,14 +1,17 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.GraphInfo;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.MoveInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -76,54 +79,50 @@ final class JobRescaleCommand implements Callable<Integer> {
     if (parallelism == null && operators.isEmpty()) {
       throw new CliException(ExitCode.USAGE, "give --parallelism N, or --operator OPERATOR=N");
     }
-    ObjectNode body = RequestBodies.byPerson();
-    if (parallelism != null) {
-      body.put("parallelism", parallelism);
-    }
-    operators.forEach(body.putObject("operators")::put);
-    String path = AdminOptions.job(job);
-    JsonNode answer = admin.ask(client -> client.post(path + "/rescale", body));
+    OptionalInt others = parallelism == null ? OptionalInt.empty() : OptionalInt.of(parallelism);
+    Accepted answer = admin.askJob(job, client -> client.rescale(others, operators));
     if (noWait) {
       admin.show(spec, answer, a -> List.of("told " + job + " to rescale"));
       return ExitCode.OK;
     }
-    JsonNode done = admin.ask(client -> await(client, path));
-    boolean asWanted = isAsWanted(done.path("operators"));
+    JobInfo done = admin.askJob(job, this::await);
+    boolean asWanted = isAsWanted(done.operators());
     admin.show(spec, done, a -> lines(a, asWanted));
     return asWanted ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private static List<String> lines(JsonNode job, boolean asWanted) {
+  private static List<String> lines(JobInfo job, boolean asWanted) {
     List<String> lines = new ArrayList<>(List.of(JobShowCommand.summary(job)));
     if (!asWanted) {
-      lines.add("reason: " + job.path("reason").asText());
+      lines.add("reason: " + job.reason());
     }
     return lines;
   }
 
-  private boolean isAsWanted(JsonNode all) {
-    for (JsonNode operator : all) {
-      int now = operator.path("parallelism").asInt();
-      int others = parallelism == null || operator.path("fixed").asBoolean() ? now : parallelism;
-      if (now != operators.getOrDefault(operator.path("id").asText(), others)) {
+  private boolean isAsWanted(List<GraphInfo.Operator> all) {
+    for (GraphInfo.Operator operator : all) {
+      int now = operator.parallelism();
+      int others = parallelism == null || operator.fixed() ? now : parallelism;
+      if (now != operators.getOrDefault(operator.id(), others)) {
         return false;
       }
     }
     return true;
   }
 
-  private JsonNode await(AdminClient client, String path) throws InterruptedException {
+  private JobInfo await(JobClient client) throws InterruptedException {
     CopyWatch watch =
         new CopyWatch(wait.seconds(), System::nanoTime, CopyWatch.standardError(spec));
     while (true) {
-      JsonNode now = client.get(path);
-      String state = now.path("state").asText();
+      JobInfo now = client.info();
+      String state = now.state();
       boolean moving = state.equals("RESTARTING") || state.equals("DEPLOYING");
-      if (!now.has("rescale") && !moving) {
+      if (now.rescale() == null && !moving) {
         return now;
       }
-      String copying = now.has("move") ? CopyLines.move(now.path("move")) : "";
-      if (watch.isOverdue(now.at("/move/missingBytes").asLong())) {
+      MoveInfo move = now.move();
+      String copying = move == null ? "" : CopyLines.move(move);
+      if (watch.isOverdue(move == null ? 0 : move.missingBytes())) {
         throw new AdminException(
             job
                 + " has not finished rescaling after "

@@ -1,12 +1,11 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.cli.TypedPlace;
 import io.cairn.process.ExitCode;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,7 +49,7 @@ final class JobRestoreCommand implements Callable<Integer> {
       names = "--name",
       paramLabel = "NAME",
       description = "The job's name, unique among running jobs (default: its old name).")
-  private @Nullable String name;
+  private String name = "";
 
   @Option(
       names = "--older",
@@ -68,17 +67,12 @@ final class JobRestoreCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     // A local path is sent as a file URI. All coordinators and agents must see the same files at
     // that path.
-    String from = TypedPlace.uri(directory).toString();
-    ObjectNode body = RequestBodies.plain().put("from", from);
-    if (name != null) {
-      body.put("name", name);
-    }
-    if (older) {
-      body.put("older", true);
-    }
-    JsonNode answer = admin.ask(client -> client.postSlow("restores", body));
-    String id = "job-" + answer.path("jobId").asLong();
+    URI from = TypedPlace.uri(directory);
+    Accepted.Job answer = admin.ask(client -> client.restore(from, name, older));
+    String id = "job-" + answer.jobId();
     admin.show(spec, answer, a -> List.of(id + " restored from " + directory));
-    return noWait ? ExitCode.OK : JobStart.follow(admin, spec, id, JobStart.LONGEST_RESTORE);
+    return noWait
+        ? ExitCode.OK
+        : JobStart.follow(admin, spec, answer.jobId(), JobStart.LONGEST_RESTORE);
   }
 }

@@ -1,7 +1,7 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.SettingsInfo;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.process.ExitCode;
@@ -52,42 +52,40 @@ final class JobSetCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (settings.isEmpty()) {
-      String path = AdminOptions.ofJob(job, "/settings");
-      admin.show(spec, admin.ask(client -> client.get(path)), JobSetCommand::lines);
+
+      admin.show(spec, admin.askJob(job, JobClient::settings), JobSetCommand::lines);
       return ExitCode.OK;
     }
-    ObjectNode body = RequestBodies.byPerson();
-    settings.forEach(body.putObject("settings")::put);
-    String path = AdminOptions.job(job) + "/settings";
+
     admin.show(
         spec,
-        admin.ask(client -> client.post(path, body)),
+        admin.askJob(job, client -> client.changeSettings(settings)),
         answer -> List.of("settings of " + job + " changed"));
     return ExitCode.OK;
   }
 
-  private static List<String> lines(JsonNode answer, Look look) {
+  private static List<String> lines(SettingsInfo answer, Look look) {
     Table inForce = new Table("SETTING", "VALUE", "SUBMITTED WITH");
-    for (Map.Entry<String, JsonNode> setting : answer.path("settings").properties()) {
-      inForce.row(
-          setting.getKey(),
-          setting.getValue().asText(),
-          answer.path("submitted").path(setting.getKey()).asText());
-    }
+    answer
+        .settings()
+        .forEach(
+            (name, value) ->
+                inForce.row(
+                    name, value.toString(), answer.submitted().getOrDefault(name, "").toString()));
     List<String> lines = new ArrayList<>(inForce.lines(look));
-    if (answer.path("history").isEmpty()) {
+    if (answer.history().isEmpty()) {
       return lines;
     }
     lines.add("");
     Table changes = new Table("CHANGED", "BY", "SETTING", "FROM", "TO");
-    for (JsonNode change : answer.path("history")) {
-      for (JsonNode difference : change.path("differences")) {
+    for (SettingsInfo.Change change : answer.history()) {
+      for (SettingsInfo.Difference difference : change.differences()) {
         changes.row(
-            look.ago(change.path("at").asLong()),
-            change.path("who").asText(),
-            difference.path("setting").asText(),
-            difference.path("from").asText(),
-            difference.path("to").asText());
+            look.ago(change.at()),
+            change.who(),
+            difference.setting(),
+            difference.from().toString(),
+            difference.to().toString());
       }
     }
     lines.addAll(changes.lines(look));

@@ -1,15 +1,20 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.CheckpointCounts;
+import io.cairn.admin.answer.GraphInfo;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.ProgressInfo;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.Advice;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,8 +45,11 @@ final class JobShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    String path = AdminOptions.ofJob(job, "");
-    admin.show(spec, admin.ask(client -> JobProgress.with(client, path)), JobShowCommand::lines);
+    JobInfo found = admin.askJob(job, JobClient::info);
+    Optional<ProgressInfo> progress = admin.ask(client -> JobProgress.read(client, found));
+    ObjectNode json = admin.json(found).deepCopy();
+    progress.ifPresent(known -> json.set("movement", admin.json(known)));
+    admin.show(spec, json, (shown, look) -> lines(found, progress, look));
     return ExitCode.OK;
   }
 
@@ -50,87 +58,88 @@ final class JobShowCommand implements Callable<Integer> {
    * write 4}. The attempt number grows with each restart of the job. The list after the colon gives
    * each operator's name and parallelism.
    */
-  static String summary(JsonNode job) {
+  static String summary(JobInfo job) {
     List<String> operators = new ArrayList<>();
-    for (JsonNode operator : job.path("operators")) {
-      operators.add(operator.path("id").asText() + " " + operator.path("parallelism").asInt());
+    for (GraphInfo.Operator operator : job.operators()) {
+      operators.add(operator.id() + " " + operator.parallelism());
     }
     return "job-"
-        + job.path("id").asLong()
+        + job.id()
         + " "
-        + job.path("name").asText()
+        + job.name()
         + " is "
-        + job.path("state").asText()
+        + job.state()
         + " in attempt "
-        + job.path("attempt").asLong()
+        + job.attempt()
         + ": "
         + String.join(", ", operators);
   }
 
-  private static List<String> lines(JsonNode job, Look look) {
+  private static List<String> lines(JobInfo job, Optional<ProgressInfo> progress, Look look) {
     List<String> lines = new ArrayList<>(List.of(summary(job)));
-    if (job.path("since").isNumber()) {
-      lines.add(job.path("state").asText() + " since " + look.since(job.path("since").asLong()));
+    if (job.since() != null) {
+      lines.add(job.state() + " since " + look.since(job.since()));
     }
     lines.addAll(reason(job, look));
-    String lack = job.path("waitsFor").asText("");
-    if (!lack.isEmpty()) {
-      lines.add("waits: " + lack);
+    if (job.waitsFor() != null) {
+      lines.add("waits: " + job.waitsFor());
     }
-    JsonNode origin = job.path("origin");
-    if (!origin.isMissingNode()) {
-      lines.add(
-          "began from checkpoint "
-              + origin.path("checkpointId").asLong()
-              + " of job-"
-              + origin.path("jobId").asLong());
+    JobInfo.Origin origin = job.origin();
+    if (origin != null) {
+      lines.add("began from checkpoint " + origin.checkpointId() + " of job-" + origin.jobId());
     }
-    JsonNode rescale = job.path("rescale");
-    if (!rescale.isMissingNode()) {
-      lines.add(rescale(rescale, job.has("move")));
+    JobInfo.Rescale rescale = job.rescale();
+    if (rescale != null) {
+      lines.add(rescale(rescale, job.move() != null));
     }
     lines.addAll(upgradeAndScaling(job));
     lines.addAll(CopyLines.of(job));
-    JsonNode counts = job.path("counts");
+    CheckpointCounts counts = job.counts();
     lines.add(
         "checkpoints: "
-            + counts.path("completed").asLong()
+            + counts.completed()
             + " completed (last "
-            + job.path("lastCompleted").asLong()
+            + job.lastCompleted()
             + "), "
-            + counts.path("aborted").asLong()
+            + counts.aborted()
             + " aborted, "
-            + counts.path("inProgress").asInt()
+            + counts.inProgress()
             + " in progress; periodic "
-            + job.path("checkpointing").asText());
-    String pace = job.path("pace").path("reason").asText("");
-    if (!pace.isEmpty()) {
-      lines.add(pace);
+            + job.checkpointing());
+    if (job.pace() != null) {
+      lines.add(job.pace().reason());
     }
-    String message = job.path("movement").path("told").asText("");
-    if (!message.isEmpty()) {
-      lines.add("pace: " + message);
-    }
-    String time = job.path("movement").path("time").asText("");
-    if (!time.isEmpty()) {
-      lines.add("watermark: " + time);
-    }
-    lines.addAll(JobHealthLines.of(job.path("movement")));
+    progress.ifPresent(known -> lines.addAll(progress(known)));
     lines.add("");
-    JsonNode placement = job.path("placement");
+    List<JobInfo.Task> placement = job.placement();
     if (placement.isEmpty()) {
       lines.add("no tasks are placed");
       return lines;
     }
-    JobProgress.table(placement, job.path("movement"), look).forEach(lines::add);
-    lines.addAll(CopyLines.table(job.path("standby"), look));
+    JobProgress.table(placement, progress.map(ProgressInfo::tasks).orElse(List.of()), look)
+        .forEach(lines::add);
+    if (job.standby() != null) {
+      lines.addAll(CopyLines.table(job.standby(), look));
+    }
     return lines;
   }
 
-  private static List<String> upgradeAndScaling(JsonNode job) {
-    List<String> lines = new ArrayList<>(upgrade(job.path("upgrade")));
-    if (job.has("scaling")) {
-      lines.add("scaling: " + job.at("/scaling/reason").asText());
+  private static List<String> progress(ProgressInfo progress) {
+    List<String> lines = new ArrayList<>();
+    if (!progress.told().isEmpty()) {
+      lines.add("pace: " + progress.told());
+    }
+    if (progress.time() != null) {
+      lines.add("watermark: " + progress.time());
+    }
+    lines.addAll(JobHealthLines.of(progress));
+    return lines;
+  }
+
+  private static List<String> upgradeAndScaling(JobInfo job) {
+    List<String> lines = new ArrayList<>(upgrade(job.upgrade()));
+    if (job.scaling() != null) {
+      lines.add("scaling: " + job.scaling().reason());
     }
     return lines;
   }
@@ -138,19 +147,19 @@ final class JobShowCommand implements Callable<Integer> {
   /**
    * Renders the job's newest upgrade, such as {@code upgrade 2 by ada: DONE, cut at checkpoint 41}.
    */
-  private static List<String> upgrade(JsonNode upgrade) {
-    if (upgrade.isMissingNode()) {
+  private static List<String> upgrade(JobInfo.@Nullable Upgrade upgrade) {
+    if (upgrade == null) {
       return List.of();
     }
     String line =
         "upgrade "
-            + upgrade.path("id").asLong()
+            + upgrade.id()
             + " by "
-            + upgrade.path("who").asText()
+            + upgrade.who()
             + ": "
-            + upgrade.path("status").asText()
-            + (upgrade.has("cut") ? ", cut at checkpoint " + upgrade.path("cut").asLong() : "");
-    String reason = upgrade.path("reason").asText();
+            + upgrade.status()
+            + (upgrade.cut() != 0 ? ", cut at checkpoint " + upgrade.cut() : "");
+    String reason = upgrade.reason();
     return reason.isEmpty() ? List.of(line) : List.of(line, "not upgraded: " + reason);
   }
 
@@ -158,15 +167,15 @@ final class JobShowCommand implements Callable<Integer> {
    * Renders the reason for the job's state. If the reason recommends a command, that command is put
    * on its own line, so that the user can copy it.
    */
-  private static List<String> reason(JsonNode job, Look look) {
-    String reason = job.path("reason").asText("");
+  private static List<String> reason(JobInfo job, Look look) {
+    String reason = job.reason();
     if (reason.isEmpty()) {
       return List.of();
     }
-    if (job.path("state").asText().equals("RUNNING")) {
+    if (job.state().equals("RUNNING")) {
       // The cluster keeps the reason after the job has recovered. For a running job, the reason
       // therefore describes an earlier problem.
-      long at = job.path("reasonAt").asLong();
+      long at = job.reasonAt();
       return List.of(
           "earlier problem, " + (at > 0 ? look.since(at) : "time unknown") + ": " + reason);
     }
@@ -177,12 +186,10 @@ final class JobShowCommand implements Callable<Integer> {
     return lines;
   }
 
-  private static String rescale(JsonNode rescale, boolean prepares) {
+  private static String rescale(JobInfo.Rescale rescale, boolean prepares) {
     List<String> to = new ArrayList<>();
-    for (Map.Entry<String, JsonNode> operator : rescale.path("operators").properties()) {
-      to.add(operator.getKey() + " " + operator.getValue().asInt());
-    }
-    boolean cut = rescale.path("phase").asText().equals("CUT");
+    rescale.operators().forEach((id, parallelism) -> to.add(id + " " + parallelism));
+    boolean cut = rescale.phase().equals("CUT");
     String step = cut ? "; waits for a checkpoint to continue from" : "; its tasks are starting";
     return "being rescaled to " + String.join(", ", to) + (prepares ? "" : step);
   }

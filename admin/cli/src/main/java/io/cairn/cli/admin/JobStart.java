@@ -1,12 +1,13 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,14 +69,14 @@ final class JobStart {
    *
    * @throws CliException if the job is not running and is not expected to recover by itself
    */
-  static int follow(AdminOptions admin, CommandSpec spec, String id, Duration patience)
+  static int follow(AdminOptions admin, CommandSpec spec, long id, Duration patience)
       throws InterruptedException {
     AdminClient client = admin.client();
     JobStart start = new JobStart(now(), patience);
     while (true) {
       Outcome outcome = null;
       try {
-        outcome = start.look(client.get("jobs/" + id), now());
+        outcome = start.look(client.job(id).info(), now());
       } catch (AdminException e) {
         // The request may have failed because of an election, which does not affect the job.
         if (e.isRefusal() || now() > start.untilMillis) {
@@ -100,12 +101,12 @@ final class JobStart {
   }
 
   /** Evaluates one poll of the job. Returns the outcome, or null if it is not known yet. */
-  @Nullable Outcome look(JsonNode job, long nowMillis) {
-    String who = "job-" + job.path("id").asLong() + " " + job.path("name").asText();
-    String status = job.path("state").asText();
-    String reason = VisibleText.of(job.path("reason").asText());
-    String lack = VisibleText.of(job.path("waitsFor").asText(""));
-    String now = status + job.path("attempt") + lack.isEmpty();
+  @Nullable Outcome look(JobInfo job, long nowMillis) {
+    String who = "job-" + job.id() + " " + job.name();
+    String status = job.state();
+    String reason = VisibleText.of(job.reason());
+    String lack = VisibleText.of(Objects.requireNonNullElse(job.waitsFor(), ""));
+    String now = status + job.attempt() + lack.isEmpty();
     if (!now.equals(state)) {
       state = now;
       sinceMillis = nowMillis;
@@ -128,9 +129,9 @@ final class JobStart {
     };
   }
 
-  private static @Nullable Outcome begins(JsonNode job, String who, String reason, boolean late) {
-    long failures = job.path("restarts").asLong();
-    String name = job.path("name").asText();
+  private static @Nullable Outcome begins(JobInfo job, String who, String reason, boolean late) {
+    long failures = job.restarts();
+    String name = job.name();
     if (failures >= FAILURES || (late && failures > 1)) {
       String end = "'cairn job cancel " + name + "' stops the retries";
       String line = who + " failed " + failures + " times, and is tried again (" + end + "): ";
@@ -142,12 +143,7 @@ final class JobStart {
     return new Outcome(
         true,
         failures == 0
-            ? who
-                + " is still "
-                + job.path("state").asText()
-                + "; 'cairn job show "
-                + name
-                + "' has the details"
+            ? who + " is still " + job.state() + "; 'cairn job show " + name + "' has the details"
             : who + " failed once, and is tried again: " + reason);
   }
 }

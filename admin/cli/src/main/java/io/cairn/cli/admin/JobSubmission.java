@@ -2,9 +2,13 @@ package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.Answers;
+import io.cairn.admin.JobCode;
+import io.cairn.admin.JobRequest;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.agent.GraphJson;
 import io.cairn.agent.app.JobClassPath;
 import io.cairn.api.Job;
@@ -23,10 +27,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
 
 /**
- * A request to submit a job. To find the job's graph, {@link #send} runs the job's definition in
+ * A request to submit a job. To find the job's graph, {@link #submit} runs the job's definition in
  * this process, as each agent will do later.
  *
  * @param jar the jar with the job's classes
@@ -45,6 +48,8 @@ public record JobSubmission(
     Policy policy,
     Restore restore,
     List<Path> libraries) {
+
+  private static final String STANDBY_COPIES = "standbyCopies";
 
   /** Copies the list. */
   public JobSubmission {
@@ -97,128 +102,122 @@ public record JobSubmission(
   }
 
   /**
-   * The checkpoint and restart settings of a job.
-   *
-   * @param retained the number of completed checkpoints that are kept
-   * @param restartDelayMillis how long the job waits after a failure before it restarts
-   * @param standbyCopies how many other agents keep a copy of each task's state
-   * @param others further settings by their names in the HTTP API, such as {@code maxRestarts}
+   * The settings that a submission names. The cluster has a default for every other setting, and
+   * checks the names and the values.
    */
-  public record Policy(
-      long intervalMillis,
-      long timeoutMillis,
-      int retained,
-      long restartDelayMillis,
-      int standbyCopies,
-      Map<String, Long> others) {
+  public record Policy(Map<String, Long> settings) {
+    /** Names no setting. */
+    public static final Policy DEFAULTS = new Policy(Map.of());
+
     /** Copies the map. */
     public Policy {
-      others = Map.copyOf(others);
+      settings = Map.copyOf(settings);
     }
 
-    /** Creates a policy with the cluster's defaults for all further settings. */
-    public Policy(
-        long intervalMillis,
-        long timeoutMillis,
-        int retained,
-        long restartDelayMillis,
-        int standbyCopies) {
-      this(intervalMillis, timeoutMillis, retained, restartDelayMillis, standbyCopies, Map.of());
-    }
-
-    /** Creates a policy without standby copies. */
+    /** Names the four settings that decide how soon a job checkpoints and restarts. */
     public Policy(long intervalMillis, long timeoutMillis, int retained, long restartDelayMillis) {
-      this(intervalMillis, timeoutMillis, retained, restartDelayMillis, 0);
+      this(
+          Map.of(
+              "intervalMillis",
+              intervalMillis,
+              "timeoutMillis",
+              timeoutMillis,
+              "retained",
+              (long) retained,
+              "restartDelayMillis",
+              restartDelayMillis));
+    }
+
+    /** Names only the checkpoint interval. */
+    public static Policy every(long intervalMillis) {
+      return DEFAULTS.with("intervalMillis", intervalMillis);
     }
 
     /** Returns a copy with this number of standby copies. */
     public Policy withStandbyCopies(int copies) {
-      return new Policy(
-          intervalMillis, timeoutMillis, retained, restartDelayMillis, copies, others);
+      return with(STANDBY_COPIES, copies);
     }
 
-    /**
-     * Returns a copy with one more setting, which takes precedence over a component of the same
-     * name. The cluster checks the name and the value.
-     */
+    /** Returns a copy with one more setting, or with another value for it. */
     public Policy with(String setting, long value) {
-      Map<String, Long> more = new HashMap<>(others);
+      Map<String, Long> more = new HashMap<>(settings);
       more.put(setting, value);
-      return new Policy(
-          intervalMillis, timeoutMillis, retained, restartDelayMillis, standbyCopies, more);
-    }
-
-    /** Returns a policy with this checkpoint interval, and defaults for the other settings. */
-    public static Policy every(long intervalMillis) {
-      return new Policy(intervalMillis, 600_000, 3, 1_000);
+      return new Policy(more);
     }
   }
 
   /**
    * Uploads the jar and the libraries that the cluster lacks, and submits the job.
    *
-   * @return the response, {@code {"jobId": n}}
    * @throws JobDefinitionException if the class is not a job, or the job rejects its arguments
    * @throws IOException if a jar cannot be read
    * @throws AdminException if the cluster refuses the job or does not respond
    */
-  public JsonNode send(AdminClient client) throws IOException, InterruptedException {
+  public Accepted.Job submit(AdminClient client) throws IOException, InterruptedException {
     if (!Files.isRegularFile(jar)) {
       throw new NoSuchFileException(jar + ": there is no such jar");
     }
     LibraryJars needed = LibraryJars.read(libraries);
-    ObjectNode request = JsonNodeFactory.instance.objectNode();
-    request.put("requestId", UUID.randomUUID().toString());
-    request.put("name", name);
-    request.put("entryClass", entryClass);
-    arguments.forEach(request.putObject("arguments")::put);
-    request.set("graph", GraphJson.of(definition().plan()));
+    GraphInfo graph = graph();
     requireReferences(jar, arguments);
-    ObjectNode limits = request.putObject("policy");
-    limits.put("intervalMillis", policy.intervalMillis());
-    limits.put("timeoutMillis", policy.timeoutMillis());
-    limits.put("retained", policy.retained());
-    limits.put("restartDelayMillis", policy.restartDelayMillis());
-    if (policy.standbyCopies() != 0) { // coordinators before 0.4.0 refuse this field
-      limits.put("standbyCopies", policy.standbyCopies());
-    }
-    policy.others().forEach(limits::put);
-    ObjectNode from = request.putObject("restore");
-    if (restore.fresh()) {
-      from.put("fresh", true);
-    } else {
-      if (!restore.savepoint().isEmpty()) {
-        from.put("savepoint", restore.savepoint());
-      }
-      restore.dropState().forEach(from.putArray("dropState")::add);
-    }
-    if (!libraries.isEmpty()) { // older coordinators refuse this field
-      request.set("libraries", needed.json());
+    if (!libraries.isEmpty()) {
       needed.uploadMissing(client);
     }
-    request.put("jarSha256", client.postFile("jars", jar).path("sha256").asText());
-    return post(client, request, needed);
+    JobCode code =
+        new JobCode(client.uploadJar(jar).sha256(), entryClass, arguments, needed.refs());
+    var from =
+        new io.cairn.admin.Restore(restore.fresh(), restore.savepoint(), restore.dropState());
+    return post(client, new JobRequest(name, code, graph, policy.settings(), from), needed);
   }
 
-  private static JsonNode post(AdminClient client, ObjectNode request, LibraryJars needed)
+  /** Works like {@link #submit}, and returns the answer as JSON. */
+  public JsonNode send(AdminClient client) throws IOException, InterruptedException {
+    return JsonNodeFactory.instance.objectNode().put("jobId", submit(client).jobId());
+  }
+
+  private static Accepted.Job post(AdminClient client, JobRequest request, LibraryJars needed)
       throws IOException, InterruptedException {
     try {
-      return client.post("jobs", request);
+      return client.submit(request);
     } catch (AdminException refused) {
       if (refused.isMissingLibrary()) {
         // The cluster has given up an unused library since it was asked which ones it lacks.
         needed.uploadMissing(client);
-        return client.post("jobs", request.put("requestId", UUID.randomUUID().toString()));
+        return client.submit(request);
       }
-      // Coordinators older than 0.4.0 do not know some fields of the graph's edges, and refuse the
-      // job. Retry without those fields.
+      JobRequest plain = forOlderRelease(request);
       if (refused.isRefusal()
           && String.valueOf(refused.getMessage()).contains("is not a known field")
-          && GraphJson.removeEdgeDetails(request.path("graph"))) {
-        return client.post("jobs", request);
+          && !plain.equals(request)) {
+        return client.submit(plain);
       }
       throw refused;
     }
+  }
+
+  /**
+   * Leaves out the fields that coordinators before 0.4.0 refuse, as far as the job runs the same
+   * without them.
+   */
+  private static JobRequest forOlderRelease(JobRequest request) {
+    GraphInfo graph = request.graph();
+    List<GraphInfo.Edge> edges =
+        graph.edges().stream()
+            .map(edge -> new GraphInfo.Edge(edge.from(), edge.to(), edge.partitioning(), false, ""))
+            .toList();
+    Map<String, Long> settings = new HashMap<>(request.settings());
+    settings.remove(STANDBY_COPIES, 0L);
+    return new JobRequest(
+        request.name(),
+        request.code(),
+        new GraphInfo(graph.operators(), edges, graph.keyGroups()),
+        settings,
+        request.restore());
+  }
+
+  /** Runs the job's definition in this process, and returns its graph. */
+  GraphInfo graph() throws IOException {
+    return Answers.read(GraphJson.of(definition().plan()), GraphInfo.class);
   }
 
   /**
@@ -259,7 +258,7 @@ public record JobSubmission(
         : new JobClassPath(jar, libraries).open();
   }
 
-  JobDefinition definition() throws IOException {
+  private JobDefinition definition() throws IOException {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     try (URLClassLoader loader = openLoader()) {

@@ -94,18 +94,16 @@ final class JobSubmitCommand implements Callable<Integer> {
   @Option(
       names = "--interval",
       paramLabel = "MILLIS",
-      defaultValue = "10000",
-      description = "The checkpoint interval (default ${DEFAULT-VALUE}).")
-  private long intervalMillis;
+      description = "The checkpoint interval (default: the cluster's).")
+  private @Nullable Long intervalMillis;
 
   @Option(
       names = "--standby-copies",
       paramLabel = "N",
-      defaultValue = "0",
       description =
           "With 1, another agent keeps a copy of each task's state, and takes the task over"
-              + " without a download (default ${DEFAULT-VALUE}).")
-  private int standbyCopies;
+              + " without a download. With 0, none does.")
+  private @Nullable Integer standbyCopies;
 
   @Option(
       names = "--from-savepoint",
@@ -141,7 +139,7 @@ final class JobSubmitCommand implements Callable<Integer> {
       throw new CliException(
           ExitCode.USAGE, "--fresh cannot be combined with --from-savepoint or --drop-state");
     }
-    if (standbyCopies < 0 || standbyCopies > 1) {
+    if (standbyCopies != null && (standbyCopies < 0 || standbyCopies > 1)) {
       throw new CliException(
           ExitCode.USAGE, "--standby-copies should be 0 or 1, but is " + standbyCopies);
     }
@@ -151,9 +149,17 @@ final class JobSubmitCommand implements Callable<Integer> {
             entryClass,
             name != null ? name : JobSubmission.nameOf(entryClass),
             all,
-            JobSubmission.Policy.every(intervalMillis).withStandbyCopies(standbyCopies),
+            policy(),
             restore());
     return new JobLaunch(admin, spec).run(submission.withLibraries(libraryJars()), !noWait);
+  }
+
+  private JobSubmission.Policy policy() {
+    JobSubmission.Policy policy =
+        intervalMillis == null
+            ? JobSubmission.Policy.DEFAULTS
+            : JobSubmission.Policy.every(intervalMillis);
+    return standbyCopies == null ? policy : policy.withStandbyCopies(standbyCopies);
   }
 
   private List<Path> libraryJars() {

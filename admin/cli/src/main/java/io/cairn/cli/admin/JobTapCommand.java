@@ -1,14 +1,15 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.TapOptions;
+import io.cairn.admin.answer.TapPage;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Words;
 import io.cairn.coordinator.inspection.TapRequest;
 import io.cairn.process.Daemons;
 import io.cairn.process.ExitCode;
 import java.io.PrintWriter;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,24 +63,23 @@ final class JobTapCommand implements Callable<Integer> {
   @Option(
       names = "--rate",
       paramLabel = "N",
-      defaultValue = "10",
-      description = "The most records per second, up to 100 (default ${DEFAULT-VALUE}).")
-  private int rate;
+      description = "The most records per second, up to 100 (default: the cluster's).")
+  private @Nullable Integer rate;
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
-      defaultValue = "30s",
-      description = "End after this time, up to 10m (default ${DEFAULT-VALUE}).")
-  private String time = "";
+      description = "End after this time, up to 10m (default: the cluster's).")
+  private @Nullable String time;
 
   @Option(names = "--limit", paramLabel = "N", description = "End after this many records.")
   private @Nullable Integer limit;
 
   @Override
   public Integer call() throws InterruptedException {
-    ObjectNode request = request();
-    TapReader tap = new TapReader(admin.client(), AdminOptions.job(job), request);
+    TapOptions options = options();
+    String tapped = AdminOptions.segment("operator", operator);
+    TapReader tap = new TapReader(admin.client(), AdminOptions.job(job), tapped, options);
     Thread interrupted = Daemons.of("tap-close", tap::close);
     Runtime.getRuntime().addShutdownHook(interrupted);
     try {
@@ -99,22 +99,22 @@ final class JobTapCommand implements Callable<Integer> {
   private int print(TapReader tap) throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    TapLines lines = new TapLines(operator, admin.output().format());
+    TapLines lines = new TapLines(operator, admin.output().format(), admin::json);
     while (!out.checkError()) { // The reader of a pipe may have gone.
-      JsonNode page = tap.next();
-      for (JsonNode entry : page.path("entries")) {
-        if (entry.has("notice")) {
-          err.println(entry.path("notice").asText());
+      TapPage page = tap.next();
+      for (TapPage.Entry entry : page.entries()) {
+        if (entry.notice() != null) {
+          err.println(entry.notice());
           err.flush();
         } else {
           lines.print(out, entry);
         }
       }
-      String reason = page.path("reason").asText();
-      if (page.path("ended").asText().equals("FAILED")) {
+      String reason = Objects.requireNonNullElse(page.reason(), "");
+      if ("FAILED".equals(page.ended())) {
         throw new CliException(ExitCode.FAILED, reason);
       }
-      if (page.has("ended")) {
+      if (page.ended() != null) {
         err.println(Words.count(tap.records(), "record") + "; " + reason);
         err.flush();
         break;
@@ -123,7 +123,15 @@ final class JobTapCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private ObjectNode request() {
+  private TapOptions options() {
+    return new TapOptions(
+        instance,
+        rate == null ? null : within("--rate", rate, TapRequest.MAX_RATE),
+        time == null ? null : millis(time),
+        limit == null ? null : within("--limit", limit, TapRequest.MAX_LIMIT));
+  }
+
+  private static long millis(String time) {
     Matcher typed = TIME.matcher(time);
     long seconds =
         typed.matches() ? Long.parseLong(typed.group(1)) * (time.endsWith("m") ? 60 : 1) : 0;
@@ -131,15 +139,7 @@ final class JobTapCommand implements Callable<Integer> {
       throw new CliException(
           ExitCode.USAGE, "--for should be a time from 1s to 10m, but is '" + time + "'");
     }
-    ObjectNode request =
-        RequestBodies.byPerson()
-            .put("operator", AdminOptions.segment("operator", operator))
-            .put("rate", within("--rate", rate, TapRequest.MAX_RATE))
-            .put("forMillis", seconds * 1_000);
-    if (limit != null) {
-      request.put("limit", within("--limit", limit, TapRequest.MAX_LIMIT));
-    }
-    return instance == null ? request : request.put("instance", instance);
+    return seconds * 1_000;
   }
 
   private static int within(String option, int value, int most) {

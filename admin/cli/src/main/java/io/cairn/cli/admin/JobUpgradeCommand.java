@@ -74,7 +74,7 @@ final class JobUpgradeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return new JobApplication(admin, spec, options).run(AdminOptions.ofJob(job, ""), this::wanted);
+    return new JobApplication(admin, spec, options).run(job, this::wanted);
   }
 
   private WantedJob wanted(@Nullable DeployedJob old) {
@@ -86,7 +86,7 @@ final class JobUpgradeCommand implements Callable<Integer> {
     all.putAll(arguments);
     try {
       return new WantedJob(
-          old.job().path("name").asText(),
+          old.job().name(),
           TypedJars.chosen(jars),
           entryClass == null ? old.version().entryClass() : entryClass,
           libraries.isEmpty() ? Optional.empty() : Optional.of(LibraryJars.expand(libraries)),

@@ -1,7 +1,7 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.List;
@@ -55,16 +55,16 @@ final class JobVerbs {
 
     @Override
     public Integer call() throws InterruptedException {
-      String path = AdminOptions.job(job) + "/restart";
+      String target = AdminOptions.job(job);
       if (from != null && from < 1) {
         throw new CliException(
             ExitCode.USAGE, "--from must be a checkpoint id of 1 or more, but is " + from);
       }
-      ObjectNode body = RequestBodies.byPerson();
+
       String where = "its newest completed checkpoint";
       String question = "restart " + job + " from " + where + "?";
       if (from != null) {
-        body.put("from", from);
+
         where = "checkpoint " + from;
         question =
             "give up all newer checkpoints of "
@@ -75,14 +75,18 @@ final class JobVerbs {
       }
       String message = "told " + job + " to begin again from " + where;
       confirmation.require(spec, question);
-      JsonNode answer = admin.ask(client -> client.post(path, body));
-      if (!answer.has("jobId")) {
+      Long checkpoint = from;
+      Accepted.Job answer =
+          admin.askJob(
+              target,
+              client -> checkpoint == null ? client.restart() : client.restartFrom(checkpoint));
+      if (answer.jobId() == 0) {
         admin.show(spec, answer, restarted -> List.of(message));
         return ExitCode.OK;
       }
-      String id = "job-" + answer.path("jobId").asLong();
+      String id = "job-" + answer.jobId();
       admin.show(spec, answer, begun -> List.of(job + " begins again as " + id));
-      return JobStart.follow(admin, spec, id, JobStart.LONGEST_RESTORE);
+      return JobStart.follow(admin, spec, answer.jobId(), JobStart.LONGEST_RESTORE);
     }
   }
 
@@ -108,12 +112,12 @@ final class JobVerbs {
 
     @Override
     public Integer call() throws InterruptedException {
-      String path = AdminOptions.job(job) + "/stop";
+      String target = AdminOptions.job(job);
       confirmation.require(spec, "cancel " + job + "?");
-      ObjectNode body = RequestBodies.plain().put("mode", "cancel");
+
       admin.show(
           spec,
-          admin.ask(client -> client.post(path, body)),
+          admin.askJob(target, JobClient::cancel),
           answer -> List.of("told " + job + " to cancel"));
       return ExitCode.OK;
     }

@@ -1,7 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.JobCode;
+import io.cairn.admin.answer.DefinitionInfo;
+import io.cairn.admin.answer.LibraryRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -10,26 +11,18 @@ import java.util.TreeSet;
 
 /**
  * One version of a job: its code and its arguments. A job gets another version only by an upgrade.
- *
- * @param libraries the libraries as the HTTP API lists them, each with its hash and its name
  */
 record JobVersion(
-    String jarSha256, String entryClass, JsonNode libraries, SortedMap<String, String> arguments) {
+    String jarSha256,
+    String entryClass,
+    List<LibraryRef> libraries,
+    SortedMap<String, String> arguments) {
   /** A hash is shown with this many digits. */
   private static final int SHOWN_DIGITS = 12;
 
-  /** Reads the response of {@code GET jobs/JOB/definition}. */
-  static JobVersion of(JsonNode definition) {
-    SortedMap<String, String> arguments = new TreeMap<>();
-    definition
-        .path("arguments")
-        .properties()
-        .forEach(argument -> arguments.put(argument.getKey(), argument.getValue().asText()));
-    return new JobVersion(
-        definition.path("jarSha256").asText(),
-        definition.path("entryClass").asText(),
-        definition.path("libraries"),
-        arguments);
+  /** Returns the version that a job runs. */
+  static JobVersion of(DefinitionInfo job) {
+    return new JobVersion(job.jarSha256(), job.entryClass(), job.libraries(), job.arguments());
   }
 
   /** Returns a copy in which one argument has this value. */
@@ -39,14 +32,13 @@ record JobVersion(
     return new JobVersion(jarSha256, entryClass, libraries, changed);
   }
 
-  /** Adds this version to the body of a request, and returns that body. */
-  ObjectNode into(ObjectNode body) {
-    body.put("jarSha256", jarSha256).put("entryClass", entryClass);
-    arguments.forEach(body.putObject("arguments")::put);
-    if (!libraries.isEmpty()) {
-      body.set("libraries", libraries);
-    }
-    return body;
+  /** Returns this version as a part of a request. */
+  JobCode code() {
+    return new JobCode(jarSha256, entryClass, arguments, libraries);
+  }
+
+  private List<String> libraryHashes() {
+    return libraries.stream().map(LibraryRef::sha256).toList();
   }
 
   /**
@@ -59,7 +51,7 @@ record JobVersion(
       all.add(new Difference("jar", "", shown(old.jarSha256), shown(jarSha256)));
     }
     all.add(new Difference("class", "", old.entryClass, entryClass));
-    if (!libraries.findValuesAsText("sha256").equals(old.libraries.findValuesAsText("sha256"))) {
+    if (!libraryHashes().equals(old.libraryHashes())) {
       all.add(new Difference("libraries", "", old.librariesBeside(this), librariesBeside(old)));
     }
     TreeSet<String> names = new TreeSet<>(arguments.keySet());
@@ -76,9 +68,9 @@ record JobVersion(
   private String librariesBeside(JobVersion other) {
     List<String> names = new ArrayList<>();
     for (int i = 0; i < libraries.size(); i++) {
-      JsonNode hash = libraries.path(i).path("sha256");
-      if (!hash.equals(other.libraries.path(i).path("sha256"))) {
-        names.add(libraries.path(i).path("name").asText() + " (" + shown(hash.asText()) + ")");
+      String hash = libraries.get(i).sha256();
+      if (i >= other.libraries.size() || !hash.equals(other.libraries.get(i).sha256())) {
+        names.add(libraries.get(i).name() + " (" + shown(hash) + ")");
       }
     }
     return names.isEmpty() ? "(none)" : String.join(", ", names);

@@ -1,7 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.List;
@@ -32,21 +33,11 @@ public final class LeaderCommand implements Runnable {
       footer = {"", "Example:  cairn leader show"},
       mixinStandardHelpOptions = true)
   int show(@Mixin AdminOptions admin) throws InterruptedException {
-    JsonNode cluster = admin.ask(client -> client.get("cluster"));
-    JsonNode leader = cluster.path("leader");
-    if (!leader.isObject()) {
+    ClusterInfo.Leader leader = admin.ask(AdminClient::cluster).leader();
+    if (leader == null) {
       throw new CliException(ExitCode.FAILED, "there is no leader now; is a majority running?");
     }
-    admin.show(
-        spec,
-        leader,
-        l ->
-            List.of(
-                l.path("id").asText()
-                    + "  term "
-                    + l.path("term").asLong()
-                    + "  admin "
-                    + l.path("admin").asText()));
+    admin.show(spec, leader, l -> List.of(l.id() + "  term " + l.term() + "  admin " + l.admin()));
     return ExitCode.OK;
   }
 
@@ -65,18 +56,18 @@ public final class LeaderCommand implements Runnable {
                   "The new leader (default: the coordinator whose log is most up to date).")
           @Nullable String to)
       throws InterruptedException {
-    ObjectNode body = NewMember.request();
-    if (to != null) {
-      body.put("to", AdminOptions.segment("coordinator's id", to));
-    } else {
-      // The request may reach several coordinators. Naming the current leader ensures that
-      // leadership moves only once.
-      String from = admin.ask(client -> client.get("cluster")).path("leader").path("id").asText();
-      body.put("from", from);
-    }
+    // The request may reach several coordinators. Naming the current leader ensures that
+    // leadership moves only once.
+    String id =
+        to == null
+            ? admin.ask(AdminClient::cluster).leaderId()
+            : AdminOptions.segment("coordinator's id", to);
     confirmation.require(spec, "Hand leadership over" + (to == null ? "?" : " to " + to + "?"));
-    JsonNode answer = admin.ask(client -> client.post("leader/transfer", body));
-    admin.show(spec, answer, done -> List.of(done.path("leader").asText() + " leads"));
+    Accepted.Transfer answer =
+        admin.ask(
+            client ->
+                to == null ? client.transferLeadershipFrom(id) : client.transferLeadershipTo(id));
+    admin.show(spec, answer, done -> List.of(done.leader() + " leads"));
     return ExitCode.OK;
   }
 }

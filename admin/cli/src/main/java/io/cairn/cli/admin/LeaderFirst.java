@@ -1,9 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
-import io.cairn.process.HostPort;
+import io.cairn.admin.answer.ClusterInfo;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,16 +25,16 @@ public final class LeaderFirst {
   }
 
   /**
-   * Works like {@link AdminClient#get}, but tries the leader first.
+   * Sends a request, and tries the leader first.
    *
    * @throws AdminException if no coordinator responds, or the response is an error
    */
-  public JsonNode get(String path) throws InterruptedException {
+  public <T> T ask(AdminOptions.Call<AdminClient, T> call) throws InterruptedException {
     if (!known || System.nanoTime() - knownAt > KNOWN_FOR_NANOS) {
       find();
     }
     try {
-      return client.get(path);
+      return call.with(client);
     } catch (AdminException e) {
       known = false;
       throw e;
@@ -43,9 +42,9 @@ public final class LeaderFirst {
   }
 
   private void find() throws InterruptedException {
-    String admin = any.get("cluster?consistency=stale").path("leader").path("admin").asText("");
-    client = admin.isEmpty() ? any : any.preferring(HostPort.parse(admin).toString());
-    known = !admin.isEmpty();
+    ClusterInfo.Leader leader = any.stale().cluster().leader();
+    client = leader == null ? any : any.preferring(leader.admin());
+    known = leader != null;
     knownAt = System.nanoTime();
   }
 }

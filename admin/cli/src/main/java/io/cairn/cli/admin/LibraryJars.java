@@ -1,11 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.LibraryRef;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,7 +17,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -93,13 +89,12 @@ public final class LibraryJars {
     return new LibraryJars(files);
   }
 
-  /** Returns the value of the field {@code libraries} of a submission. */
-  ArrayNode json() {
-    ArrayNode list = JsonNodeFactory.instance.arrayNode();
+  /** Returns the libraries as a request names them. */
+  List<LibraryRef> refs() {
+    List<LibraryRef> refs = new ArrayList<>();
     files.forEach(
-        (sha256, file) ->
-            list.addObject().put("sha256", sha256).put("name", String.valueOf(file.getFileName())));
-    return list;
+        (sha256, file) -> refs.add(new LibraryRef(sha256, String.valueOf(file.getFileName()))));
+    return refs;
   }
 
   /**
@@ -108,21 +103,18 @@ public final class LibraryJars {
    * @throws AdminException if the cluster does not support libraries yet, or refuses one
    */
   void uploadMissing(AdminClient client) throws IOException, InterruptedException {
-    for (JsonNode missing : askForMissing(client)) {
-      Path file = files.get(missing.asText());
-      if (file != null
-          && !client.postFile("libraries", file).path("sha256").asText().equals(missing.asText())) {
+    for (String missing : askForMissing(client)) {
+      Path file = files.get(missing);
+      if (file != null && !client.uploadLibrary(file).sha256().equals(missing)) {
         throw new IOException("the library " + file + " has changed during the submission");
       }
     }
   }
 
-  private JsonNode askForMissing(AdminClient client) throws InterruptedException {
-    ObjectNode question = JsonNodeFactory.instance.objectNode();
-    question.put("requestId", UUID.randomUUID().toString());
-    question.set("libraries", json());
+  private List<String> askForMissing(AdminClient client) throws InterruptedException {
+
     try {
-      return client.postSlow("libraries/missing", question).path("missing");
+      return client.missingLibraries(refs());
     } catch (AdminException e) {
       if (e.isNotFound()) {
         throw new AdminException(

@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.MemberHealth;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -17,13 +18,13 @@ public final class Majority {
    *
    * @param members the members as one coordinator reports them in a stale read
    */
-  public static boolean answers(JsonNode members) {
+  public static boolean answers(List<MemberHealth> members) {
     int up = 0;
     boolean leader = false;
-    for (JsonNode member : members) {
-      if (!SILENT.contains(member.path("verdict").asText())) {
+    for (MemberHealth member : members) {
+      if (!SILENT.contains(member.verdict())) {
         up++;
-        leader |= member.path("role").asText().equals("LEADER");
+        leader |= member.role().equals("LEADER");
       }
     }
     return leader && up > members.size() / 2;

@@ -1,16 +1,17 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.MemberHealth;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -25,7 +26,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param added the id of the coordinator to add, or an empty string if there is none
  */
 record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, String added) {
-  private static final String DONE = "DONE";
+
   private static final String AGAIN =
       "repeat the command to complete the remaining steps; 'cairn member list' shows the progress";
 
@@ -43,11 +44,13 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, S
    *
    * @throws CliException if the change is refused, or is not done in time
    */
-  JsonNode await(String path, ObjectNode body, int seconds) throws InterruptedException {
+  Accepted.Membership await(
+      AdminOptions.Call<AdminClient, Accepted.Membership> request, int seconds)
+      throws InterruptedException {
     Thread hook = new Thread(this::interrupted, "member-change-interrupted");
     Runtime.getRuntime().addShutdownHook(hook);
     try {
-      return follow(path, body, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds), seconds);
+      return follow(request, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds), seconds);
     } finally {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
@@ -57,16 +60,17 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, S
     }
   }
 
-  private JsonNode follow(String path, ObjectNode body, long deadline, int seconds)
+  private Accepted.Membership follow(
+      AdminOptions.Call<AdminClient, Accepted.Membership> request, long deadline, int seconds)
       throws InterruptedException {
-    AdminClient client = admin.client();
+    AdminClient client = admin.client().withRequestId(UUID.randomUUID().toString());
     long election = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ELECTION_MILLIS);
     boolean begun = false;
     while (true) {
       String why = "";
       try {
-        JsonNode answer = client.post(path, body);
-        if (answer.path("state").asText().equals(DONE)) {
+        Accepted.Membership answer = request.with(client);
+        if (answer.done()) {
           return answer;
         }
         begun = true;
@@ -97,7 +101,7 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, S
 
   private String reached(AdminClient client) {
     try {
-      return reached(client.get("members?consistency=stale").path("members"), removed, added);
+      return reached(client.stale().members().members(), removed, added);
     } catch (AdminException e) {
       return "no coordinator reports the progress";
     } catch (InterruptedException e) {
@@ -107,46 +111,46 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, S
   }
 
   /** Describes how far a change has got, based on the list of members. */
-  static String reached(JsonNode members, String removed, String added) {
+  static String reached(List<MemberHealth> members, String removed, String added) {
     List<String> parts = new ArrayList<>();
     if (!added.isEmpty()) {
-      JsonNode member = find(members, added);
-      if (member.isMissingNode()) {
+      MemberHealth member = find(members, added);
+      if (member == null) {
         parts.add(added + " is not a member yet");
       } else if (votes(member)) {
         parts.add(added + " votes");
       } else {
-        long has = member.path("appliedIndex").asLong();
+        long has = member.appliedIndex();
         parts.add(
             String.format(
                 Locale.ROOT,
                 "%s has %,d of %,d entries of the log, and does not vote yet",
                 added,
                 has,
-                has + member.path("lag").asLong()));
+                has + member.lag()));
       }
     }
     if (!removed.isEmpty()) {
-      JsonNode member = find(members, removed);
+      MemberHealth member = find(members, removed);
       parts.add(
           removed
-              + (member.isMissingNode()
+              + (member == null
                   ? " is removed"
                   : votes(member) ? " still votes" : " no longer votes, but is still listed"));
     }
     return String.join("; ", parts);
   }
 
-  private static boolean votes(JsonNode member) {
-    return !member.path("role").asText().equals("NOT_VOTING");
+  private static boolean votes(MemberHealth member) {
+    return !member.role().equals("NOT_VOTING");
   }
 
-  private static JsonNode find(JsonNode members, String id) {
-    for (JsonNode member : members) {
-      if (member.path("id").asText().equals(id)) {
+  private static @Nullable MemberHealth find(List<MemberHealth> members, String id) {
+    for (MemberHealth member : members) {
+      if (member.id().equals(id)) {
         return member;
       }
     }
-    return MissingNode.getInstance();
+    return null;
   }
 }

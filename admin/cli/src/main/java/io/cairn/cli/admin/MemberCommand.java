@@ -1,7 +1,9 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.MemberHealth;
+import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
@@ -45,13 +47,13 @@ public final class MemberCommand implements Runnable {
     // alone. Both reads are sent at the same time, so that a slow coordinator delays the command
     // only once.
     AdminClient client = admin.client();
-    CompletableFuture<JsonNode> known =
+    CompletableFuture<MembershipInfo> known =
         CompletableFuture.supplyAsync(
             () -> stale(client), task -> Daemons.of("members", task).start());
-    JsonNode answer;
+    MembershipInfo answer;
     boolean stale = false;
     try {
-      answer = admin.ask(each -> each.get("members"));
+      answer = admin.ask(AdminClient::members);
     } catch (CliException noLeader) {
       try {
         answer = known.join();
@@ -60,11 +62,11 @@ public final class MemberCommand implements Runnable {
       }
       stale = true;
     }
-    admin.show(spec, answer, (found, look) -> lines(found.path("members"), look));
+    admin.show(spec, answer, (found, look) -> lines(found.members(), look));
     if (stale) {
       throw new CliException(
           ExitCode.FAILED,
-          Majority.answers(answer.path("members"))
+          Majority.answers(answer.members())
               ? "a majority is up, but too busy to confirm this list in time; try again"
               : "there is no leader, or no majority of the coordinators is up; this list may be"
                   + " out of date");
@@ -72,9 +74,9 @@ public final class MemberCommand implements Runnable {
     return ExitCode.OK;
   }
 
-  private static JsonNode stale(AdminClient client) {
+  private static MembershipInfo stale(AdminClient client) {
     try {
-      return client.get("members?consistency=stale");
+      return client.stale().members();
     } catch (InterruptedException e) {
       throw new CompletionException(e);
     }
@@ -97,14 +99,14 @@ public final class MemberCommand implements Runnable {
   int add(
       @Mixin AdminOptions admin,
       @Mixin WaitOption wait,
-      @Mixin NewMember member,
+      @Mixin MemberAddresses member,
       @Parameters(paramLabel = "ID", description = "The id from the process's configuration.")
           String id)
       throws InterruptedException {
     String name = AdminOptions.segment("coordinator's id", id);
-    JsonNode answer =
+    Accepted.Membership answer =
         new MemberChangeWatch(spec, admin, "", name)
-            .await("members", member.body(name), wait.seconds());
+            .await(client -> client.addMember(member.of(name)), wait.seconds());
     admin.show(spec, answer, done -> List.of(name + " is a member and votes"));
     return ExitCode.OK;
   }
@@ -127,9 +129,9 @@ public final class MemberCommand implements Runnable {
       throws InterruptedException {
     String name = AdminOptions.segment("coordinator's id", id);
     confirmation.require(spec, "Remove coordinator " + name + "?");
-    JsonNode answer =
+    Accepted.Membership answer =
         new MemberChangeWatch(spec, admin, name, "")
-            .await("members/" + name + "/remove", NewMember.request(), wait.seconds());
+            .await(client -> client.removeMember(name), wait.seconds());
     admin.show(spec, answer, done -> List.of(name + " is removed"));
     return ExitCode.OK;
   }
@@ -151,7 +153,7 @@ public final class MemberCommand implements Runnable {
   int replace(
       @Mixin AdminOptions admin,
       @Mixin WaitOption wait,
-      @Mixin NewMember member,
+      @Mixin MemberAddresses member,
       @Mixin Confirmation confirmation,
       @Parameters(
               index = "0",
@@ -167,15 +169,15 @@ public final class MemberCommand implements Runnable {
     String removed = AdminOptions.segment("coordinator's id", old);
     String added = AdminOptions.segment("coordinator's id", id);
     confirmation.require(spec, "Replace coordinator " + removed + " by " + added + "?");
-    JsonNode answer =
+    Accepted.Membership answer =
         new MemberChangeWatch(spec, admin, removed, added)
-            .await("members/" + removed + "/replace", member.body(added), wait.seconds());
+            .await(client -> client.replaceMember(removed, member.of(added)), wait.seconds());
     admin.show(spec, answer, done -> List.of(added + " votes in the place of " + removed));
     return ExitCode.OK;
   }
 
   /** Renders the table of members. {@code cairn health} prints the same table. */
-  static List<String> lines(JsonNode members, Look look) {
+  static List<String> lines(List<MemberHealth> members, Look look) {
     Table table =
         new Table(
             "COORDINATOR",
@@ -190,22 +192,22 @@ public final class MemberCommand implements Runnable {
             "+RAFT",
             "+SESSION");
     List<String> details = new ArrayList<>();
-    for (JsonNode m : members) {
+    for (MemberHealth member : members) {
       table.row(
-          m.path("id").asText(),
-          m.path("role").asText(),
-          m.path("verdict").asText(),
-          m.path("term").asLong(),
-          m.path("lastLogIndex").asLong(),
-          m.path("appliedIndex").asLong(),
-          m.path("lag").asLong(),
-          m.path("admin").asText(),
-          m.path("stateHash").asText(),
-          m.path("raft").asText(),
-          m.path("session").asText());
-      String detail = m.path("detail").asText("");
+          member.id(),
+          member.role(),
+          member.verdict(),
+          member.term(),
+          member.lastLogIndex(),
+          member.appliedIndex(),
+          member.lag(),
+          member.admin(),
+          member.stateHash(),
+          member.raft(),
+          member.session());
+      String detail = member.detail();
       if (!detail.isEmpty()) {
-        details.add(m.path("id").asText() + ": " + detail);
+        details.add(member.id() + ": " + detail);
       }
     }
     List<String> lines = new ArrayList<>(table.lines(look));

@@ -1,8 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.GraphInfo;
+import io.cairn.admin.answer.JobInfo;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,31 +17,28 @@ final class ParallelismChange {
   private ParallelismChange() {}
 
   /** Returns the note for the user, or an empty result if no operator's parallelism has changed. */
-  static Optional<String> between(JsonNode earlier, JsonNode submitted) {
-    Map<String, Integer> before = new HashMap<>();
-    for (JsonNode operator : earlier.path("operators")) {
-      before.put(operator.path("id").asText(), operator.path("parallelism").asInt());
-    }
+  static Optional<String> between(JobInfo earlier, JobInfo submitted) {
+    Map<String, Integer> before = earlier.parallelism();
     List<String> changes = new ArrayList<>();
     StringBuilder options = new StringBuilder();
     boolean canRescale = true;
-    for (JsonNode operator : submitted.path("operators")) {
-      String id = operator.path("id").asText();
-      int now = operator.path("parallelism").asInt();
+    for (GraphInfo.Operator operator : submitted.operators()) {
+      String id = operator.id();
+      int now = operator.parallelism();
       int was = before.getOrDefault(id, now);
       if (was != now) {
         changes.add(id + " " + now + " (was " + was + ")");
         options.append(" --operator ").append(id).append('=').append(was);
-        canRescale &= !operator.path("fixed").asBoolean();
+        canRescale &= !operator.fixed();
       }
     }
     if (changes.isEmpty()) {
       return Optional.empty();
     }
-    String command = "cairn job rescale " + submitted.path("name").asText() + options;
+    String command = "cairn job rescale " + submitted.name() + options;
     return Optional.of(
         "note: the parallelism is that of the submitted code, not that of job-"
-            + earlier.path("id").asLong()
+            + earlier.id()
             + ": "
             + String.join(", ", changes)
             + (canRescale ? "; to change it back: " + command : ""));

@@ -1,7 +1,8 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
@@ -50,22 +51,19 @@ public final class SavepointCommand implements Runnable {
                       + " savepoint-ID).")
           @Nullable String name)
       throws InterruptedException {
-    ObjectNode body = RequestBodies.byPerson();
-    if (name != null) {
-      body.put("name", name);
-    }
-    JsonNode answer = admin.ask(client -> client.post(path(job), body));
+    Accepted.Checkpoint answer =
+        admin.askJob(job, client -> client.createSavepoint(name == null ? "" : name));
     admin.show(
         spec,
         answer,
         a ->
             List.of(
                 "savepoint "
-                    + (name != null ? name : "savepoint-" + a.path("checkpointId").asLong())
+                    + (name != null ? name : "savepoint-" + a.checkpointId())
                     + " of "
                     + job
                     + " is being taken as checkpoint "
-                    + a.path("checkpointId").asLong(),
+                    + a.checkpointId(),
                 "see 'cairn savepoint list " + job + "'"));
     return ExitCode.OK;
   }
@@ -87,11 +85,9 @@ public final class SavepointCommand implements Runnable {
       throws InterruptedException {
     admin.show(
         spec,
-        admin.ask(client -> client.get(AdminOptions.ofJob(job, "/savepoints"))),
+        admin.askJob(job, JobClient::savepoints),
         (answer, look) ->
-            answer.path("savepoints").isEmpty()
-                ? List.of("no savepoints of " + job)
-                : table(answer.path("savepoints"), look));
+            answer.isEmpty() ? List.of("no savepoints of " + job) : table(answer, look));
     return ExitCode.OK;
   }
 
@@ -113,19 +109,15 @@ public final class SavepointCommand implements Runnable {
       throws InterruptedException {
     confirmation.require(
         spec, "Delete savepoint " + name + " of " + job + " and its files, for good?");
-    String path = path(job) + "/" + AdminOptions.segment("savepoint", name) + "/delete";
+    String savepoint = AdminOptions.segment("savepoint", name);
     admin.show(
         spec,
-        admin.ask(client -> client.post(path, RequestBodies.byPerson())),
+        admin.askJob(job, client -> client.deleteSavepoint(savepoint)),
         answer -> List.of("savepoint " + name + " of " + job + " is deleted"));
     return ExitCode.OK;
   }
 
-  private static String path(String job) {
-    return AdminOptions.job(job) + "/savepoints";
-  }
-
-  private static List<String> table(JsonNode savepoints, Look look) {
+  private static List<String> table(List<SavepointInfo> savepoints, Look look) {
     Table table =
         new Table(
             "NAME",
@@ -138,18 +130,18 @@ public final class SavepointCommand implements Runnable {
             "+CHECKPOINT",
             "+KIND",
             "+PATH");
-    for (JsonNode savepoint : savepoints) {
+    for (SavepointInfo savepoint : savepoints) {
       table.row(
-          savepoint.path("name").asText(),
-          savepoint.path("state").asText(),
-          look.ago(savepoint.path("requestedAt").asLong()),
-          savepoint.path("acks").asInt() + "/" + savepoint.path("tasks").asInt(),
-          Words.millis(savepoint.path("durationMillis").asLong()),
-          Words.bytes(savepoint.path("stateBytes").asLong()),
-          savepoint.path("who").asText(),
-          savepoint.path("checkpointId").asLong(),
-          savepoint.path("kind").asText(),
-          savepoint.path("path").asText());
+          savepoint.name(),
+          savepoint.state(),
+          look.ago(savepoint.requestedAt()),
+          savepoint.acks() + "/" + savepoint.tasks(),
+          Words.millis(savepoint.durationMillis()),
+          Words.bytes(savepoint.stateBytes()),
+          savepoint.who(),
+          savepoint.checkpointId(),
+          savepoint.kind(),
+          savepoint.path());
     }
     return table.lines(look);
   }

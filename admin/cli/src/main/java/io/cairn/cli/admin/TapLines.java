@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.TapPage;
 import io.cairn.cli.output.Format;
 import io.cairn.cli.output.Yaml;
 import io.cairn.cli.terminal.Screen;
@@ -9,6 +10,8 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * Prints the records of a tap as they arrive. Each record is one line, whatever it contains. The
@@ -19,37 +22,40 @@ final class TapLines {
   private static final int EVENT_TIME_COLUMNS = "2026-11-23T08:01:22.123Z".length();
 
   private final Format format;
+  private final Function<TapPage.Entry, JsonNode> json;
   private int taskColumns;
   private int outputColumns = "OUTPUT".length();
   private boolean begun;
 
-  TapLines(String operator, Format format) {
+  /** Creates a printer. {@code json} returns an entry as the coordinator sent it. */
+  TapLines(String operator, Format format, Function<TapPage.Entry, JsonNode> json) {
+    this.json = json;
     this.format = format;
     this.taskColumns = Math.max("TASK".length(), operator.length() + "/0".length());
   }
 
   /** Prints one record. */
-  void print(PrintWriter out, JsonNode entry) {
+  void print(PrintWriter out, TapPage.Entry entry) {
     switch (format) {
-      case JSON -> out.print(VisibleText.json(entry.toString()) + "\n");
-      case YAML -> out.print("---\n" + Yaml.of(entry));
+      case JSON -> out.print(VisibleText.json(json.apply(entry).toString()) + "\n");
+      case YAML -> out.print("---\n" + Yaml.of(json.apply(entry)));
       case TABLE, WIDE -> printRow(out, entry);
     }
     out.flush();
   }
 
-  private void printRow(PrintWriter out, JsonNode entry) {
-    String task = VisibleText.of(entry.path("task").asText());
-    String output = VisibleText.of(entry.path("sideOutput").asText("main"));
+  private void printRow(PrintWriter out, TapPage.Entry entry) {
+    String task = VisibleText.of(Objects.requireNonNullElse(entry.task(), ""));
+    String output = VisibleText.of(entry.sideOutput().isEmpty() ? "main" : entry.sideOutput());
     taskColumns = Math.max(taskColumns, task.length());
     outputColumns = Math.max(outputColumns, output.length());
     if (!begun) {
       begun = true;
       println(out, row("TIME", "TASK", "OUTPUT", "EVENT TIME") + "RECORD");
     }
-    Instant at = Instant.ofEpochMilli(entry.path("at").asLong());
-    JsonNode timestamp = entry.path("timestamp");
-    String event = timestamp.isNumber() ? Instant.ofEpochMilli(timestamp.asLong()).toString() : "-";
+    Instant at = Instant.ofEpochMilli(entry.at());
+    Long timestamp = entry.timestamp();
+    String event = timestamp != null ? Instant.ofEpochMilli(timestamp).toString() : "-";
     String time = TIME.format(at.atZone(ZoneId.systemDefault()));
     println(out, row(time, task, output, event) + VisibleText.of(content(entry)));
   }
@@ -65,14 +71,14 @@ final class TapLines {
     return text + " ".repeat(Math.max(0, columns - text.length()) + 2);
   }
 
-  private static String content(JsonNode entry) {
-    if (entry.has("value")) {
-      return entry.path("value").toString();
+  private static String content(TapPage.Entry entry) {
+    if (entry.value() != null) {
+      return entry.value().toString();
     }
-    if (entry.has("trouble")) {
-      return "(not shown: " + entry.path("trouble").asText() + ")";
+    if (entry.trouble() != null) {
+      return "(not shown: " + entry.trouble() + ")";
     }
-    return entry.path("text").asText() + (entry.path("cut").asBoolean() ? "... (cut)" : "");
+    return Objects.requireNonNullElse(entry.text(), "") + (entry.cut() ? "... (cut)" : "");
   }
 
   private void println(PrintWriter out, String line) {

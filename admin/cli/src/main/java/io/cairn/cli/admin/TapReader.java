@@ -1,14 +1,16 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.TapOptions;
+import io.cairn.admin.answer.TapInfo;
+import io.cairn.admin.answer.TapPage;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens a tap and reads it. A tap is lost with its leader, so this class then opens another one for
@@ -25,28 +27,27 @@ final class TapReader {
   private static final Duration CLOSE_WITHIN = Duration.ofSeconds(1);
 
   private final AdminClient client;
-  private final ObjectNode request;
-  private String job;
+  private final String job;
+  private final String operator;
+  private final TapOptions options;
 
-  /** The path of the open tap, or empty if there is none. */
-  private volatile String path = "";
+  /** The first tap, whose bounds hold for all taps together; null until it is open. */
+  private @Nullable TapInfo first;
 
-  private boolean begun;
+  /** The open tap, or null if there is none. */
+  private volatile @Nullable TapInfo open;
+
   private long begunNanos;
   private long answeredNanos;
   private long after;
   private int records;
 
-  /**
-   * Creates a reader that has not opened its tap yet.
-   *
-   * @param job the job's path in the API
-   * @param request the body that opens the tap
-   */
-  TapReader(AdminClient client, String job, ObjectNode request) {
+  /** Creates a reader that has not opened its tap yet. */
+  TapReader(AdminClient client, String job, String operator, TapOptions options) {
     this.client = client;
     this.job = job;
-    this.request = request;
+    this.operator = operator;
+    this.options = options;
   }
 
   /** Returns the number of records that have been read. */
@@ -55,32 +56,31 @@ final class TapReader {
   }
 
   /** Waits a moment, and returns the next answer of the tap. It may have no entries. */
-  JsonNode next() throws InterruptedException {
-    if (!begun) {
-      openFirst();
-    }
+  TapPage next() throws InterruptedException {
+    TapInfo whole = first == null ? openFirst() : first;
     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    TapInfo tap = open;
     try {
-      JsonNode page = path.isEmpty() ? reopen() : read();
+      TapPage page = tap == null ? reopen(whole) : read(tap);
       answeredNanos = System.nanoTime();
       return page;
     } catch (AdminException e) {
-      if (e.isNotFound() && !path.isEmpty()) {
-        path = "";
+      if (e.isNotFound() && tap != null) {
+        open = null;
       } else if (e.isRefusal() || System.nanoTime() - answeredNanos > PATIENCE_NANOS) {
         throw e;
       }
-      return JsonNodeFactory.instance.objectNode();
+      return page(whole, List.of(), null, null);
     }
   }
 
   /** Ends the tap. If that fails, the leader ends it because nobody reads it. */
   void close() {
-    String open = path;
-    path = "";
+    TapInfo tap = open;
+    open = null;
     try {
-      if (!open.isEmpty()) {
-        var unused = client.within(CLOSE_WITHIN).post(open + "/close", RequestBodies.byPerson());
+      if (tap != null) {
+        client.within(CLOSE_WITHIN).job(tap.jobId()).closeTap(tap.tap());
       }
     } catch (AdminException e) {
       // The tap ends by itself within seconds.
@@ -89,9 +89,10 @@ final class TapReader {
     }
   }
 
-  private void openFirst() throws InterruptedException {
+  private TapInfo openFirst() throws InterruptedException {
+    TapInfo tap;
     try {
-      open(request);
+      tap = client.job(job).openTap(operator, options);
     } catch (AdminException e) {
       if (e.isUnknownPath()) {
         throw new CliException(
@@ -99,44 +100,46 @@ final class TapReader {
       }
       throw e;
     }
-    begun = true;
+    first = tap;
+    open = tap;
     begunNanos = System.nanoTime();
     answeredNanos = begunNanos;
+    return tap;
   }
 
-  private void open(ObjectNode body) throws InterruptedException {
-    JsonNode opened = client.post(job + "/taps", body);
-    // The id keeps the tap on this job, even if another job takes its name.
-    job = AdminOptions.job("id:" + opened.path("jobId").asLong());
-    path = job + "/taps/" + AdminOptions.segment("tap", opened.path("tap").asText());
-    after = 0;
-  }
-
-  private JsonNode read() throws InterruptedException {
-    JsonNode page = client.post(path + "/read", RequestBodies.byPerson().put("after", after));
-    after = page.path("next").asLong();
-    for (JsonNode entry : page.path("entries")) {
-      records += entry.has("task") ? 1 : 0;
+  private TapPage read(TapInfo tap) throws InterruptedException {
+    TapPage page = client.job(tap.jobId()).readTap(tap.tap(), after);
+    after = page.next();
+    for (TapPage.Entry entry : page.entries()) {
+      records += entry.task() == null ? 0 : 1;
     }
     return page;
   }
 
-  private JsonNode reopen() throws InterruptedException {
-    ObjectNode page = JsonNodeFactory.instance.objectNode();
+  private TapPage reopen(TapInfo whole) throws InterruptedException {
     long leftMillis =
-        request.path("forMillis").asLong()
-            - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
+        whole.forMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
     if (leftMillis <= 0) {
-      return page.put("ended", "TIME").put("reason", "the tap's time is up");
+      return page(whole, List.of(), "TIME", "the tap's time is up");
     }
-    ObjectNode rest = request.deepCopy().put("forMillis", leftMillis);
-    if (request.has("limit")) {
-      rest.put("limit", request.path("limit").asInt() - records);
-    }
-    open(rest.setAll(RequestBodies.plain()));
-    page.putArray("entries")
-        .addObject()
-        .put("notice", "the tap was lost, as happens when the leader changes; a new one goes on");
-    return page;
+    Integer limit = options.limit() == null ? null : options.limit() - records;
+    // The id keeps the tap on this job, even if another job takes its name.
+    open =
+        client
+            .job(whole.jobId())
+            .openTap(operator, new TapOptions(options.instance(), whole.rate(), leftMillis, limit));
+    after = 0;
+    String notice = "the tap was lost, as happens when the leader changes; a new one goes on";
+    return page(
+        whole,
+        List.of(new TapPage.Entry(0, null, "", null, null, null, false, null, notice)),
+        null,
+        null);
+  }
+
+  /** Returns a page that this class has made up, because there is no tap to read. */
+  private TapPage page(
+      TapInfo tap, List<TapPage.Entry> entries, @Nullable String ended, @Nullable String reason) {
+    return new TapPage(tap.tap(), tap.jobId(), tap.job(), operator, after, entries, ended, reason);
   }
 }

@@ -1,12 +1,13 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -33,18 +34,18 @@ import java.util.Set;
 record WantedParallelism(
     Map<String, Integer> named, OptionalInt all, Map<String, Integer> rescaled) {
 
-  /** Returns the parallelism of each operator of a graph or a job, as the HTTP API shows them. */
-  static Map<String, Integer> of(JsonNode graph) {
+  /** Returns the parallelism of each operator of a graph . */
+  static Map<String, Integer> of(GraphInfo graph) {
     Map<String, Integer> parallelism = new LinkedHashMap<>();
-    for (JsonNode operator : graph.path("operators")) {
-      parallelism.put(operator.path("id").asText(), operator.path("parallelism").asInt());
+    for (GraphInfo.Operator operator : graph.operators()) {
+      parallelism.put(operator.id(), operator.parallelism());
     }
     return parallelism;
   }
 
   /** Returns the operators that run with another parallelism than their code says. */
-  static Map<String, Integer> rescaled(JsonNode running, JsonNode defined) {
-    Map<String, Integer> rescaled = of(running);
+  static Map<String, Integer> rescaled(Map<String, Integer> running, GraphInfo defined) {
+    Map<String, Integer> rescaled = new LinkedHashMap<>(running);
     rescaled.entrySet().removeAll(of(defined).entrySet());
     return rescaled;
   }
@@ -54,7 +55,7 @@ record WantedParallelism(
    *
    * @throws CliException if the user has named an operator that is missing or fixed
    */
-  ObjectNode applyTo(JsonNode defined) {
+  GraphInfo applyTo(GraphInfo defined) {
     Map<String, Integer> ofCode = of(defined);
     for (String id : named.keySet()) {
       if (!ofCode.containsKey(id)) {
@@ -65,17 +66,17 @@ record WantedParallelism(
       }
     }
     Set<String> fixed = new HashSet<>();
-    for (JsonNode operator : defined.path("operators")) {
-      if (operator.path("fixed").asBoolean()) {
-        fixed.add(operator.path("id").asText());
+    for (GraphInfo.Operator operator : defined.operators()) {
+      if (operator.fixed()) {
+        fixed.add(operator.id());
       }
     }
     Map<String, Set<String>> groups = forwardGroups(defined);
-    ObjectNode graph = defined.deepCopy();
-    for (JsonNode operator : graph.path("operators")) {
-      String id = operator.path("id").asText();
+    List<GraphInfo.Operator> operators = new ArrayList<>();
+    for (GraphInfo.Operator operator : defined.operators()) {
+      String id = operator.id();
       Set<String> group = groups.getOrDefault(id, Set.of(id));
-      int usual = operator.path("parallelism").asInt();
+      int usual = operator.parallelism();
       boolean isFixed = group.stream().anyMatch(fixed::contains);
       int otherwise = isFixed ? usual : all.orElse(highest(rescaled, group).orElse(usual));
       int wanted = named.getOrDefault(id, highest(named, group).orElse(otherwise));
@@ -84,9 +85,9 @@ record WantedParallelism(
             ExitCode.USAGE,
             "the job's code fixes the parallelism of %s at %d; name no other".formatted(id, usual));
       }
-      ((ObjectNode) operator).put("parallelism", wanted);
+      operators.add(operator.withParallelism(wanted));
     }
-    return graph;
+    return new GraphInfo(operators, defined.edges(), defined.keyGroups());
   }
 
   private static OptionalInt highest(Map<String, Integer> values, Set<String> group) {
@@ -99,12 +100,12 @@ record WantedParallelism(
   /**
    * Maps each operator that has a forward edge to all operators that such edges connect it with.
    */
-  private static Map<String, Set<String>> forwardGroups(JsonNode graph) {
+  private static Map<String, Set<String>> forwardGroups(GraphInfo graph) {
     Map<String, Set<String>> groups = new HashMap<>();
-    for (JsonNode edge : graph.path("edges")) {
-      if (edge.path("partitioning").asText().equals("FORWARD")) {
-        String from = edge.path("from").asText();
-        String to = edge.path("to").asText();
+    for (GraphInfo.Edge edge : graph.edges()) {
+      if (edge.partitioning().equals("FORWARD")) {
+        String from = edge.from();
+        String to = edge.to();
         Set<String> joined = new HashSet<>(groups.getOrDefault(from, Set.of(from)));
         joined.addAll(groups.getOrDefault(to, Set.of(to)));
         joined.forEach(id -> groups.put(id, joined));

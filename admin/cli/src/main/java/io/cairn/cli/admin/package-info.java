@@ -1,9 +1,9 @@
 /**
- * The client of the coordinators' admin HTTP API. The package also contains the commands that make
- * only a few calls to that API.
+ * The options with which a command reaches a cluster, and the commands that make only a few calls
+ * to its HTTP API.
  *
- * <p>This package knows the API's paths and JSON, but not how a coordinator produces its responses.
- * Begin reading at {@link io.cairn.admin.AdminClient}.
+ * <p>This package knows the records of the API, but not how a coordinator produces them. Begin
+ * reading at {@link io.cairn.cli.admin.AdminOptions}.
  */
 @NullMarked
 package io.cairn.cli.admin;

@@ -1,12 +1,11 @@
 package io.cairn.cli.checkpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.CheckpointName;
 import io.cairn.cli.admin.Confirmation;
-import io.cairn.cli.admin.RequestBodies;
 import io.cairn.cli.offline.InspectCommand;
 import io.cairn.cli.offline.VerifyCommand;
 import io.cairn.process.ExitCode;
@@ -63,8 +62,7 @@ public final class CheckpointCommand implements Runnable {
               description = "The maximum number of checkpoints to list (default ${DEFAULT-VALUE}).")
           int limit)
       throws InterruptedException {
-    String path = AdminOptions.ofJob(job, "/checkpoints?limit=" + limit);
-    admin.show(spec, admin.ask(client -> client.get(path)), CheckpointLines::list);
+    admin.show(spec, admin.askJob(job, client -> client.checkpoints(limit)), CheckpointLines::list);
     return ExitCode.OK;
   }
 
@@ -93,9 +91,10 @@ public final class CheckpointCommand implements Runnable {
           boolean full,
       @Option(names = "--wait", description = "Watch the checkpoint until it ends.") boolean wait)
       throws InterruptedException {
-    ObjectNode body = RequestBodies.plain().put("mode", full ? "full" : "incremental");
-    JsonNode answer = admin.ask(client -> client.post(path(job) + "/checkpoints", body));
-    long id = answer.path("checkpointId").asLong();
+    Accepted.Checkpoint answer =
+        admin.askJob(
+            job, client -> full ? client.triggerFullCheckpoint() : client.triggerCheckpoint());
+    long id = answer.checkpointId();
     if (wait) {
       return new CheckpointWatch(spec, admin, job).follow(id);
     }
@@ -131,14 +130,10 @@ public final class CheckpointCommand implements Runnable {
     String which = "which checkpoint? 'cairn checkpoint list " + job + "' shows their ids";
     long id = name.id(admin).orElseThrow(() -> new CliException(ExitCode.USAGE, which));
     confirmation.require(spec, "Abort checkpoint " + id + " of " + job + "?");
-    ObjectNode body = RequestBodies.byPerson();
-    if (reason != null) {
-      body.put("reason", reason);
-    }
-    String path = path(job) + "/checkpoints/" + id + "/abort";
+
     admin.show(
         spec,
-        admin.ask(client -> client.post(path, body)),
+        admin.askJob(job, client -> client.abortCheckpoint(id, reason == null ? "" : reason)),
         answer -> List.of("checkpoint " + id + " of " + job + " is aborted"));
     return ExitCode.OK;
   }
@@ -153,7 +148,7 @@ public final class CheckpointCommand implements Runnable {
       @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
           String job)
       throws InterruptedException {
-    return checkpointing(admin, job, "pause");
+    return checkpointing(admin, job, JobClient::pauseCheckpoints, "paused");
   }
 
   @Command(
@@ -166,20 +161,20 @@ public final class CheckpointCommand implements Runnable {
       @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
           String job)
       throws InterruptedException {
-    return checkpointing(admin, job, "resume");
+    return checkpointing(admin, job, JobClient::resumeCheckpoints, "resumed");
   }
 
-  private int checkpointing(AdminOptions admin, String job, String what)
+  private int checkpointing(
+      AdminOptions admin,
+      String job,
+      AdminOptions.Call<JobClient, Accepted.Settings> change,
+      String done)
       throws InterruptedException {
-    String path = path(job) + "/checkpointing/" + what;
+
     admin.show(
         spec,
-        admin.ask(client -> client.post(path, RequestBodies.byPerson())),
-        answer -> List.of("periodic checkpoints of " + job + ": " + what + "d"));
+        admin.askJob(job, change),
+        answer -> List.of("periodic checkpoints of " + job + ": " + done));
     return ExitCode.OK;
-  }
-
-  private static String path(String job) {
-    return AdminOptions.job(job);
   }
 }

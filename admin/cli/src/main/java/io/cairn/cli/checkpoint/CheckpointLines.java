@@ -1,6 +1,9 @@
 package io.cairn.cli.checkpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.CheckpointCounts;
+import io.cairn.admin.answer.CheckpointHistory;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.checkpoint.WatchedCheckpoint.WatchedTask;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders checkpoints as text for {@code cairn checkpoint list} and {@code cairn checkpoint show}.
@@ -30,22 +34,22 @@ final class CheckpointLines {
    * This is done because a user would mistake DISCARDED for a failure. If the output goes to a
    * pipe, or if {@code -o wide} is given, the real state is always shown.
    */
-  private static boolean showsAsCompleted(JsonNode checkpoint, Look look) {
+  private static boolean showsAsCompleted(CheckpointInfo checkpoint, Look look) {
     return look.wraps()
-        && NOT_RETAINED.contains(checkpoint.path("state").asText())
-        && checkpoint.path("reason").asText("").isEmpty();
+        && NOT_RETAINED.contains(checkpoint.state())
+        && checkpoint.reason().isEmpty();
   }
 
-  /** Renders the response of {@code GET jobs/JOB/checkpoints}. */
-  static List<String> list(JsonNode answer, Look look) {
-    JsonNode counts = answer.path("counts");
+  /** Renders a job's checkpoints. */
+  static List<String> list(CheckpointHistory answer, Look look) {
+    CheckpointCounts counts = answer.counts();
     List<String> lines = new ArrayList<>();
     lines.add(
-        counts.path("completed").asLong()
+        counts.completed()
             + " completed, "
-            + counts.path("aborted").asLong()
+            + counts.aborted()
             + " aborted, "
-            + counts.path("inProgress").asLong()
+            + counts.inProgress()
             + " in progress");
     Table table =
         new Table(
@@ -62,23 +66,23 @@ final class CheckpointLines {
             "+REASON");
     List<String> reasons = new ArrayList<>();
     boolean hasFootnote = false;
-    for (JsonNode c : answer.path("checkpoints")) {
-      String reason = c.path("reason").asText("");
+    for (CheckpointInfo c : answer.checkpoints()) {
+      String reason = c.reason();
       hasFootnote |= showsAsCompleted(c, look);
       table.row(
-          c.path("id").asLong(),
-          c.path("kind").asText(),
-          showsAsCompleted(c, look) ? "COMPLETED*" : c.path("state").asText(),
-          look.ago(c.path("requestedAt").asLong()),
-          c.path("acks").asInt() + "/" + c.path("taskCount").asInt(),
-          Words.millis(c.path("durationMillis").asLong()),
-          Words.bytes(c.path("uploadedBytes").asLong()),
-          Words.bytes(c.path("stateBytes").asLong()),
-          c.path("base").asLong(),
-          c.path("attempt").asLong(),
+          c.id(),
+          c.kind(),
+          showsAsCompleted(c, look) ? "COMPLETED*" : c.state(),
+          look.ago(c.requestedAt()),
+          c.acks() + "/" + c.taskCount(),
+          Words.millis(c.durationMillis()),
+          Words.bytes(c.uploadedBytes()),
+          Words.bytes(c.stateBytes()),
+          c.base(),
+          c.attempt(),
           reason);
       if (!reason.isEmpty() && !look.wide()) {
-        reasons.add(c.path("id").asLong() + " was aborted: " + reason);
+        reasons.add(c.id() + " was aborted: " + reason);
       }
     }
     lines.addAll(table.lines(look));
@@ -93,48 +97,49 @@ final class CheckpointLines {
   }
 
   /**
-   * Renders the response of {@code GET jobs/JOB/checkpoints/ID}.
+   * Renders a checkpoint with its tasks.
    *
-   * @param edges the edges of the job's graph, or a missing node if they are not known
+   * @param edges the edges of the job's graph, or an empty list if they are not known
    * @param limit how many of the slowest tasks to list
    */
-  static List<String> detail(String job, JsonNode c, JsonNode edges, int limit, Look look) {
+  static List<String> detail(
+      String job, CheckpointInfo c, List<GraphInfo.Edge> edges, int limit, Look look) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "checkpoint "
-            + c.path("id").asLong()
+            + c.id()
             + " of "
             + job
             + ": "
             + (showsAsCompleted(c, look)
                 ? look.state("COMPLETED") + " (no longer retained)"
-                : look.state(c.path("state").asText()))
+                : look.state(c.state()))
             + ", "
-            + c.path("kind").asText()
-            + (c.path("savepoint").asText("").isEmpty() ? "" : " " + c.path("savepoint").asText())
+            + c.kind()
+            + (c.savepoint() == null ? "" : " " + c.savepoint())
             + ", attempt "
-            + c.path("attempt").asLong()
-            + (c.path("base").asLong() == 0 ? ", full" : ", base " + c.path("base").asLong()));
+            + c.attempt()
+            + (c.base() == 0 ? ", full" : ", base " + c.base()));
     LateBarrier.describe(c, edges).ifPresent(late -> lines.add("late       " + late));
-    lines.add("requested  " + look.since(c.path("requestedAt").asLong()));
+    lines.add("requested  " + look.since(c.requestedAt()));
     lines.add(
         "progress   "
-            + c.path("acks").asInt()
+            + c.acks()
             + "/"
-            + c.path("taskCount").asInt()
+            + c.taskCount()
             + " acked, "
-            + c.path("local").asInt()
+            + c.local()
             + " local, after "
-            + Words.millis(c.path("durationMillis").asLong()));
+            + Words.millis(c.durationMillis()));
     lines.add(
         "size       "
-            + Words.bytes(c.path("stateBytes").asLong())
+            + Words.bytes(c.stateBytes())
             + ", uploaded "
-            + Words.bytes(c.path("uploadedBytes").asLong())
-            + inFlight(c.path("overtakenBytes").asLong()));
-    String reason = c.path("reason").asText("");
+            + Words.bytes(c.uploadedBytes())
+            + inFlight(c.overtakenBytes()));
+    String reason = c.reason();
     if (!reason.isEmpty()) {
-      lines.add("aborted    " + reason + cause(c.path("cause")));
+      lines.add("aborted    " + reason + cause(c.cause()));
     }
     lines.add("");
     lines.addAll(tasks(c, limit, look));
@@ -145,32 +150,28 @@ final class CheckpointLines {
     return bytes == 0 ? "" : ", " + Words.bytes(bytes) + " of it in-flight records";
   }
 
-  private static String cause(JsonNode cause) {
-    StringBuilder text = new StringBuilder();
-    if (cause.path("operator").isTextual()) {
-      text.append("; ").append(cause.path("operator").asText());
-      text.append("/").append(cause.path("instance").asInt());
+  private static String cause(CheckpointInfo.@Nullable Cause cause) {
+    if (cause == null) {
+      return "";
     }
-    String who = cause.path("who").asText("");
-    return text + (who.isEmpty() ? "" : "; by " + who);
+    String task = cause.operator() == null ? "" : "; " + cause.operator() + "/" + cause.instance();
+    return task + (cause.who().isEmpty() ? "" : "; by " + cause.who());
   }
 
   /** Returns the time that a task itself has cost, without the time that it waited for others. */
-  private static long ownMillis(JsonNode row) {
-    return row.path("barrierDelayMillis").asLong()
-        + row.path("localMillis").asLong()
-        + row.path("uploadMillis").asLong();
+  private static long ownMillis(CheckpointInfo.Task row) {
+    return row.barrierDelayMillis() + row.localMillis() + row.uploadMillis();
   }
 
-  private static List<String> tasks(JsonNode checkpoint, int limit, Look look) {
-    Map<Integer, JsonNode> rows = new HashMap<>();
-    checkpoint.path("tasks").forEach(row -> rows.put(row.path("task").asInt(), row));
+  private static List<String> tasks(CheckpointInfo checkpoint, int limit, Look look) {
+    Map<Integer, CheckpointInfo.Task> rows = new HashMap<>();
+    checkpoint.tasks().forEach(row -> rows.put(row.task(), row));
     if (rows.isEmpty()) {
       return List.of("the details of its tasks are no longer kept");
     }
     List<WatchedTask> slowest =
         new ArrayList<>(WatchedCheckpoint.none(0).next(checkpoint, 0).tasks());
-    if (rows.values().stream().anyMatch(row -> row.path("barrierDelayMillis").asLong() > 0)) {
+    if (rows.values().stream().anyMatch(row -> row.barrierDelayMillis() > 0)) {
       slowest.sort(
           Comparator.comparingInt(WatchedTask::step)
               .thenComparingLong(
@@ -189,17 +190,17 @@ final class CheckpointLines {
             "UPLOADED",
             "STATE SIZE");
     for (WatchedTask task : slowest.subList(0, shown)) {
-      JsonNode row = Objects.requireNonNull(rows.get(task.task()));
+      CheckpointInfo.Task row = Objects.requireNonNull(rows.get(task.task()));
       table.row(
           task.name(),
           task.agent(),
           task.shownPhase(),
-          Words.millis(row.path("barrierDelayMillis").asLong()),
-          Words.millis(row.path("alignMillis").asLong()),
-          Words.millis(row.path("localMillis").asLong()),
-          Words.millis(row.path("uploadMillis").asLong()),
+          Words.millis(row.barrierDelayMillis()),
+          Words.millis(row.alignMillis()),
+          Words.millis(row.localMillis()),
+          Words.millis(row.uploadMillis()),
           Words.bytes(task.bytes()),
-          Words.bytes(row.path("stateBytes").asLong()));
+          Words.bytes(row.stateBytes()));
     }
     List<String> lines = new ArrayList<>(table.lines(look));
     if (shown < slowest.size()) {

@@ -1,7 +1,10 @@
 package io.cairn.cli.checkpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.CheckpointHistory;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.LeaderFirst;
@@ -43,6 +46,7 @@ final class CheckpointWatch {
   private static final long PATIENCE_MILLIS = 30_000;
 
   private final CommandSpec spec;
+  private final AdminOptions admin;
   private final OutputOptions output;
   private final LeaderFirst cluster;
   private final String job;
@@ -56,9 +60,10 @@ final class CheckpointWatch {
 
   CheckpointWatch(CommandSpec spec, AdminOptions admin, String job) {
     this.spec = spec;
+    this.admin = admin;
     this.output = admin.output();
     this.cluster = new LeaderFirst(admin.client());
-    this.job = job;
+    this.job = AdminOptions.job(job);
     boolean live = Colours.terminal() && !output.format().isForPrograms();
     this.block = live ? new LiveBlock(out(), output.look()) : null;
   }
@@ -70,9 +75,8 @@ final class CheckpointWatch {
    *     the checkpoint
    */
   int follow(long id) throws InterruptedException {
-    String path = AdminOptions.ofJob(job, "/checkpoints/" + id);
     while (!progress.hasEnded()) {
-      JsonNode answer = ask(path);
+      CheckpointInfo answer = ask(client -> client.checkpoint(id));
       if (answer != null) {
         progress = progress.next(answer, now());
       }
@@ -95,11 +99,10 @@ final class CheckpointWatch {
    * @throws CliException if no checkpoint begins within {@code seconds}
    */
   long awaitOne(int seconds) throws InterruptedException {
-    String path = AdminOptions.ofJob(job, "/checkpoints?limit=" + NextCheckpoint.ROWS);
     long deadline = now() + seconds * 1_000L;
     NextCheckpoint next = NextCheckpoint.UNSEEN;
     while (true) {
-      JsonNode list = ask(path);
+      CheckpointHistory list = ask(client -> client.checkpoints(NextCheckpoint.ROWS));
       OptionalLong id = list == null ? OptionalLong.empty() : next.in(list);
       if (id.isPresent()) {
         return id.getAsLong();
@@ -119,22 +122,22 @@ final class CheckpointWatch {
   }
 
   private void sayThatItWaits(int seconds) throws InterruptedException {
-    JsonNode now = ask(AdminOptions.ofJob(job, ""));
+    JobInfo now = ask(JobClient::info);
     String how =
         now == null
             ? ""
             : " (the job is "
-                + now.path("state").asText()
+                + now.state()
                 + ", periodic checkpoints are "
-                + now.path("checkpointing").asText()
+                + now.checkpointing()
                 + ")";
     String line = "no checkpoint of " + job + " is in progress" + how + "; waiting " + seconds;
     spec.commandLine().getErr().println(line + " s for the next one");
   }
 
-  private @Nullable JsonNode ask(String path) throws InterruptedException {
+  private <T> @Nullable T ask(AdminOptions.Call<JobClient, T> request) throws InterruptedException {
     try {
-      JsonNode answer = cluster.get(path);
+      T answer = cluster.ask(client -> request.with(client.job(job)));
       trouble = "";
       answered = true;
       return answer;
@@ -161,9 +164,8 @@ final class CheckpointWatch {
       block.draw(lines);
       return;
     }
-    JsonNode c = progress.checkpoint();
-    String state =
-        answered ? c.path("state").asText() + c.path("acks") + "," + c.path("local") : trouble;
+    CheckpointInfo c = progress.checkpoint();
+    String state = answered ? c.state() + c.acks() + "," + c.local() : trouble;
     if (state.equals(lastPrinted) && now() - lastPrintedAt < LINE_MILLIS) {
       return;
     }
@@ -172,10 +174,10 @@ final class CheckpointWatch {
     if (!answered) {
       spec.commandLine().getErr().println("cairn: asking again: " + trouble);
     } else if (output.format() == Format.JSON) {
-      out().print(VisibleText.json(c.toString()) + "\n");
+      out().print(VisibleText.json(admin.json(c).toString()) + "\n");
     } else if (output.format() == Format.YAML) {
       out().println("---");
-      output.show(spec, c, (tree, look) -> List.of());
+      admin.show(spec, c, (tree, look) -> List.of());
     } else {
       out().println(WatchLines.line(progress));
     }

@@ -1,6 +1,8 @@
 package io.cairn.cli.checkpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.CheckpointInfo.Task;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.terminal.Words;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * Finds the task or operator whose late barrier delays a checkpoint. A task whose barrier alignment
@@ -22,23 +25,24 @@ final class LateBarrier {
   /** Alignments that take at least this long are explained to the user. Shorter ones are normal. */
   private static final long NOTABLE_MILLIS = 100;
 
-  private static final String DELAY = "barrierDelayMillis";
-
   private LateBarrier() {}
 
   /** Returns whether {@link #describe} needs the job's edges for this checkpoint. */
-  static boolean needsEdges(JsonNode checkpoint) {
+  static boolean needsEdges(CheckpointInfo checkpoint) {
     return longestAlignment(checkpoint).isPresent();
   }
 
   /**
    * Returns a sentence that names the late barrier, or an empty result if no barrier was late.
    *
-   * @param edges the edges of the job's graph, or a missing node if they are not known
+   * @param edges the edges of the job's graph, or an empty list if they are not known
    */
-  static Optional<String> describe(JsonNode checkpoint, JsonNode edges) {
+  static Optional<String> describe(CheckpointInfo checkpoint, List<GraphInfo.Edge> edges) {
     return awaitedNow(checkpoint)
-        .or(() -> longest(checkpoint, DELAY).map(task -> measured(task, checkpoint)))
+        .or(
+            () ->
+                longest(checkpoint, Task::barrierDelayMillis)
+                    .map(task -> measured(task, checkpoint)))
         .or(() -> longestAlignment(checkpoint).map(task -> inferred(task, checkpoint, edges)));
   }
 
@@ -46,58 +50,58 @@ final class LateBarrier {
    * Describes a task that is delaying the checkpoint right now. That is a task for whose barrier
    * another task waits, and that is not itself waiting for a barrier.
    */
-  private static Optional<String> awaitedNow(JsonNode checkpoint) {
+  private static Optional<String> awaitedNow(CheckpointInfo checkpoint) {
     Set<String> aligning = new HashSet<>();
-    for (JsonNode task : checkpoint.path("tasks")) {
-      if (task.path("aligning").isObject()) {
-        aligning.add(name(task));
+    for (Task task : checkpoint.tasks()) {
+      if (task.aligning() != null) {
+        aligning.add(task.name());
       }
     }
-    for (JsonNode task : checkpoint.path("tasks")) {
-      String awaited = task.path("aligning").path("awaited").asText("");
+    for (Task task : checkpoint.tasks()) {
+      String awaited = task.aligning() == null ? "" : task.aligning().awaited();
       if (!awaited.isEmpty() && !aligning.contains(awaited)) {
-        return Optional.of("the barrier from " + awaited + "; " + name(task) + " waits for it");
+        return Optional.of("the barrier from " + awaited + "; " + task.name() + " waits for it");
       }
     }
     return Optional.empty();
   }
 
-  private static String measured(JsonNode late, JsonNode checkpoint) {
+  private static String measured(Task late, CheckpointInfo checkpoint) {
     String waited =
         longestAlignment(checkpoint)
-            .filter(task -> !name(task).equals(name(late)))
-            .map(task -> "; " + name(task) + " waited for it")
+            .filter(task -> !task.name().equals(late.name()))
+            .map(task -> "; " + task.name() + " waited for it")
             .orElse("");
-    return name(late)
+    return late.name()
         + " delayed the barrier by "
-        + Words.millis(late.path(DELAY).asLong())
+        + Words.millis(late.barrierDelayMillis())
         + waited;
   }
 
-  private static Optional<JsonNode> longestAlignment(JsonNode checkpoint) {
-    return longest(checkpoint, "alignMillis");
+  private static Optional<Task> longestAlignment(CheckpointInfo checkpoint) {
+    return longest(checkpoint, Task::alignMillis);
   }
 
-  private static Optional<JsonNode> longest(JsonNode checkpoint, String field) {
-    Optional<JsonNode> longest = Optional.empty();
+  private static Optional<Task> longest(CheckpointInfo checkpoint, ToLongFunction<Task> millis) {
+    Optional<Task> longest = Optional.empty();
     long longestMillis = NOTABLE_MILLIS - 1;
-    for (JsonNode task : checkpoint.path("tasks")) {
-      if (task.path(field).asLong() > longestMillis) {
-        longestMillis = task.path(field).asLong();
+    for (Task task : checkpoint.tasks()) {
+      if (millis.applyAsLong(task) > longestMillis) {
+        longestMillis = millis.applyAsLong(task);
         longest = Optional.of(task);
       }
     }
     return longest;
   }
 
-  private static String inferred(JsonNode waiting, JsonNode checkpoint, JsonNode edges) {
-    long millis = waiting.path("alignMillis").asLong();
+  private static String inferred(
+      Task waiting, CheckpointInfo checkpoint, List<GraphInfo.Edge> edges) {
+    long millis = waiting.alignMillis();
     Map<String, Long> alignments = new HashMap<>();
-    for (JsonNode task : checkpoint.path("tasks")) {
-      alignments.merge(
-          task.path("operator").asText(), task.path("alignMillis").asLong(), Math::max);
+    for (Task task : checkpoint.tasks()) {
+      alignments.merge(task.operator(), task.alignMillis(), Math::max);
     }
-    List<String> suspects = lastInputs(waiting.path("operator").asText(), edges);
+    List<String> suspects = lastInputs(waiting.operator(), edges);
     // An input operator may itself have waited for a barrier. If it waited at least half as long as
     // the waiting task, it only passed the delay on. Continue the search with that operator's
     // inputs.
@@ -115,9 +119,9 @@ final class LateBarrier {
     }
     String late =
         suspects.isEmpty()
-            ? "the barrier from an input of " + waiting.path("operator").asText()
+            ? "the barrier from an input of " + waiting.operator()
             : "most likely the barrier from " + String.join(" or ", suspects);
-    return late + "; " + name(waiting) + " waited " + Words.millis(millis) + " for it";
+    return late + "; " + waiting.name() + " waited " + Words.millis(millis) + " for it";
   }
 
   /**
@@ -125,14 +129,15 @@ final class LateBarrier {
    * upstream of input B, then A is left out, because B sends its barrier only after it has received
    * A's.
    */
-  private static List<String> lastInputs(String operator, JsonNode edges) {
+  private static List<String> lastInputs(String operator, List<GraphInfo.Edge> edges) {
     Set<String> inputs = inputs(operator, edges);
     Set<String> furtherUpstream = new HashSet<>();
     inputs.forEach(input -> addUpstream(input, edges, furtherUpstream));
     return inputs.stream().filter(input -> !furtherUpstream.contains(input)).toList();
   }
 
-  private static void addUpstream(String operator, JsonNode edges, Set<String> upstream) {
+  private static void addUpstream(
+      String operator, List<GraphInfo.Edge> edges, Set<String> upstream) {
     for (String input : inputs(operator, edges)) {
       if (upstream.add(input)) {
         addUpstream(input, edges, upstream);
@@ -140,17 +145,13 @@ final class LateBarrier {
     }
   }
 
-  private static Set<String> inputs(String operator, JsonNode edges) {
+  private static Set<String> inputs(String operator, List<GraphInfo.Edge> edges) {
     Set<String> inputs = new LinkedHashSet<>();
-    for (JsonNode edge : edges) {
-      if (edge.path("to").asText().equals(operator)) {
-        inputs.add(edge.path("from").asText());
+    for (GraphInfo.Edge edge : edges) {
+      if (edge.to().equals(operator)) {
+        inputs.add(edge.from());
       }
     }
     return inputs;
-  }
-
-  private static String name(JsonNode task) {
-    return task.path("operator").asText() + "/" + task.path("instance").asInt();
   }
 }

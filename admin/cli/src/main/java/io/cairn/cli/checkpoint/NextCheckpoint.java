@@ -1,6 +1,7 @@
 package io.cairn.cli.checkpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.CheckpointHistory;
+import io.cairn.admin.answer.CheckpointInfo;
 import java.util.OptionalLong;
 
 /**
@@ -21,11 +22,11 @@ record NextCheckpoint(long seen) {
   /**
    * Returns the oldest checkpoint in the list that is in progress or began after the previous poll.
    */
-  OptionalLong in(JsonNode list) {
+  OptionalLong in(CheckpointHistory list) {
     OptionalLong next = OptionalLong.empty();
-    for (JsonNode row : list.path("checkpoints")) { // The newest comes first.
-      long id = row.path("id").asLong();
-      if (!WatchedCheckpoint.hasEnded(row) || (seen >= 0 && id > seen)) {
+    for (CheckpointInfo row : list.checkpoints()) { // The newest comes first.
+      long id = row.id();
+      if (!row.hasEnded() || (seen >= 0 && id > seen)) {
         next = OptionalLong.of(id);
       }
     }
@@ -33,8 +34,9 @@ record NextCheckpoint(long seen) {
   }
 
   /** Returns the state for the next poll, after {@link #in} found no checkpoint in this list. */
-  NextCheckpoint after(JsonNode list) {
+  NextCheckpoint after(CheckpointHistory list) {
     return new NextCheckpoint(
-        Math.max(Math.max(0, seen), list.path("checkpoints").path(0).path("id").asLong()));
+        Math.max(
+            Math.max(0, seen), list.checkpoints().isEmpty() ? 0 : list.checkpoints().get(0).id()));
   }
 }

@@ -1,12 +1,14 @@
 package io.cairn.cli.checkpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.CheckpointName;
 import io.cairn.process.ExitCode;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +67,10 @@ final class ShowCommand implements Callable<Integer> {
     String job = name.job();
     OptionalLong named = name.id(admin);
     long id = named.isPresent() ? named.getAsLong() : newest(job);
-    String path = AdminOptions.ofJob(job, "/checkpoints/" + id);
-    JsonNode checkpoint = admin.ask(client -> client.get(path));
+    CheckpointInfo checkpoint = admin.askJob(job, client -> client.checkpoint(id));
     boolean needsEdges =
         !admin.output().format().isForPrograms() && LateBarrier.needsEdges(checkpoint);
-    JsonNode edges = needsEdges ? readEdges(job) : MissingNode.getInstance();
+    List<GraphInfo.Edge> edges = needsEdges ? readEdges(job) : List.of();
     admin.show(
         spec,
         checkpoint,
@@ -78,8 +79,7 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   private long newest(String job) throws InterruptedException {
-    JsonNode answer = admin.ask(client -> client.get(AdminOptions.ofJob(job, "")));
-    long id = answer.path("lastCompleted").asLong();
+    long id = admin.askJob(job, JobClient::info).lastCompleted();
     if (id == 0) {
       throw new CliException(
           ExitCode.FAILED,
@@ -92,11 +92,11 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   /** Reads the edges of the job's graph. If that fails, the checkpoint is shown without them. */
-  private JsonNode readEdges(String job) throws InterruptedException {
+  private List<GraphInfo.Edge> readEdges(String job) throws InterruptedException {
     try {
-      return admin.client().get(AdminOptions.ofJob(job, "")).path("edges");
+      return admin.client().job(job).info().edges();
     } catch (AdminException unavailable) {
-      return MissingNode.getInstance();
+      return List.of();
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.cairn.cli.checkpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.cli.checkpoint.WatchedCheckpoint.WatchedTask;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
@@ -26,25 +26,21 @@ final class WatchLines {
 
   /** Renders the progress for a terminal, in no more lines than the terminal has. */
   static List<String> screen(String job, WatchedCheckpoint progress, Look look) {
-    JsonNode c = progress.checkpoint();
+    CheckpointInfo c = progress.checkpoint();
     List<String> lines = new ArrayList<>();
     lines.addAll(
         look.wrap(
             job
                 + " #"
-                + c.path("id").asLong()
+                + c.id()
                 + " "
-                + c.path("kind").asText()
+                + c.kind()
                 + "  "
                 + look.state(progress.state())
                 + "  requested "
-                + look.since(c.path("requestedAt").asLong())));
+                + look.since(c.requestedAt())));
     lines.addAll(
-        look.wrap(
-            "["
-                + Words.bar(c.path("acks").asLong(), c.path("taskCount").asLong(), BAR)
-                + "] "
-                + counts(progress)));
+        look.wrap("[" + Words.bar(c.acks(), c.taskCount(), BAR) + "] " + counts(progress)));
     if (progress.tasks().isEmpty()) {
       return lines;
     }
@@ -89,8 +85,8 @@ final class WatchLines {
 
   /** Renders the progress as one line, for a pipe or a file. */
   static String line(WatchedCheckpoint progress) {
-    JsonNode c = progress.checkpoint();
-    String state = c.path("id").asLong() + " " + progress.state() + "  " + counts(progress);
+    CheckpointInfo c = progress.checkpoint();
+    String state = c.id() + " " + progress.state() + "  " + counts(progress);
     if (progress.hasEnded() || progress.tasks().isEmpty() || progress.tasks().get(0).isDone()) {
       return state;
     }
@@ -119,38 +115,38 @@ final class WatchLines {
 
   /** Renders the outcome of a checkpoint that has ended. */
   static String end(String job, WatchedCheckpoint progress) {
-    JsonNode c = progress.checkpoint();
-    String reason = c.path("reason").asText("");
+    CheckpointInfo c = progress.checkpoint();
+    String reason = c.reason();
     return "#"
-        + c.path("id").asLong()
+        + c.id()
         + " of "
         + job
         + " "
         + progress.state()
         + " after "
-        + Words.millis(c.path("durationMillis").asLong())
+        + Words.millis(c.durationMillis())
         + (reason.isEmpty()
             ? ": "
-                + Words.bytes(c.path("uploadedBytes").asLong())
+                + Words.bytes(c.uploadedBytes())
                 + " uploaded, state "
-                + Words.bytes(c.path("stateBytes").asLong())
+                + Words.bytes(c.stateBytes())
             : ": " + reason);
   }
 
   private static String counts(WatchedCheckpoint progress) {
-    JsonNode c = progress.checkpoint();
-    return c.path("acks").asInt()
+    CheckpointInfo c = progress.checkpoint();
+    return c.acks()
         + "/"
-        + c.path("taskCount").asInt()
+        + c.taskCount()
         + " acked, "
-        + c.path("local").asInt()
+        + c.local()
         + " local, "
-        + Words.bytes(c.path("uploadedBytes").asLong())
+        + Words.bytes(c.uploadedBytes())
         + (progress.bytesPerSecond() > 0
             ? ", " + Words.bytes(progress.bytesPerSecond()) + "/s"
             : "")
         + ", "
-        + Words.millis(c.path("durationMillis").asLong());
+        + Words.millis(c.durationMillis());
   }
 
   private static String since(WatchedTask task) {

@@ -1,7 +1,7 @@
 package io.cairn.cli.checkpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.CheckpointInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * The progress of a checkpoint, accumulated from the responses that {@link CheckpointWatch} gets
  * when it polls the cluster. Times are measured by this process. An instance is immutable.
  *
- * @param checkpoint the latest response of {@code GET jobs/JOB/checkpoints/ID}
+ * @param checkpoint the latest response
  * @param tasks the tasks, the slowest first
  * @param bytesPerSecond the upload rate of all tasks together
  * @param millis the time of the latest response, on a monotonic clock
  */
 record WatchedCheckpoint(
-    JsonNode checkpoint, List<WatchedTask> tasks, long bytesPerSecond, long millis) {
+    CheckpointInfo checkpoint, List<WatchedTask> tasks, long bytesPerSecond, long millis) {
   private static final String PENDING = "PENDING";
   private static final String ALIGNING = "ALIGNING";
   private static final List<String> PHASES = List.of(PENDING, "STARTED", "LOCAL", "ACKED");
@@ -85,11 +85,8 @@ record WatchedCheckpoint(
    *     OPERATOR/INSTANCE}
    */
   record Barriers(int blocked, int channels, String awaited) {
-    static Barriers of(JsonNode aligning) {
-      return new Barriers(
-          aligning.path("blockedChannels").asInt(),
-          aligning.path("inputChannels").asInt(),
-          aligning.path("awaited").asText());
+    static Barriers of(CheckpointInfo.Aligning aligning) {
+      return new Barriers(aligning.blockedChannels(), aligning.inputChannels(), aligning.awaited());
     }
   }
 
@@ -112,17 +109,17 @@ record WatchedCheckpoint(
 
   /** Returns the progress before the first response has arrived. */
   static WatchedCheckpoint none(long millis) {
-    return new WatchedCheckpoint(MissingNode.getInstance(), List.of(), 0, millis);
+    return new WatchedCheckpoint(Answers.read("{}", CheckpointInfo.class), List.of(), 0, millis);
   }
 
   /** Returns the progress, updated with one more response. */
-  WatchedCheckpoint next(JsonNode answer, long now) {
+  WatchedCheckpoint next(CheckpointInfo answer, long now) {
     Map<Integer, WatchedTask> before = new HashMap<>();
     tasks.forEach(task -> before.put(task.task(), task));
     List<WatchedTask> after = new ArrayList<>();
     long rate = 0;
-    for (JsonNode row : answer.path("tasks")) {
-      WatchedTask task = task(row, before.get(row.path("task").asInt()), answer, now);
+    for (CheckpointInfo.Task row : answer.tasks()) {
+      WatchedTask task = task(row, before.get(row.task()), answer, now);
       rate += task.isDone() ? 0 : task.rate().bytesPerSecond();
       after.add(task);
     }
@@ -134,9 +131,10 @@ record WatchedCheckpoint(
     return new WatchedCheckpoint(answer, after, rate, now);
   }
 
-  private WatchedTask task(JsonNode row, @Nullable WatchedTask before, JsonNode answer, long now) {
-    JsonNode aligning = row.path("aligning");
-    String phase = aligning.isObject() ? ALIGNING : row.path("phase").asText();
+  private WatchedTask task(
+      CheckpointInfo.Task row, @Nullable WatchedTask before, CheckpointInfo answer, long now) {
+    CheckpointInfo.Aligning aligning = row.aligning();
+    String phase = aligning != null ? ALIGNING : row.phase();
     long inPhase = 0;
     boolean startKnown = before != null;
     if (before != null && before.phase().equals(phase)) {
@@ -144,46 +142,33 @@ record WatchedCheckpoint(
       startKnown = before.startKnown();
     }
     if (phase.equals(PENDING) || phase.equals(ALIGNING)) {
-      inPhase = answer.path("durationMillis").asLong();
+      inPhase = answer.durationMillis();
       startKnown = true;
     }
-    if (row.path("since").isNumber()) {
+    if (row.since() != null) {
       // Both times in the subtraction come from the coordinator's clock. The clock of this process
       // is not used, because it may differ from the coordinator's.
-      long there = answer.path("requestedAt").asLong() + answer.path("durationMillis").asLong();
-      inPhase = Math.max(0, there - row.path("since").asLong());
+      long there = answer.requestedAt() + answer.durationMillis();
+      inPhase = Math.max(0, there - row.since());
       startKnown = true;
     }
-    long bytes = row.path("uploadedBytes").asLong();
+    long bytes = row.uploadedBytes();
     return new WatchedTask(
-        row.path("task").asInt(),
-        row.path("operator").asText() + "/" + row.path("instance").asInt(),
-        row.path("agent").asText(),
+        row.task(),
+        row.name(),
+        row.agent(),
         phase,
-        aligning.isObject() ? Barriers.of(aligning) : null,
+        aligning != null ? Barriers.of(aligning) : null,
         inPhase,
         startKnown,
-        row.path("alignMillis").asLong()
-            + row.path("localMillis").asLong()
-            + row.path("uploadMillis").asLong(),
+        row.alignMillis() + row.localMillis() + row.uploadMillis(),
         bytes,
         before == null ? new Rate(now, bytes, 0) : before.rate().at(now, bytes),
-        row.path("trouble").asText());
+        row.trouble());
   }
 
   boolean hasEnded() {
-    return hasEnded(checkpoint);
-  }
-
-  /**
-   * Returns whether a checkpoint has completed or was aborted. The argument may be the API's
-   * response about one checkpoint, or an element of the API's list of checkpoints.
-   */
-  static boolean hasEnded(JsonNode checkpoint) {
-    return switch (checkpoint.path("state").asText()) {
-      case "", "REQUESTING", "EXECUTING", "COMMITTING" -> false;
-      default -> true;
-    };
+    return checkpoint.hasEnded();
   }
 
   /**
@@ -191,8 +176,8 @@ record WatchedCheckpoint(
    * though the API reports another state once the checkpoint's files are deleted.
    */
   String state() {
-    String state = checkpoint.path("state").asText();
-    boolean aborted = hasEnded() && !checkpoint.path("reason").asText("").isEmpty();
+    String state = checkpoint.state();
+    boolean aborted = hasEnded() && !checkpoint.reason().isEmpty();
     return aborted ? "ABORTED" : state;
   }
 
@@ -201,8 +186,6 @@ record WatchedCheckpoint(
    * longer retained.
    */
   boolean hasSucceeded() {
-    return hasEnded()
-        && !checkpoint.path("state").asText().equals("ABORTED")
-        && checkpoint.path("reason").asText("").isEmpty();
+    return checkpoint.hasSucceeded();
   }
 }

@@ -1,14 +1,13 @@
 package io.cairn.cli.flink;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.JobLaunch;
 import io.cairn.cli.admin.JobSubmission;
-import io.cairn.cli.admin.RequestBodies;
 import io.cairn.cli.terminal.Screen;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
@@ -50,8 +49,6 @@ public final class ClusterBridge {
    * have 64 characters.
    */
   private static final int MAX_STEM_LENGTH = 58;
-
-  private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
 
   private final JobOptions options;
   private final CommandSpec spec;
@@ -119,9 +116,7 @@ public final class ClusterBridge {
       Map<String, Long> policy,
       String savepoint)
       throws IOException, InterruptedException {
-    JobSubmission.Policy all =
-        JobSubmission.Policy.every(Duration.ofSeconds(10).toMillis())
-            .withStandbyCopies(options.standbyCopies());
+    JobSubmission.Policy all = options.policy();
     for (Map.Entry<String, Long> setting : policy.entrySet()) {
       all = all.with(setting.getKey(), setting.getValue());
     }
@@ -139,13 +134,13 @@ public final class ClusterBridge {
     thread.setContextClassLoader(ClusterBridge.class.getClassLoader());
     try {
       JobLaunch launch = new JobLaunch(options.admin(), spec);
-      JsonNode job = launch.submit(submission);
-      submitted.add(job.path("id").asLong());
+      JobInfo job = launch.submit(submission);
+      submitted.add(job.id());
       launch.follow(submission, job);
-      if (ENDED.contains(state(job.path("id").asLong()))) {
-        reportedEnds.add(job.path("id").asLong());
+      if (info(job.id()).hasEnded()) {
+        reportedEnds.add(job.id());
       }
-      return job.path("id").asLong();
+      return job.id();
     } finally {
       thread.setContextClassLoader(ofTheProgram);
     }
@@ -164,7 +159,7 @@ public final class ClusterBridge {
 
   /** Returns a job's state, as the HTTP API names it. */
   public String state(long job) throws InterruptedException {
-    return await(path(job), any -> true).path("state").asText();
+    return info(job).state();
   }
 
   /**
@@ -173,13 +168,13 @@ public final class ClusterBridge {
    * @throws CancellationException if it is cancelled instead
    */
   public void awaitFinished(long job) throws InterruptedException {
-    JsonNode ended = awaitEnd(job);
-    String state = ended.path("state").asText();
-    String who = "job-" + job + " " + ended.path("name").asText();
+    JobInfo ended = awaitEnd(job);
+    String state = ended.state();
+    String who = "job-" + job + " " + ended.name();
     if (state.equals("CANCELLED")) {
       throw new CancellationException(who + " was cancelled");
     } else if (state.equals("FAILED")) {
-      throw new CliException(ExitCode.FAILED, who + " FAILED: " + ended.path("reason").asText());
+      throw new CliException(ExitCode.FAILED, who + " FAILED: " + ended.reason());
     }
     synchronized (this) {
       if (reportedEnds.add(job) && !options.admin().output().format().isForPrograms()) {
@@ -190,8 +185,8 @@ public final class ClusterBridge {
 
   /** Cancels a job, unless it has ended. */
   public void cancel(long job) throws InterruptedException {
-    if (!ENDED.contains(state(job))) {
-      var unused = post(path(job) + "/stop", RequestBodies.plain().put("mode", "cancel"));
+    if (!info(job).hasEnded()) {
+      options.admin().ask(same -> same.job(job).cancel());
     }
   }
 
@@ -214,30 +209,23 @@ public final class ClusterBridge {
    */
   public String savepoint(long job, boolean stop) throws InterruptedException {
     String name = "savepoint-" + UUID.randomUUID().toString().substring(0, 8);
-    ObjectNode body = RequestBodies.byPerson();
+
     if (stop) {
-      var unused = post(path(job) + "/stop", body.put("mode", "savepoint").put("savepoint", name));
+      options.admin().ask(same -> same.job(job).stopWithSavepoint(name));
       awaitFinished(job);
     } else {
-      var unused = post(path(job) + "/savepoints", body.put("name", name));
+      options.admin().ask(same -> same.job(job).createSavepoint(name));
     }
-    Predicate<JsonNode> settled =
-        list -> !stateOf(name, list).matches("REQUESTING|EXECUTING|COMMITTING");
-    if (!stateOf(name, await(path(job) + "/savepoints", settled)).equals("COMPLETED")) {
+    String outcome =
+        await(
+            same -> same.job(job).savepoint(name).map(SavepointInfo::state).orElse(""),
+            state -> !state.matches("REQUESTING|EXECUTING|COMMITTING"));
+    if (!outcome.equals("COMPLETED")) {
       throw new CliException(
           ExitCode.FAILED,
           "the savepoint was not completed; 'cairn checkpoint list job-" + job + "' says why");
     }
     return "job-" + job + "/" + name;
-  }
-
-  private static String stateOf(String savepoint, JsonNode list) {
-    for (JsonNode one : list.path("savepoints")) {
-      if (one.path("name").asText().equals(savepoint)) {
-        return one.path("state").asText();
-      }
-    }
-    return "";
   }
 
   /** Tells the user which of Flink's settings have no effect, but names each only once. */
@@ -259,16 +247,21 @@ public final class ClusterBridge {
     out.flush();
   }
 
-  private JsonNode awaitEnd(long job) throws InterruptedException {
-    return await(path(job), view -> ENDED.contains(view.path("state").asText()));
+  private JobInfo info(long job) throws InterruptedException {
+    return await(same -> same.job(job).info(), any -> true);
+  }
+
+  private JobInfo awaitEnd(long job) throws InterruptedException {
+    return await(same -> same.job(job).info(), JobInfo::hasEnded);
   }
 
   /** Polls until an answer meets a condition. An election does not end the wait. */
-  private JsonNode await(String path, Predicate<JsonNode> done) throws InterruptedException {
+  private <T> T await(AdminOptions.Call<AdminClient, T> request, Predicate<T> done)
+      throws InterruptedException {
     long answeredNanos = System.nanoTime();
     while (true) {
       try {
-        JsonNode answer = client.get(path);
+        T answer = request.with(client);
         if (done.test(answer)) {
           return answer;
         }
@@ -280,13 +273,5 @@ public final class ClusterBridge {
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
-  }
-
-  private JsonNode post(String path, JsonNode body) throws InterruptedException {
-    return options.admin().ask(same -> same.post(path, body));
-  }
-
-  private static String path(long job) {
-    return "jobs/id:" + job;
   }
 }

@@ -64,10 +64,8 @@ final class JobOptions {
   @Option(
       names = "--standby-copies",
       paramLabel = "N",
-      defaultValue = "0",
-      description =
-          "With 1, another agent keeps a copy of each task's state (default ${DEFAULT-VALUE}).")
-  private int standbyCopies;
+      description = "With 1, another agent keeps a copy of each task's state. With 0, none does.")
+  private @Nullable Integer standbyCopies;
 
   @Option(
       names = "--allow-plain-secrets",
@@ -86,8 +84,11 @@ final class JobOptions {
     return Optional.ofNullable(name);
   }
 
-  int standbyCopies() {
-    return standbyCopies;
+  /** Returns the settings of the job that the command line names. */
+  JobSubmission.Policy policy() {
+    return standbyCopies == null
+        ? JobSubmission.Policy.DEFAULTS
+        : JobSubmission.Policy.DEFAULTS.withStandbyCopies(standbyCopies);
   }
 
   /**
@@ -99,7 +100,7 @@ final class JobOptions {
     if (parallelism != null && parallelism < 1) {
       throw new CliException(ExitCode.USAGE, "-p should be 1 or more, but is " + parallelism);
     }
-    if (standbyCopies < 0 || standbyCopies > 1) {
+    if (standbyCopies != null && (standbyCopies < 0 || standbyCopies > 1)) {
       throw new CliException(
           ExitCode.USAGE, "--standby-copies should be 0 or 1, but is " + standbyCopies);
     }

@@ -1,5 +1,7 @@
 package io.cairn.cli.offline;
 
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.JobClient;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.CheckpointName;
@@ -138,7 +140,7 @@ public final class CheckpointAddress {
     String job =
         number.matches() && hasRoot()
             ? number.group(1)
-            : admin.ask(c -> c.get(AdminOptions.ofJob(name.job(), ""))).path("id").asText();
+            : Long.toString(admin.askJob(name.job(), JobClient::info).id());
     return name.checkpoint() == null
         ? CheckpointPlace.newest(storeRoot(), job)
         : CheckpointPlace.parse(job + "/" + name.checkpoint(), storeRoot());
@@ -151,8 +153,7 @@ public final class CheckpointAddress {
   }
 
   private String storeRoot() throws InterruptedException {
-    String store =
-        hasRoot() ? root : admin.ask(client -> client.get("cluster")).path("blobStore").asText("");
+    String store = hasRoot() ? root : admin.ask(AdminClient::cluster).blobStore();
     if (store == null || store.isEmpty()) {
       throw new CliException(
           ExitCode.USAGE,

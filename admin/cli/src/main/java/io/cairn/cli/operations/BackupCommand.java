@@ -1,13 +1,14 @@
 package io.cairn.cli.operations;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.TypedPlace;
 import io.cairn.cli.admin.AdminOptions;
-import io.cairn.cli.admin.RequestBodies;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
@@ -102,17 +103,20 @@ public final class BackupCommand implements Callable<Integer> {
     List<String> failed = new ArrayList<>();
     ObjectNode answer = JsonNodeFactory.instance.objectNode();
     ArrayNode backups = answer.putArray("backups");
+    List<String> lines = new ArrayList<>();
     try (BlobStore from = BlobStores.open(TypedPlace.uri(root), hadoop);
         BlobStore to = BlobStores.open(TypedPlace.uri(target), hadoop)) {
       JobBackup backup = new JobBackup(from, to, keep);
-      for (JsonNode job : admin.ask(client -> client.get("jobs")).path("jobs")) {
-        String name = job.path("name").asText();
-        if (OVER.contains(job.path("state").asText())) {
+      for (JobInfo job : admin.ask(AdminClient::jobs)) {
+        String name = job.name();
+        if (OVER.contains(job.state())) {
           continue;
         }
         try {
           String place = TypedPlace.uri(target).toString().replaceFirst("/+$", "");
-          backups.addObject().put("job", name).put("path", place + "/" + backup(backup, job));
+          String path = place + "/" + backup(backup, job);
+          backups.addObject().put("job", name).put("path", path);
+          lines.add(name + ": " + path);
         } catch (IOException | CliException e) {
           failed.add(name + " has no new backup: " + e.getMessage());
         }
@@ -120,46 +124,39 @@ public final class BackupCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CliException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
     }
-    admin.show(spec, answer, all -> lines(backups));
+    admin.show(spec, answer, all -> lines);
     if (!failed.isEmpty()) {
       throw new CliException(ExitCode.FAILED, String.join("; ", failed));
     }
     return ExitCode.OK;
   }
 
-  private static List<String> lines(ArrayNode backups) {
-    List<String> lines = new ArrayList<>();
-    backups.forEach(
-        each -> lines.add(each.path("job").asText() + ": " + each.path("path").asText()));
-    return lines;
-  }
-
   /**
    * Backs up one job. Returns the directory of the copied savepoint, relative to the backup
    * directory.
    */
-  private String backup(JobBackup backup, JsonNode job) throws IOException, InterruptedException {
-    String path = "jobs/id:" + job.path("id").asLong() + "/savepoints";
+  private String backup(JobBackup backup, JobInfo job) throws IOException, InterruptedException {
+    long id = job.id();
     String name = JobBackup.PREFIX + STAMP.format(Instant.now());
-    admin.ask(client -> client.post(path, RequestBodies.byPerson().put("name", name)));
+    admin.ask(client -> client.job(id).createSavepoint(name));
     try {
-      String directory = await(path, name);
+      String directory = await(id, name);
       backup.copy(directory);
       return directory;
     } finally {
-      if (find(path, name) != null) {
-        admin.ask(client -> client.post(path + "/" + name + "/delete", RequestBodies.byPerson()));
+      if (find(id, name) != null) {
+        admin.ask(client -> client.job(id).deleteSavepoint(name));
       }
     }
   }
 
-  private String await(String path, String name) throws InterruptedException {
+  private String await(long id, String name) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (true) {
-      JsonNode savepoint = find(path, name);
-      String state = savepoint == null ? "gone" : savepoint.path("state").asText();
+      SavepointInfo savepoint = find(id, name);
+      String state = savepoint == null ? "gone" : savepoint.state();
       if (savepoint != null && state.equals("COMPLETED")) {
-        return savepoint.path("path").asText();
+        return savepoint.path();
       }
       boolean late = System.nanoTime() - deadline > 0;
       if (savepoint == null || state.equals("ABORTED") || late) {
@@ -171,12 +168,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private @Nullable JsonNode find(String path, String name) throws InterruptedException {
-    for (JsonNode savepoint : admin.ask(client -> client.get(path)).path("savepoints")) {
-      if (savepoint.path("name").asText().equals(name)) {
-        return savepoint;
-      }
-    }
-    return null;
+  private @Nullable SavepointInfo find(long id, String name) throws InterruptedException {
+    return admin.ask(client -> client.job(id).savepoint(name)).orElse(null);
   }
 }

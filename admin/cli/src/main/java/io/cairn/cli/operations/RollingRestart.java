@@ -1,11 +1,12 @@
 package io.cairn.cli.operations;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.DrainWait;
-import io.cairn.cli.admin.RequestBodies;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;
@@ -61,54 +62,54 @@ final class RollingRestart {
           ExitCode.FAILED,
           "the cluster is not healthy, so nothing was restarted; see 'cairn status'");
     }
-    for (JsonNode agent : admin.ask(client -> client.get("agents")).path("agents")) {
-      if (agent.path("state").asText().equals("REGISTERED")) {
+    for (AgentInfo agent : admin.ask(AdminClient::agents)) {
+      if (agent.state().equals("REGISTERED")) {
         agent(agent);
       }
     }
-    JsonNode members = admin.ask(client -> client.get("cluster")).path("members");
-    List<JsonNode> leaderLast = new ArrayList<>();
-    for (JsonNode member : members) {
-      leaderLast.add(member.path("leader").asBoolean() ? leaderLast.size() : 0, member);
+    List<ClusterInfo.Member> members = admin.ask(AdminClient::cluster).members();
+    List<ClusterInfo.Member> leaderLast = new ArrayList<>();
+    for (ClusterInfo.Member member : members) {
+      leaderLast.add(member.leader() ? leaderLast.size() : 0, member);
     }
-    for (JsonNode member : leaderLast) {
+    for (ClusterInfo.Member member : leaderLast) {
       coordinator(member);
     }
   }
 
-  private void agent(JsonNode before) throws InterruptedException {
-    String id = AdminOptions.segment("agent's id", before.path("id").asText());
-    admin.ask(client -> client.post("agents/" + id + "/drain", RequestBodies.byPerson()));
+  private void agent(AgentInfo before) throws InterruptedException {
+    String id = AdminOptions.segment("agent's id", before.id());
+    admin.ask(client -> client.drainAgent(id));
     new DrainWait(admin.client(), id, seconds, notes)
         .await(id + " was not restarted; to end the drain, run 'cairn agent undrain " + id + "'");
-    restart.of("agent", id, before.path("host").asText());
-    long old = before.path("incarnation").asLong();
+    restart.of("agent", id, before.host());
+    long old = before.incarnation();
     await(
-        () -> find(id).path("incarnation").asLong() > old,
+        () -> find(id).incarnation() > old,
         "agent "
             + id
             + " has not registered again; check its log, then run 'cairn agent undrain "
             + id
             + "'");
-    admin.ask(client -> client.post("agents/" + id + "/undrain", RequestBodies.byPerson()));
+    admin.ask(client -> client.undrainAgent(id));
     awaitWell(id);
   }
 
-  private JsonNode find(String agent) throws InterruptedException {
-    for (JsonNode found : admin.ask(client -> client.get("agents")).path("agents")) {
-      if (found.path("id").asText().equals(agent)) {
+  private AgentInfo find(String agent) throws InterruptedException {
+    for (AgentInfo found : admin.ask(AdminClient::agents)) {
+      if (found.id().equals(agent)) {
         return found;
       }
     }
     throw new CliException(ExitCode.FAILED, "agent " + agent + " was removed meanwhile");
   }
 
-  private void coordinator(JsonNode member) throws InterruptedException {
-    String id = member.path("id").asText();
+  private void coordinator(ClusterInfo.Member member) throws InterruptedException {
+    String id = member.id();
     // Keep asking for the leadership transfer, because a transfer is refused while another one is
     // in progress.
     await(() -> leadsNoMore(id), id + " still leads, and was not restarted; see 'cairn status'");
-    restart.of("coordinator", id, HostPort.parse(member.path("admin").asText()).host());
+    restart.of("coordinator", id, HostPort.parse(member.admin()).host());
     awaitWell(id);
   }
 
@@ -117,9 +118,9 @@ final class RollingRestart {
    * is still the leader, also asks it to transfer leadership.
    */
   private boolean leadsNoMore(String id) throws InterruptedException {
-    String leader = admin.ask(client -> client.get("cluster")).path("leader").path("id").asText();
+    String leader = admin.ask(AdminClient::cluster).leaderId();
     if (leader.equals(id)) {
-      admin.ask(client -> client.post("leader/transfer", RequestBodies.plain().put("from", id)));
+      admin.ask(client -> client.transferLeadershipFrom(id));
     }
     return !leader.isEmpty() && !leader.equals(id);
   }
@@ -136,9 +137,7 @@ final class RollingRestart {
 
   /** Returns whether all coordinators agree and no alarm is critical. */
   private boolean isWell() throws InterruptedException {
-    JsonNode health = admin.ask(client -> client.get("health"));
-    return health.path("status").asText().equals("ok")
-        && !health.path("verdict").asText().equals("critical");
+    return admin.ask(AdminClient::health).healthy();
   }
 
   private void await(Condition condition, String otherwise) throws InterruptedException {

@@ -1,23 +1,20 @@
 package io.cairn.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.HealthInfo;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * An alarm that the coordinators have raised. The commands, the dashboard and the metrics all show
  * the same alarms.
- *
- * @param fields an element of {@code alarms} in the response of {@code GET health}
  */
-record ReportedAlarm(JsonNode fields) {
-  /** Returns all alarms in a response of {@code GET health}, the most severe first. */
-  static List<ReportedAlarm> of(JsonNode health) {
-    List<ReportedAlarm> alarms = new ArrayList<>();
-    health.path("alarms").forEach(alarm -> alarms.add(new ReportedAlarm(alarm)));
-    return alarms;
+record ReportedAlarm(AlarmInfo alarm) {
+  /** Returns all alarms of a health check, the most severe first. */
+  static List<ReportedAlarm> of(HealthInfo health) {
+    return health.alarms().stream().map(ReportedAlarm::new).toList();
   }
 
   /**
@@ -38,25 +35,32 @@ record ReportedAlarm(JsonNode fields) {
   }
 
   private static ReportedAlarm ofCluster(String severity, String kind, String what) {
-    ObjectNode fields = JsonNodeFactory.instance.objectNode();
-    fields.put("severity", severity).put("kind", kind).put("subject", "cluster");
-    fields.putArray("subjects").add("cluster");
-    fields.put("count", 1).put("what", what).put("why", "").put("detail", "").putNull("since");
-    return new ReportedAlarm(fields.put("next", "cairn member list"));
+    return new ReportedAlarm(
+        new AlarmInfo(
+            severity,
+            kind,
+            "cluster",
+            List.of("cluster"),
+            1,
+            what,
+            "",
+            "",
+            null,
+            "cairn member list"));
   }
 
   /** Returns whether the problem affects users now. */
   boolean isCritical() {
-    return text("severity").equals("critical");
+    return alarm.critical();
   }
 
   String subject() {
-    return text("subject");
+    return alarm.subject();
   }
 
   /** Returns the problem and its cause in one line. */
   String what() {
-    return text("why").isEmpty() ? text("what") : text("what") + ": " + text("why");
+    return alarm.why().isEmpty() ? alarm.what() : alarm.what() + ": " + alarm.why();
   }
 
   /**
@@ -64,32 +68,23 @@ record ReportedAlarm(JsonNode fields) {
    * everything.
    */
   String detail() {
-    return text("detail");
+    return alarm.detail();
   }
 
   String next() {
-    return text("next");
+    return alarm.next();
   }
 
   /**
    * Returns when the problem began, in milliseconds since 1970, or 0 if the cluster does not know.
    */
   long since() {
-    return fields.path("since").asLong(0);
+    return Objects.requireNonNullElse(alarm.since(), 0L);
   }
 
   /** Returns whether the alarm is about the job, agent or coordinator with this name. */
   boolean concerns(String name) {
-    for (JsonNode subject : fields.path("subjects")) {
-      if (subject.asText().equals(name)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private String text(String field) {
-    return fields.path(field).asText("");
+    return alarm.subjects().contains(name);
   }
 
   /** Returns the alarm as JSON for programs. The keys are documented in docs/cli.md. */
@@ -104,9 +99,9 @@ record ReportedAlarm(JsonNode fields) {
     } else {
       json.putNull("since");
     }
-    json.put("kind", text("kind"));
-    json.set("subjects", fields.path("subjects"));
-    json.put("count", fields.path("count").asInt());
+    json.put("kind", alarm.kind());
+    alarm.subjects().forEach(json.putArray("subjects")::add);
+    json.put("count", alarm.count());
     json.put("detail", detail());
     json.put("next", next());
     return json;

@@ -30,8 +30,8 @@ record Rows(int alarms, int agents, int jobs) {
     if (look.wide()) {
       return new Rows(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
-    int members = Math.max(status.members().size(), status.cluster().path("members").size());
-    int allAgents = status.cluster().path("agents").size();
+    int members = Math.max(status.members().size(), status.cluster().members().size());
+    int allAgents = status.cluster().agents().size();
     int agents = Math.min(allAgents, MIN_AGENTS);
     int jobs = Math.min(status.jobs().size(), MIN_JOBS);
     int free =

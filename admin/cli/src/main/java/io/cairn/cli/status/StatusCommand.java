@@ -56,7 +56,7 @@ public final class StatusCommand implements Callable<Integer> {
     } catch (AdminException e) {
       throw AdminOptions.failed(e);
     }
-    admin.show(spec, status.json(), (answer, look) -> StatusLines.of(status, look));
+    admin.show(spec, status.json(admin::json), (answer, look) -> StatusLines.of(status, look));
     if (!status.isComplete()) {
       throw new CliException(ExitCode.FAILED, "the status is incomplete or may be out of date");
     }

@@ -1,6 +1,10 @@
 package io.cairn.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.MemberHealth;
 import io.cairn.cli.terminal.Colours;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
@@ -41,19 +45,16 @@ final class StatusLines {
   }
 
   private void head() {
-    JsonNode cluster = status.cluster();
-    JsonNode leader = cluster.path("leader");
-    String leads =
-        leader.isObject()
-            ? "leader " + leader.path("id").asText()
-            : look.paint(Colours.RED, "NO LEADER");
+    ClusterInfo cluster = status.cluster();
+    ClusterInfo.Leader leader = cluster.leader();
+    String leads = leader != null ? "leader " + leader.id() : look.paint(Colours.RED, "NO LEADER");
     lines.add(
         "cluster "
-            + name(cluster.path("clusterId").asText())
+            + name(cluster.clusterId())
             + "  "
             + leads
             + "  term "
-            + cluster.path("term").asLong()
+            + cluster.term()
             + format(cluster)
             + "  "
             + Words.clock(look.now().toEpochMilli()));
@@ -64,9 +65,9 @@ final class StatusLines {
    * string. The format level is the version of the data formats that the cluster uses. It stays
    * below the newest level while a coordinator or an agent runs an older version of Cairn.
    */
-  private static String format(JsonNode cluster) {
-    int level = cluster.path("formatLevel").asInt();
-    int newest = cluster.path("newestFormatLevel").asInt();
+  private static String format(ClusterInfo cluster) {
+    int level = cluster.formatLevel();
+    int newest = cluster.newestFormatLevel();
     return level < newest ? "  format " + level + " of " + newest : "";
   }
 
@@ -93,79 +94,79 @@ final class StatusLines {
             "+RAFT",
             "+SESSION");
     if (status.members().isEmpty()) {
-      for (JsonNode m : status.cluster().path("members")) {
+      for (ClusterInfo.Member m : status.cluster().members()) {
         table.row(
-            m.path("id").asText(),
-            m.path("leader").asBoolean() ? "LEADER" : "",
+            m.id(),
+            m.leader() ? "LEADER" : "",
             "not asked",
             "",
             "",
             "",
             "",
-            m.path("admin").asText(),
-            m.path("raft").asText(),
-            m.path("session").asText());
+            m.admin(),
+            m.raft(),
+            m.session());
       }
     }
-    for (JsonNode m : status.members()) {
-      boolean unreachable = m.path("verdict").asText().equals("UNREACHABLE");
+    for (MemberHealth m : status.members()) {
+      boolean unreachable = m.verdict().equals("UNREACHABLE");
       table.row(
-          m.path("id").asText(),
-          unreachable ? "" : m.path("role").asText(),
-          m.path("verdict").asText(),
-          unreachable ? "" : m.path("lastLogIndex").asLong(),
-          unreachable ? "" : m.path("appliedIndex").asLong(),
-          unreachable ? "" : m.path("lag").asLong(),
-          m.path("stateHash").asText(),
-          m.path("admin").asText(),
-          m.path("raft").asText(),
-          m.path("session").asText());
+          m.id(),
+          unreachable ? "" : m.role(),
+          m.verdict(),
+          unreachable ? "" : m.lastLogIndex(),
+          unreachable ? "" : m.appliedIndex(),
+          unreachable ? "" : m.lag(),
+          m.stateHash(),
+          m.admin(),
+          m.raft(),
+          m.session());
     }
     lines.addAll(table.lines(look));
     lines.add("");
   }
 
   private void agents() {
-    List<JsonNode> agents = new ArrayList<>();
-    status.cluster().path("agents").forEach(agents::add);
+    List<AgentInfo> agents = new ArrayList<>(status.cluster().agents());
     if (agents.isEmpty()) {
       lines.add("no agents");
       lines.add("");
       return;
     }
-    agents.sort(Comparator.comparing(a -> a.path("state").asText().equals("REGISTERED")));
+    agents.sort(Comparator.comparing(a -> a.state().equals("REGISTERED")));
     int shown = Math.min(agents.size(), rows.agents());
     Table table = new Table("AGENT", "STATE", "SLOTS", "INCARNATION", "ADDRESS");
-    for (JsonNode a : agents.subList(0, shown)) {
+    for (AgentInfo a : agents.subList(0, shown)) {
       table.row(
-          a.path("id").asText(),
-          a.path("state").asText(),
-          a.path("usedSlots").asInt() + " of " + a.path("slots").asInt(),
-          a.path("incarnation").asLong(),
-          HostPort.text(a.path("host").asText(), a.path("port").asInt()));
+          a.id(),
+          a.state(),
+          a.usedSlots() + " of " + a.slots(),
+          a.incarnation(),
+          HostPort.text(a.host(), a.port()));
     }
     lines.addAll(table.lines(look));
-    more(agents.subList(shown, agents.size()), "-o wide shows each");
+    more(
+        agents.subList(shown, agents.size()).stream().map(AgentInfo::state).toList(),
+        "-o wide shows each");
     lines.add("");
   }
 
   private void jobs() {
-    List<JsonNode> jobs = new ArrayList<>();
-    status.jobs().forEach(jobs::add);
+    List<JobInfo> jobs = new ArrayList<>(status.jobs());
     if (jobs.isEmpty()) {
       lines.add("no jobs");
       return;
     }
     Map<Long, ClusterStatus.JobCheckpoints> recent = new TreeMap<>();
-    status.recent().forEach(of -> recent.put(of.job().path("id").asLong(), of));
+    status.recent().forEach(of -> recent.put(of.job().id(), of));
     jobs.sort(
-        Comparator.comparing((JsonNode j) -> !StatusReader.isConcerned(j, status.alarms()))
-            .thenComparing(j -> !recent.containsKey(j.path("id").asLong())));
+        Comparator.comparing((JobInfo j) -> !StatusReader.isConcerned(j, status.alarms()))
+            .thenComparing(j -> !recent.containsKey(j.id())));
     int shown = Math.min(jobs.size(), rows.jobs());
     Table table = jobTable(jobs.subList(0, shown), recent, true);
     lines.addAll(
         (table.fits(look) ? table : jobTable(jobs.subList(0, shown), recent, false)).lines(look));
-    more(jobs.subList(shown, jobs.size()), "cairn job list");
+    more(jobs.subList(shown, jobs.size()).stream().map(JobInfo::state).toList(), "cairn job list");
   }
 
   /**
@@ -173,7 +174,7 @@ final class StatusLines {
    * omits the checkpoints' durations.
    */
   private Table jobTable(
-      List<JsonNode> jobs, Map<Long, ClusterStatus.JobCheckpoints> recent, boolean withDurations) {
+      List<JobInfo> jobs, Map<Long, ClusterStatus.JobCheckpoints> recent, boolean withDurations) {
     Table table =
         new Table(
             "JOB",
@@ -188,62 +189,61 @@ final class StatusLines {
             "+COMPLETED",
             "+ABORTED",
             "+CHECKPOINTING");
-    for (JsonNode j : jobs) {
-      ClusterStatus.JobCheckpoints of = recent.get(j.path("id").asLong());
+    for (JobInfo j : jobs) {
+      ClusterStatus.JobCheckpoints of = recent.get(j.id());
       table.row(
-          j.path("name").asText(),
-          j.path("state").asText(),
-          j.path("runningTasks").asInt() + "/" + j.path("tasks").asInt(),
-          of == null ? "" : running(of.running()),
-          of == null ? last(j) : last(of.lastCompleted(), j, withDurations),
-          of == null ? "" : Words.bytes(of.lastCompleted().path("stateBytes").asLong()),
-          "job-" + j.path("id").asLong(),
-          j.path("attempt").asLong(),
-          j.path("restarts").asLong(),
-          j.path("counts").path("completed").asLong(),
-          j.path("counts").path("aborted").asLong(),
-          j.path("checkpointing").asText());
+          j.name(),
+          j.state(),
+          j.runningTasks() + "/" + j.tasks(),
+          of == null ? "" : of.running().map(StatusLines::running).orElse(""),
+          of == null
+              ? last(j)
+              : of.lastCompleted().map(done -> last(done, withDurations)).orElse(last(j)),
+          of == null
+              ? ""
+              : Words.bytes(of.lastCompleted().map(CheckpointInfo::stateBytes).orElse(0L)),
+          "job-" + j.id(),
+          j.attempt(),
+          j.restarts(),
+          j.counts().completed(),
+          j.counts().aborted(),
+          j.checkpointing());
     }
     return table;
   }
 
-  private static String last(JsonNode job) {
-    long id = job.path("lastCompleted").asLong();
+  private static String last(JobInfo job) {
+    long id = job.lastCompleted();
     return id == 0 ? "none" : "#" + id;
   }
 
-  private String last(JsonNode checkpoint, JsonNode job, boolean withDuration) {
-    if (checkpoint.isMissingNode()) {
-      return last(job);
-    }
-    long duration = checkpoint.path("durationMillis").asLong();
+  private String last(CheckpointInfo checkpoint, boolean withDuration) {
+    long duration = checkpoint.durationMillis();
     return "#"
-        + checkpoint.path("id").asLong()
+        + checkpoint.id()
         + " "
-        + look.ago(checkpoint.path("requestedAt").asLong() + duration)
+        + look.ago(checkpoint.requestedAt() + duration)
         + (withDuration ? ", took " + Words.millis(duration) : "");
   }
 
-  private static String running(JsonNode checkpoint) {
-    if (checkpoint.isMissingNode()) {
-      return "";
-    }
+  private static String running(CheckpointInfo checkpoint) {
+
     return "#"
-        + checkpoint.path("id").asLong()
+        + checkpoint.id()
         + " "
-        + checkpoint.path("acks").asInt()
+        + checkpoint.acks()
         + "/"
-        + checkpoint.path("taskCount").asInt()
+        + checkpoint.taskCount()
         + " "
-        + Words.millis(checkpoint.path("durationMillis").asLong());
+        + Words.millis(checkpoint.durationMillis());
   }
 
-  private void more(List<JsonNode> left, String how) {
+  private void more(List<String> left, String how) {
     if (left.isEmpty()) {
       return;
     }
     Map<String, Integer> states = new TreeMap<>();
-    left.forEach(one -> states.merge(one.path("state").asText(), 1, Integer::sum));
+    left.forEach(one -> states.merge(one, 1, Integer::sum));
     List<String> counted = new ArrayList<>();
     states.forEach((state, count) -> counted.add(count + " " + state));
     lines.add("and " + String.join(", ", counted) + "; " + how);

@@ -1,15 +1,16 @@
 package io.cairn.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.CheckpointHistory;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.Majority;
 import io.cairn.process.Daemons;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,8 +32,6 @@ final class StatusReader implements AutoCloseable {
   static final int MAX_DETAILED = 8;
 
   private static final int RECENT_CHECKPOINTS = 20;
-  private static final String STALE = "consistency=stale";
-  private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
 
   private final AdminClient client;
   private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("status"));
@@ -42,10 +41,11 @@ final class StatusReader implements AutoCloseable {
   }
 
   /** The three pending requests whose responses make up a status. */
-  private record Asked(Future<JsonNode> cluster, Future<JsonNode> jobs, Future<JsonNode> health) {}
+  private record Asked(
+      Future<ClusterInfo> cluster, Future<List<JobInfo>> jobs, Future<HealthInfo> health) {}
 
   /** The responses to the three requests. */
-  private record Answers(JsonNode cluster, JsonNode jobs, JsonNode health) {}
+  private record Answers(ClusterInfo cluster, List<JobInfo> jobs, HealthInfo health) {}
 
   /**
    * Returns as much of the status as can be read. {@link ClusterStatus#problems} says what is
@@ -54,40 +54,34 @@ final class StatusReader implements AutoCloseable {
    * @throws AdminException if no coordinator responds at all
    */
   ClusterStatus read() throws InterruptedException {
-    Asked confirmed = ask("");
-    Asked known = ask("?" + STALE);
+    Asked confirmed = ask(client);
+    Asked known = ask(client.stale());
     List<String> problems = new ArrayList<>();
     Answers answers;
-    String consistency = "";
+    AdminClient reader = client;
     try {
       answers = answers(confirmed);
     } catch (AdminException noMajority) {
-      consistency = "&" + STALE;
+      reader = client.stale();
       answers = alone(known, noMajority);
       problems.add(
-          (Majority.answers(answers.health().path("members"))
+          (Majority.answers(answers.health().members())
                   ? "a majority is too busy to confirm this status: "
                   : "no majority confirms this status: ")
-              + answers.cluster().path("id").asText()
+              + answers.cluster().id()
               + "'s local view may be out of date");
     }
     List<ReportedAlarm> alarms = new ArrayList<>(ReportedAlarm.of(answers.health()));
     if (!problems.isEmpty() && alarms.stream().noneMatch(ReportedAlarm::isCritical)) {
       alarms.add(
           0,
-          Majority.answers(answers.health().path("members"))
+          Majority.answers(answers.health().members())
               ? ReportedAlarm.busy()
               : ReportedAlarm.noMajority());
     }
-    List<ClusterStatus.JobCheckpoints> recent =
-        recent(answers.jobs().path("jobs"), alarms, consistency, problems);
+    List<ClusterStatus.JobCheckpoints> recent = recent(answers.jobs(), alarms, reader, problems);
     return new ClusterStatus(
-        answers.cluster(),
-        answers.health().path("members"),
-        alarms,
-        answers.jobs().path("jobs"),
-        recent,
-        problems);
+        answers.cluster(), answers.health().members(), alarms, answers.jobs(), recent, problems);
   }
 
   /**
@@ -102,9 +96,11 @@ final class StatusReader implements AutoCloseable {
     }
   }
 
-  private Asked ask(String consistency) {
+  private Asked ask(AdminClient reader) {
     return new Asked(
-        get("cluster" + consistency), get("jobs" + consistency), get("health" + consistency));
+        threads.submit(reader::cluster),
+        threads.submit(reader::jobs),
+        threads.submit(reader::health));
   }
 
   /**
@@ -112,7 +108,7 @@ final class StatusReader implements AutoCloseable {
    * cases in which the other requests keep retrying.
    */
   private static Answers answers(Asked asked) throws InterruptedException {
-    JsonNode health = result(asked.health());
+    HealthInfo health = result(asked.health());
     return new Answers(result(asked.cluster()), result(asked.jobs()), health);
   }
 
@@ -120,25 +116,25 @@ final class StatusReader implements AutoCloseable {
    * Reads the recent checkpoints of the jobs that have not ended. Jobs with an alarm come first.
    */
   private List<ClusterStatus.JobCheckpoints> recent(
-      JsonNode jobs, List<ReportedAlarm> alarms, String consistency, List<String> problems)
+      List<JobInfo> jobs, List<ReportedAlarm> alarms, AdminClient reader, List<String> problems)
       throws InterruptedException {
-    List<JsonNode> living = new ArrayList<>();
-    for (JsonNode job : jobs) {
-      if (!ENDED.contains(job.path("state").asText())) {
+    List<JobInfo> living = new ArrayList<>();
+    for (JobInfo job : jobs) {
+      if (!job.hasEnded()) {
         living.add(job);
       }
     }
     living.sort(Comparator.comparing(job -> !isConcerned(job, alarms)));
-    List<JsonNode> shown = living.subList(0, Math.min(living.size(), MAX_DETAILED));
-    List<Future<JsonNode>> asked = new ArrayList<>();
-    for (JsonNode job : shown) {
-      String path = "jobs/" + job.path("id").asLong() + "/checkpoints?limit=" + RECENT_CHECKPOINTS;
-      asked.add(get(path + consistency));
+    List<JobInfo> shown = living.subList(0, Math.min(living.size(), MAX_DETAILED));
+    List<Future<CheckpointHistory>> asked = new ArrayList<>();
+    for (JobInfo job : shown) {
+      asked.add(threads.submit(() -> reader.job(job.id()).checkpoints(RECENT_CHECKPOINTS)));
     }
     List<ClusterStatus.JobCheckpoints> recent = new ArrayList<>();
     for (int i = 0; i < asked.size(); i++) {
       try {
-        recent.add(new ClusterStatus.JobCheckpoints(shown.get(i), result(asked.get(i))));
+        recent.add(
+            new ClusterStatus.JobCheckpoints(shown.get(i), result(asked.get(i)).checkpoints()));
       } catch (AdminException failure) {
         problems.add(String.valueOf(failure.getMessage()));
       }
@@ -146,14 +142,9 @@ final class StatusReader implements AutoCloseable {
     return recent;
   }
 
-  static boolean isConcerned(JsonNode job, List<ReportedAlarm> alarms) {
-    String name = job.path("name").asText();
+  static boolean isConcerned(JobInfo job, List<ReportedAlarm> alarms) {
+    String name = job.name();
     return alarms.stream().anyMatch(alarm -> alarm.concerns(name));
-  }
-
-  private Future<JsonNode> get(String path) {
-    Callable<JsonNode> call = () -> client.get(path);
-    return threads.submit(call);
   }
 
   private static <T> T result(Future<T> future) throws InterruptedException {

@@ -91,7 +91,7 @@ class GivenSecretTest {
       assertEquals(List.of(), api.asked());
       api.record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
           .record("POST /api/v1/jobs", 200, "{\"jobId\":7}")
-          .record("GET /api/v1/jobs/job-7", 200, "{}");
+          .record("GET /api/v1/jobs/7", 200, "{}");
       assertEquals(ExitCode.OK, submit(jar, api.address(), "env:DB_PASSWORD"), err::toString);
     }
   }

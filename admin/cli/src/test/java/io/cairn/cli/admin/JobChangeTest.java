@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.GraphInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.JobChange.Action;
 import java.util.List;
@@ -16,44 +19,37 @@ import org.junit.jupiter.api.Test;
 
 /** What {@code cairn job apply} decides to do. */
 class JobChangeTest {
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
   private static final JobVersion OLD =
-      new JobVersion("aa", "x.Job", JSON.arrayNode(), new TreeMap<>(Map.of("limit", "5")));
+      new JobVersion("aa", "x.Job", List.of(), new TreeMap<>(Map.of("limit", "5")));
 
   /** The source is fixed, and a forward edge connects the other two operators. */
-  private static ObjectNode graph(int daily) {
-    ObjectNode graph = JSON.objectNode();
-    graph
-        .withArray("operators")
-        .addObject()
-        .put("id", "in")
-        .put("parallelism", 1)
-        .put("fixed", true);
-    graph.withArray("operators").addObject().put("id", "daily").put("parallelism", daily);
-    graph.withArray("operators").addObject().put("id", "out").put("parallelism", daily);
-    graph
-        .withArray("edges")
-        .addObject()
-        .put("from", "in")
-        .put("to", "daily")
-        .put("partitioning", "HASH");
-    graph
-        .withArray("edges")
-        .addObject()
-        .put("from", "daily")
-        .put("to", "out")
-        .put("partitioning", "FORWARD");
-    return graph;
+  private static GraphInfo graph(int daily) {
+    return graph(daily, "FORWARD");
+  }
+
+  private static GraphInfo graph(int daily, String lastEdge) {
+    return new GraphInfo(
+        List.of(
+            new GraphInfo.Operator("in", "SOURCE", 1, true, 0),
+            new GraphInfo.Operator("daily", "TRANSFORM", daily, false, 0),
+            new GraphInfo.Operator("out", "SINK", daily, false, 0)),
+        List.of(
+            new GraphInfo.Edge("in", "daily", "HASH", false, ""),
+            new GraphInfo.Edge("daily", "out", lastEdge, false, "")),
+        128);
   }
 
   private static DeployedJob job(String state, boolean inputEnded) {
-    ObjectNode settings =
-        JSON.objectNode().put("retained", 3).put("intervalMillis", 500).put("paused", false);
-    return new DeployedJob(graph(2).put("state", state), OLD, settings, inputEnded);
+    JobInfo job =
+        Answers.read(
+            new ObjectMapper().convertValue(graph(2), ObjectNode.class).put("state", state),
+            JobInfo.class);
+    return new DeployedJob(job, OLD, Map.of("retained", 3L, "intervalMillis", 500L), inputEnded);
   }
 
   private static JobChange change(
-      DeployedJob old, JobVersion version, ObjectNode graph, long retained) {
+      DeployedJob old, JobVersion version, GraphInfo graph, long retained) {
     return JobChange.from(
         old, version, graph, new TreeMap<>(Map.of("retained", retained)), Map.of(), false);
   }
@@ -73,8 +69,7 @@ class JobChangeTest {
 
   @Test
   void aParallelismThatChangesTheEdgesTakesAnUpgrade() {
-    ObjectNode other = graph(3);
-    ((ObjectNode) other.at("/edges/1")).put("partitioning", "REBALANCE");
+    GraphInfo other = graph(3, "REBALANCE");
     assertEquals(Action.UPGRADE, change(job("RUNNING", false), OLD, other, 3).action());
   }
 
@@ -86,14 +81,15 @@ class JobChangeTest {
     assertEquals(Action.NONE, change(job("FINISHED", true), OLD, graph(2), 4).action());
   }
 
-  private static ObjectNode wanted(
+  private static GraphInfo wanted(
       Map<String, Integer> named, OptionalInt all, Map<String, Integer> rescaled) {
     return new WantedParallelism(named, all, rescaled).applyTo(graph(2));
   }
 
   @Test
   void aRescaleIsKeptUnlessTheUserNamesAnotherParallelism() {
-    Map<String, Integer> rescaled = WantedParallelism.rescaled(graph(4), graph(2));
+    Map<String, Integer> rescaled =
+        WantedParallelism.rescaled(WantedParallelism.of(graph(4)), graph(2));
     assertEquals(Map.of("daily", 4, "out", 4), rescaled);
     assertEquals(graph(2), wanted(Map.of(), OptionalInt.empty(), Map.of()));
     assertEquals(graph(4), wanted(Map.of(), OptionalInt.empty(), rescaled));

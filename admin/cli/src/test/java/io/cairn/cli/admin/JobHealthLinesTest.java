@@ -2,13 +2,14 @@ package io.cairn.cli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.ProgressInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class JobHealthLinesTest {
   private static List<String> lines(String movement) throws Exception {
-    return JobHealthLines.of(new ObjectMapper().readTree(movement));
+    return JobHealthLines.of(Answers.read(movement, ProgressInfo.class));
   }
 
   @Test

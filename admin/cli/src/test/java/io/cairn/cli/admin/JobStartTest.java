@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
@@ -45,12 +44,8 @@ class JobStartTest {
 
   private JobStart.Outcome look(
       long millis, String state, int attempt, int restarts, String reason, String lack) {
-    try {
-      JsonNode job = new ObjectMapper().readTree(json(state, attempt, restarts, reason, lack));
-      return start.look(job, millis);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(e);
-    }
+    return start.look(
+        Answers.read(json(state, attempt, restarts, reason, lack), JobInfo.class), millis);
   }
 
   @Test
@@ -143,7 +138,7 @@ class JobStartTest {
     try (RecordedApi api = new RecordedApi()) {
       api.record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
           .record("POST /api/v1/jobs", 200, "{\"jobId\":7}")
-          .record("GET /api/v1/jobs/job-7", 200, json("FAILED", 1, 1, "no", ""));
+          .record("GET /api/v1/jobs/7", 200, json("FAILED", 1, 1, "no", ""));
       StringWriter out = new StringWriter();
       StringWriter err = new StringWriter();
       List<String> words =
@@ -157,7 +152,7 @@ class JobStartTest {
       words.add("--no-wait");
       assertEquals(ExitCode.OK, run(words, out, err));
       words.set(words.size() - 1, "-ojson");
-      api.record("GET /api/v1/jobs/job-7", 200, json("FINISHED", 1, 0, "", ""));
+      api.record("GET /api/v1/jobs/7", 200, json("FINISHED", 1, 0, "", ""));
       out.getBuffer().setLength(0);
       assertEquals(ExitCode.OK, run(words, out, err));
       assertEquals("{\"jobId\":7}", out.toString().replaceAll("\\s+", ""));
@@ -207,8 +202,8 @@ class JobStartTest {
     try (RecordedApi api = new RecordedApi()) {
       api.record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
           .record("POST /api/v1/jobs", 200, "{\"jobId\":8}")
-          .record("GET /api/v1/jobs/id:7", 200, json("CANCELLED", 1, 0, "", ""))
-          .record("GET /api/v1/jobs/job-8", 200, submitted);
+          .record("GET /api/v1/jobs/7", 200, json("CANCELLED", 1, 0, "", ""))
+          .record("GET /api/v1/jobs/8", 200, submitted);
       StringWriter err = new StringWriter();
       List<String> words = new ArrayList<>(List.of("job", "submit", jar.toString(), "--no-wait"));
       words.addAll(List.of("--class", "io.cairn.examples.wordcount.WordCount"));
@@ -217,7 +212,7 @@ class JobStartTest {
       assertEquals(ExitCode.OK, run(words, new StringWriter(), err));
       assertEquals("", err.toString(), "the parallelism is the same");
 
-      api.record("GET /api/v1/jobs/job-8", 200, submitted.replace(":4", ":2"));
+      api.record("GET /api/v1/jobs/8", 200, submitted.replace(":4", ":2"));
       assertEquals(ExitCode.OK, run(words, new StringWriter(), err));
       assertEquals(
           "note: the parallelism is that of the submitted code, not that of job-7: read 2"

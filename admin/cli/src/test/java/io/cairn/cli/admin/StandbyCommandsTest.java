@@ -162,12 +162,12 @@ class StandbyCommandsTest {
     Path jar = Files.write(directory.resolve("job.jar"), new byte[] {1});
     api.record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
         .record("POST /api/v1/jobs", 200, "{\"jobId\":7}")
-        .record("GET /api/v1/jobs/job-7", 200, job("RUNNING", "\"reason\":\"\""));
+        .record("GET /api/v1/jobs/7", 200, job("RUNNING", "\"reason\":\"\""));
     List<String> words = new ArrayList<>(List.of("job", "submit", jar.toString(), "--no-wait"));
     words.addAll(List.of("--class", "io.cairn.examples.wordcount.WordCount"));
     words.addAll(List.of("--set", "input=file:///in", "--set", "output=file:///out"));
     assertEquals(ExitCode.OK, run(words.toArray(String[]::new)));
-    assertFalse(api.asked().toString().contains("standbyCopies"));
+    assertTrue(api.asked().toString().contains("\"policy\":{}"), "the cluster has the defaults");
     words.add("--standby-copies=1");
     assertEquals(ExitCode.OK, run(words.toArray(String[]::new)));
     assertTrue(api.asked().toString().contains("\"standbyCopies\":1"));

@@ -108,7 +108,7 @@ class SubmitLibrariesTest {
         .record(UPLOAD, 200, "{\"sha256\":\"" + hash(jar) + "\"}")
         .record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
         .record("POST /api/v1/jobs", 200, "{\"jobId\":7}")
-        .record("GET /api/v1/jobs/job-7", 200, "{}");
+        .record("GET /api/v1/jobs/7", 200, "{}");
   }
 
   private static List<String> bodies(RecordedApi api, String request) {

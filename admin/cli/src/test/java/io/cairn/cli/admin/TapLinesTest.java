@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.Answers;
+import io.cairn.admin.answer.TapPage;
 import io.cairn.cli.output.Format;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TapLinesTest {
@@ -20,8 +23,10 @@ class TapLinesTest {
 
   private static String printed(Format format) throws Exception {
     StringWriter text = new StringWriter();
-    TapLines lines = new TapLines("a", format);
-    for (JsonNode entry : Answers.parse(ENTRIES)) {
+    Map<TapPage.Entry, JsonNode> sent = new LinkedHashMap<>();
+    Answers.parse(ENTRIES).forEach(json -> sent.put(Answers.read(json, TapPage.Entry.class), json));
+    TapLines lines = new TapLines("a", format, sent::get);
+    for (TapPage.Entry entry : sent.keySet()) {
       lines.print(new PrintWriter(text), entry);
     }
     return text.toString();

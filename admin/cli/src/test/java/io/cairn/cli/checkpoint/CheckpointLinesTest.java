@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.CheckpointHistory;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.GraphInfo;
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.admin.RecordedApi;
 import io.cairn.cli.terminal.Look;
@@ -39,6 +42,14 @@ final class CheckpointLinesTest {
       edges.addObject().put("from", pair.split(" ", -1)[0]).put("to", pair.split(" ", -1)[1]);
     }
     return edges;
+  }
+
+  private CheckpointInfo read() {
+    return Answers.read(checkpoint, CheckpointInfo.class);
+  }
+
+  private static List<GraphInfo.Edge> read(JsonNode edges) {
+    return edges.valueStream().map(edge -> Answers.read(edge, GraphInfo.Edge.class)).toList();
   }
 
   private ObjectNode task(String operator, long alignMillis) {
@@ -73,7 +84,7 @@ final class CheckpointLinesTest {
     task("dead-letters", 3_913);
     task("daily", 3).put("barrierDelayMillis", 3_900);
 
-    List<String> lines = CheckpointLines.detail("shop", checkpoint, EDGES, 1, PIPE);
+    List<String> lines = CheckpointLines.detail("shop", read(), read(EDGES), 1, PIPE);
 
     assertEquals(
         "late       daily/0 delayed the barrier by 3900 ms; dead-letters/0 waited for it",
@@ -90,7 +101,7 @@ final class CheckpointLinesTest {
     assertEquals(
         Optional.of(
             "most likely the barrier from orders or rates; dead-letters/0 waited 3100 ms for it"),
-        LateBarrier.describe(checkpoint, edges));
+        LateBarrier.describe(read(), read(edges)));
   }
 
   @Test
@@ -98,7 +109,7 @@ final class CheckpointLinesTest {
     task("priced", 500);
     assertEquals(
         Optional.of("the barrier from an input of priced; priced/0 waited 500 ms for it"),
-        LateBarrier.describe(checkpoint, MissingNode.getInstance()));
+        LateBarrier.describe(read(), List.of()));
   }
 
   @Test
@@ -107,25 +118,25 @@ final class CheckpointLinesTest {
     task("priced", 0).putObject("aligning").put("awaited", "rates/0");
     assertEquals(
         Optional.of("the barrier from rates/0; priced/0 waits for it"),
-        LateBarrier.describe(checkpoint, EDGES));
+        LateBarrier.describe(read(), read(EDGES)));
   }
 
   @Test
   void aShortAlignmentNeedsNoExplanation() {
     task("priced", 99);
-    assertEquals(Optional.empty(), LateBarrier.describe(checkpoint, EDGES));
+    assertEquals(Optional.empty(), LateBarrier.describe(read(), read(EDGES)));
   }
 
   @Test
   void aDiscardedCheckpointReadsAsCompletedOnATerminalAndKeepsItsStateInAPipe() {
     checkpoint.put("state", "DISCARDED");
-    String shown = CheckpointLines.detail("shop", checkpoint, EDGES, 20, TERMINAL).get(0);
+    String shown = CheckpointLines.detail("shop", read(), read(EDGES), 20, TERMINAL).get(0);
     assertTrue(shown.startsWith("checkpoint 86 of shop: COMPLETED (no longer retained),"), shown);
-    String piped = CheckpointLines.detail("shop", checkpoint, EDGES, 20, PIPE).get(0);
+    String piped = CheckpointLines.detail("shop", read(), read(EDGES), 20, PIPE).get(0);
     assertTrue(piped.startsWith("checkpoint 86 of shop: DISCARDED,"), piped);
 
-    ObjectNode list = JsonNodeFactory.instance.objectNode();
-    list.putArray("checkpoints").add(checkpoint);
+    CheckpointHistory list =
+        Answers.read("{\"checkpoints\":[" + checkpoint + "]}", CheckpointHistory.class);
     List<String> lines = CheckpointLines.list(list, TERMINAL);
     assertTrue(lines.get(2).contains("COMPLETED*"), lines.toString());
     assertTrue(lines.get(3).startsWith("* completed, but no longer retained"), lines.toString());

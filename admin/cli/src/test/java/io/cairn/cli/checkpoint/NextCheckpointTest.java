@@ -2,19 +2,19 @@ package io.cairn.cli.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.CheckpointHistory;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 final class NextCheckpointTest {
-  private static final JsonNode NONE = list();
-  private static final JsonNode ENDED = list("12 COMPLETED", "11 ABORTED");
-  private static final JsonNode RUNNING = list("14 REQUESTING", "13 EXECUTING", "12 COMPLETED");
-  private static final JsonNode LATER = list("15 COMPLETED", "14 ABORTED", "12 SUBSUMED");
+  private static final CheckpointHistory NONE = list();
+  private static final CheckpointHistory ENDED = list("12 COMPLETED", "11 ABORTED");
+  private static final CheckpointHistory RUNNING =
+      list("14 REQUESTING", "13 EXECUTING", "12 COMPLETED");
+  private static final CheckpointHistory LATER = list("15 COMPLETED", "14 ABORTED", "12 SUBSUMED");
 
-  private static JsonNode list(String... rows) {
+  private static CheckpointHistory list(String... rows) {
     StringBuilder text = new StringBuilder();
     for (String row : rows) {
       int space = row.indexOf(' ');
@@ -22,11 +22,7 @@ final class NextCheckpointTest {
           .append("{\"id\":" + row.substring(0, space))
           .append(",\"state\":\"" + row.substring(space + 1) + "\"}");
     }
-    try {
-      return new ObjectMapper().readTree("{\"checkpoints\":[" + text + "]}");
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(e);
-    }
+    return Answers.read("{\"checkpoints\":[" + text + "]}", CheckpointHistory.class);
   }
 
   @Test

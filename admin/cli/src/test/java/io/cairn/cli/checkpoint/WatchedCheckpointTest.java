@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.cli.terminal.Look;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,19 +14,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class WatchedCheckpointTest {
-  private static JsonNode answer(String state, long millis, String... rows) {
+  private static CheckpointInfo answer(String state, long millis, String... rows) {
     String text =
         """
         {"id":13,"kind":"PERIODIC","state":"%s","requestedAt":1000,"durationMillis":%d,"acks":1,
          "local":1,"taskCount":3,"uploadedBytes":2048,"stateBytes":4096,"reason":"%s","tasks":[%s]}
         """;
     String reason = state.equals("ABORTED") ? "TIMEOUT" : "";
-    try {
-      return new ObjectMapper()
-          .readTree(text.formatted(state, millis, reason, String.join(",", rows)));
-    } catch (com.fasterxml.jackson.core.JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Answers.read(
+        text.formatted(state, millis, reason, String.join(",", rows)), CheckpointInfo.class);
   }
 
   private static String row(int task, String phase, long bytes) {

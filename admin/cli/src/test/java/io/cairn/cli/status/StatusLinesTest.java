@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.MemberHealth;
 import io.cairn.cli.terminal.Look;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,14 +30,28 @@ class StatusLinesTest {
     return rows;
   }
 
+  private static <R extends Record> List<R> read(ArrayNode rows, Class<R> type) {
+    return rows.valueStream().map(row -> Answers.read(row, type)).toList();
+  }
+
   private static ReportedAlarm alarm(String subject) {
-    ObjectNode fields = JsonNodeFactory.instance.objectNode();
-    fields.put("severity", "critical").put("subject", subject).put("what", "does not run");
-    fields.put("why", "because of something that takes many words, and then many more of them");
-    fields.put("since", 30_000).put("next", "cairn job show " + subject);
-    fields.putArray("subjects").add(subject);
-    fields.put("detail", "line\n".repeat(39));
-    return new ReportedAlarm(fields);
+    return alarm(subject, "cairn job show " + subject);
+  }
+
+  private static ReportedAlarm alarm(String subject, String next) {
+    String why = "because of something that takes many words, and then many more of them";
+    return new ReportedAlarm(
+        new AlarmInfo(
+            "critical",
+            "job",
+            subject,
+            List.of(subject),
+            1,
+            "does not run",
+            why,
+            "line\n".repeat(39),
+            30_000L,
+            next));
   }
 
   private static ClusterStatus status(int members, int agents, int jobs, int alarms) {
@@ -43,7 +62,12 @@ class StatusLinesTest {
       fields.add(alarm("a-name-that-is-so-long-that-no-table-would-hold-it-" + i));
     }
     return new ClusterStatus(
-        cluster, rows(members, "c"), fields, rows(jobs, "job-"), List.of(), List.of());
+        Answers.read(cluster, ClusterInfo.class),
+        read(rows(members, "c"), MemberHealth.class),
+        fields,
+        read(rows(jobs, "job-"), JobInfo.class),
+        List.of(),
+        List.of());
   }
 
   @Test
@@ -86,8 +110,7 @@ class StatusLinesTest {
   @Test
   void aLongCommandHasALineOfItsOwnAt80Columns() {
     String command = "cairn job bad-records 12 revenue-by-shop-and-day skip";
-    ReportedAlarm failing = alarm("orders");
-    ((ObjectNode) failing.fields()).put("next", command);
+    ReportedAlarm failing = alarm("orders", command);
     ClusterStatus one = status(3, 3, 300, 0);
     ClusterStatus with =
         new ClusterStatus(

@@ -1,9 +1,9 @@
 package io.cairn.cli.chaos;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.VisibleText;
@@ -70,7 +70,7 @@ final class ClusterTrial {
     }
     JobSubmission submission = tested.submission("trial-" + rounds, given, POLICY);
     long begun = now();
-    String id = "jobs/job-" + submit(submission);
+    long id = submit(submission);
     Commits commits = new Commits(output.resolve("committed"));
     FaultInjector faults = new FaultInjector(begun, withoutFaults);
     // The rescale comes in the first half, because a job that is ending cannot be rescaled.
@@ -82,15 +82,15 @@ final class ClusterTrial {
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       long millis = now() - begun;
       faults.step();
-      JsonNode job = look(id);
-      commits.look(millis, job.path("lastCompleted").asLong());
-      String state = job.path("state").asText();
+      JobInfo job = look(id);
+      commits.look(millis, job.lastCompleted());
+      String state = job.state();
       faults.seen(state.equals("FINISHED"));
-      rescale.step(cluster.admin(), id, job, millis);
+      rescale.step(cluster.admin(), job, millis);
       if (millis > usualMillis + PATIENCE_MILLIS) {
         failure = Optional.of("the job has not finished; it is " + state);
       } else if (state.equals("FAILED") || state.equals("HELD")) {
-        String reason = VisibleText.of(job.path("reason").asText());
+        String reason = VisibleText.of(job.reason());
         failure = Optional.of("the job is " + state + ": " + reason);
       }
       ended = failure.isPresent() || state.equals("FINISHED");
@@ -111,7 +111,7 @@ final class ClusterTrial {
     long deadline = now() + PATIENCE_MILLIS;
     while (true) {
       try {
-        return submission.send(cluster.admin()).path("jobId").asLong();
+        return submission.submit(cluster.admin()).jobId();
       } catch (AdminException e) {
         if (!e.isRetryable() || now() > deadline) {
           throw e;
@@ -121,13 +121,13 @@ final class ClusterTrial {
     }
   }
 
-  /** Reads the job's state. Returns a missing node if the cluster does not respond. */
-  private JsonNode look(String job) throws InterruptedException {
+  /** Reads the job's state. Returns a job without a state if the cluster does not respond. */
+  private JobInfo look(long job) throws InterruptedException {
     AdminClient client = cluster.admin();
     try {
-      return client.get(job);
+      return client.job(job).info();
     } catch (AdminException e) {
-      return MissingNode.getInstance();
+      return Answers.read("{}", JobInfo.class);
     }
   }
 

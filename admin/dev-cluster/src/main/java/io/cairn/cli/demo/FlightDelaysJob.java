@@ -48,6 +48,6 @@ public final class FlightDelaysJob {
                 CHECKPOINT_TIMEOUT_MILLIS,
                 RETAINED,
                 RESTART_DELAY_MILLIS));
-    var unused = submission.send(cluster.admin());
+    submission.submit(cluster.admin());
   }
 }

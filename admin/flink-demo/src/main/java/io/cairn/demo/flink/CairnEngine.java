@@ -1,6 +1,6 @@
 package io.cairn.demo.flink;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CairnMain;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.launch.Jvm;
@@ -33,27 +33,26 @@ record CairnEngine(LocalCluster cluster, Jars jars) implements Engine {
 
   @Override
   public long checkpointInProgress() throws InterruptedException {
-    return job().path("running").path(0).asLong();
+    return job().running().stream().findFirst().orElse(0L);
   }
 
   @Override
   public void killLeader() throws InterruptedException {
-    cluster.kill(cluster.admin().get("cluster").path("leader").path("id").asText());
+    cluster.kill(cluster.admin().cluster().leaderId());
   }
 
   @Override
   public boolean hasCompleted(long checkpoint) throws InterruptedException {
-    JsonNode job = job();
-    return job.path("lastCompleted").asLong() >= checkpoint
-        && job.required("counts").required("aborted").asLong() == 0;
+    JobInfo job = job();
+    return job.lastCompleted() >= checkpoint && job.counts().aborted() == 0;
   }
 
   @Override
   public boolean hasFinished() throws InterruptedException {
-    return job().path("state").asText().equals("FINISHED");
+    return job().state().equals("FINISHED");
   }
 
-  private JsonNode job() throws InterruptedException {
-    return cluster.admin().get("jobs/1");
+  private JobInfo job() throws InterruptedException {
+    return cluster.admin().job(1).info();
   }
 }

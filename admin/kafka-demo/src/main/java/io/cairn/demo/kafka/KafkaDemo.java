@@ -1,7 +1,7 @@
 package io.cairn.demo.kafka;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.demo.kafka.Totals.Total;
@@ -122,15 +122,15 @@ public final class KafkaDemo implements Callable<Integer> {
     Path jar =
         JobJar.withLibraries(
             cluster.directory().resolve("totals.jar"), Totals.class, Kafka.class, Producer.class);
-    JsonNode sent =
+    Accepted.Job sent =
         new JobSubmission(
                 jar,
                 Totals.class.getName(),
                 "totals",
                 Map.of("kafka", broker.address()),
                 JobSubmission.Policy.every(1_000))
-            .send(cluster.admin());
-    return "job " + sent.path("jobId").asLong();
+            .submit(cluster.admin());
+    return "job " + sent.jobId();
   }
 
   private int run(LocalCluster cluster, KafkaServer broker, Orders orders, Reader reader)
@@ -185,7 +185,7 @@ public final class KafkaDemo implements Callable<Integer> {
     long deadline = System.nanoTime() + BOUND.toNanos();
     while (true) {
       try {
-        String leader = cluster.admin().get("cluster").path("leader").path("id").asText();
+        String leader = cluster.admin().cluster().leaderId();
         if (!leader.isEmpty()) {
           return leader;
         }

@@ -1,10 +1,10 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.NewMember;
 import picocli.CommandLine.Option;
 
 /** The options that give the three addresses of a new coordinator. */
-final class NewMember {
+final class MemberAddresses {
   @Option(
       names = "--raft",
       required = true,
@@ -26,11 +26,7 @@ final class NewMember {
       description = "The new coordinator's address for the admin API.")
   private String admin = "";
 
-  ObjectNode body(String id) {
-    return request().put("id", id).put("raft", raft).put("session", session).put("admin", admin);
-  }
-
-  static ObjectNode request() {
-    return RequestBodies.byPerson();
+  NewMember of(String id) {
+    return new NewMember(id, raft, session, admin);
   }
 }
