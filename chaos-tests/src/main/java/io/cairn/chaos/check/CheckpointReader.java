@@ -147,7 +147,8 @@ public final class CheckpointReader {
     return job.checkpoint(checkpoint).state().equals("COMPLETED");
   }
 
-  private static void verify(BlobStore store, StoredCheckpoint stored) throws IOException {
+  /** Reads all blocks of a checkpoint or a savepoint, and throws if one is damaged. */
+  public static void verify(BlobStore store, StoredCheckpoint stored) throws IOException {
     SnapshotVerifier verifier = new SnapshotVerifier(store, SnapshotVerifier.Depth.BLOCKS);
     for (StoredCheckpoint.Task task : stored.tasks()) {
       verifier.verify(stored.jobRoot(), task.name(), task.snapshot());

@@ -1,10 +1,13 @@
 package io.cairn.chaos.harness;
 
+import io.cairn.chaos.check.Verdict;
+import io.cairn.chaos.operations.OperationsRun;
 import io.cairn.chaos.report.HtmlReport;
 import io.cairn.chaos.report.JsonSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -25,7 +28,11 @@ public final class ChaosMain {
     }
     int code;
     try {
-      code = run(ChaosOptions.parse(List.of(args)));
+      List<String> arguments = List.of(args);
+      code =
+          ChaosOptions.namesOperations(arguments)
+              ? run(ChaosOptions.parseOperations(arguments))
+              : run(ChaosOptions.parse(arguments));
     } catch (IllegalArgumentException e) {
       System.err.println("chaos: " + e.getMessage());
       code = USAGE;
@@ -41,25 +48,48 @@ public final class ChaosMain {
     ChaosResult result = new ChaosRun(options, root, line::show).execute();
     line.end();
     write(result);
-    if (result.violations() > 0) {
-      System.out.println(result.first());
-    }
-    result
-        .verdicts()
-        .forEach(
-            verdict ->
-                System.out.printf(
-                    "%s  %s (%d examined)%s%n",
-                    verdict.holds() ? "ok     " : "BROKEN ",
-                    verdict.invariant(),
-                    verdict.examined(),
-                    verdict.note().isEmpty() ? "" : ": " + verdict.note()));
+    print(result.verdicts());
     System.out.println("faults hit: " + result.faultsHit());
     System.out.println("logs and histories: " + options.keep());
     System.out.printf(
         "%d violations in %d rounds, %d s%n",
         result.violations(), result.rounds().size(), result.millis() / 1_000);
     return result.violations() == 0 ? 0 : BROKEN;
+  }
+
+  private static int run(OperationsRun.Options options) throws Exception {
+    System.out.println(options.command());
+    long begun = System.nanoTime();
+    ProgressLine line = new ProgressLine();
+    OperationsRun.Result result = OperationsRun.execute(options, line::show);
+    line.end();
+    print(result.verdicts());
+    System.out.println("commands accepted:");
+    result.commands().forEach((kind, count) -> System.out.printf("  %-20s %s%n", kind, count));
+    System.out.println("signals sent:");
+    result.signals().forEach((kind, count) -> System.out.printf("  %-20s %d%n", kind, count));
+    System.out.println("commands, logs and histories: " + options.keep());
+    int violations = result.verdicts().stream().mapToInt(one -> one.violations().size()).sum();
+    System.out.printf(
+        "%d violations in %d rounds, %d s%n",
+        violations, result.rounds(), Duration.ofNanos(System.nanoTime() - begun).toSeconds());
+    return violations == 0 ? 0 : BROKEN;
+  }
+
+  /** Prints the first violation, if there is one, and then a line for each invariant. */
+  private static void print(List<Verdict> verdicts) {
+    String first = ChaosResult.first(verdicts);
+    if (!first.isEmpty()) {
+      System.out.println(first);
+    }
+    verdicts.forEach(
+        verdict ->
+            System.out.printf(
+                "%s  %s (%d examined)%s%n",
+                verdict.holds() ? "ok     " : "BROKEN ",
+                verdict.invariant(),
+                verdict.examined(),
+                verdict.note().isEmpty() ? "" : ": " + verdict.note()));
   }
 
   private static void write(ChaosResult result) throws IOException {

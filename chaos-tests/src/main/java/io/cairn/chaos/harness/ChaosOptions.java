@@ -4,10 +4,10 @@ import io.cairn.chaos.cluster.ChaosClusterPlan;
 import io.cairn.chaos.cluster.Prerequisites;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.chaos.nemesis.Nemeses;
+import io.cairn.chaos.operations.OperationsRun;
 import io.cairn.chaos.workload.Workloads;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -53,11 +53,13 @@ public record ChaosOptions(
       """
       Usage: bin/chaos [options]
 
-        --suite short|full|servers
+        --suite short|full|servers|operations
                              short (the default) injects six faults and takes a minute or two.
                              full injects every fault of the cluster, with HDFS as the store.
                              servers injects kills and faults of Kafka and PostgreSQL, and runs
                              the workload kafka-windows.
+                             operations sends random commands and signals to a cluster with too
+                             few slots. It takes only --minutes, --rounds, --seed and --keep.
         --nemesis A,B+C,…    faults to inject, in random order; B+C injects both at once;
                              A@MOMENT injects A at that moment
         --workload W,…       workloads, which all run at the same time
@@ -118,7 +120,8 @@ public record ChaosOptions(
     Arguments given = new Arguments(arguments);
     String suite = given.text("--suite", "short");
     if (!Set.of("short", "full", "servers").contains(suite)) {
-      throw new IllegalArgumentException("--suite is short, full or servers, not '" + suite + "'");
+      throw new IllegalArgumentException(
+          "--suite is short, full, servers or operations, not '" + suite + "'");
     }
     boolean full = suite.equals("full");
     boolean inContainers = given.isSecond("--backend", "processes", "containers");
@@ -133,7 +136,7 @@ public record ChaosOptions(
     boolean ofServers = needsOf(nemeses).contains(Need.SERVERS);
     List<String> workloads = given.list("--workload", workloadsOf(suite, ofServers));
     checkWorkloads(workloads, ofServers);
-    long seed = given.number("--seed", 1 + ThreadLocalRandom.current().nextInt(SEEDS));
+    long seed = seed(given);
     double minutes = given.decimal("--minutes", 0);
     int rounds = (int) given.number("--rounds", minutes > 0 ? 0 : nemeses.size());
     int coordinators = (int) given.number("--coordinators", 3);
@@ -155,10 +158,42 @@ public record ChaosOptions(
             onHdfs,
             given.text("--json", ""),
             given.text("--report", ""),
-            Path.of(given.text("--keep", "chaos-tests/target/chaos/" + seed)),
+            keep(given, seed),
             leftOut);
     given.requireAllRead();
     return options;
+  }
+
+  /** Returns whether a command line asks for the suite {@code operations}. */
+  static boolean namesOperations(List<String> arguments) {
+    return new Arguments(arguments).text("--suite", "").equals("operations");
+  }
+
+  /**
+   * Parses a command line of the suite {@code operations}, which has its own cluster and jobs.
+   *
+   * @throws IllegalArgumentException if it is invalid; the message is one line for the user
+   */
+  static OperationsRun.Options parseOperations(List<String> arguments) {
+    Arguments given = new Arguments(arguments);
+    var unused = given.text("--suite", "");
+    long seed = seed(given);
+    double minutes = given.decimal("--minutes", 0);
+    int rounds = (int) given.number("--rounds", minutes > 0 ? 0 : 1);
+    if (!(minutes >= 0) || rounds < 0 || (minutes == 0 && rounds == 0)) {
+      throw new IllegalArgumentException("--minutes or --rounds must be above 0");
+    }
+    var options = new OperationsRun.Options(seed, minutes, rounds, keep(given, seed));
+    given.requireAllRead();
+    return options;
+  }
+
+  private static long seed(Arguments given) {
+    return given.number("--seed", 1 + ThreadLocalRandom.current().nextInt(SEEDS));
+  }
+
+  private static Path keep(Arguments given, long seed) {
+    return Path.of(given.text("--keep", "chaos-tests/target/chaos/" + seed));
   }
 
   /**
@@ -257,72 +292,5 @@ public record ChaosOptions(
     line.append(inContainers ? " --backend containers" : "");
     line.append(" --store ").append(onHdfs ? "hdfs" : "file");
     return line.append(" --seed ").append(seed).toString();
-  }
-
-  /** The arguments that have not been consumed yet. Reading an option removes it and its value. */
-  private static final class Arguments {
-    private final List<String> left;
-
-    Arguments(List<String> arguments) {
-      left = new ArrayList<>(arguments);
-    }
-
-    String text(String option, String otherwise) {
-      int at = left.indexOf(option);
-      if (at < 0) {
-        return otherwise;
-      }
-      if (at + 1 == left.size()) {
-        throw new IllegalArgumentException(option + " needs a value");
-      }
-      left.remove(at);
-      return left.remove(at);
-    }
-
-    /**
-     * Reads an option with two possible values, and returns whether it has the second. The default
-     * is the first.
-     */
-    boolean isSecond(String option, String first, String second) {
-      return isSecond(option, first, second, first);
-    }
-
-    boolean isSecond(String option, String first, String second, String otherwise) {
-      String text = text(option, otherwise);
-      if (!text.equals(first) && !text.equals(second)) {
-        throw new IllegalArgumentException(
-            option + " is " + first + " or " + second + ", not '" + text + "'");
-      }
-      return text.equals(second);
-    }
-
-    List<String> list(String option, List<String> otherwise) {
-      String text = text(option, "");
-      return text.isEmpty() ? otherwise : Arrays.asList(text.split(",", -1));
-    }
-
-    long number(String option, long otherwise) {
-      String text = text(option, Long.toString(otherwise));
-      try {
-        return Long.parseLong(text);
-      } catch (NumberFormatException e) {
-        throw new IllegalArgumentException(option + " needs a number, not '" + text + "'", e);
-      }
-    }
-
-    double decimal(String option, double otherwise) {
-      String text = text(option, Double.toString(otherwise));
-      try {
-        return Double.parseDouble(text);
-      } catch (NumberFormatException e) {
-        throw new IllegalArgumentException(option + " needs a number, not '" + text + "'", e);
-      }
-    }
-
-    void requireAllRead() {
-      if (!left.isEmpty()) {
-        throw new IllegalArgumentException("'" + left.get(0) + "' is no option; see --help");
-      }
-    }
   }
 }

@@ -35,6 +35,10 @@ public record ChaosResult(
 
   /** Describes the first violation, or returns an empty string if there is none. */
   public String first() {
+    return first(verdicts);
+  }
+
+  static String first(List<Verdict> verdicts) {
     return verdicts.stream()
         .filter(verdict -> !verdict.holds())
         .map(verdict -> "BROKEN: " + verdict.invariant() + ": " + verdict.violations().get(0))
