@@ -2,6 +2,7 @@ package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.Restore;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.examples.flights.FlightDelays;
 import io.cairn.examples.flights.verdict.CommittedOutput;
@@ -125,7 +126,7 @@ final class FlightDelaysRun implements AutoCloseable {
   private static FlightDelaysRun begun(FlightDelaysRun run) throws Exception {
     try {
       run.cluster.start();
-      run.submit(JobSubmission.Restore.FRESH, PARALLELISM);
+      run.submit(Restore.FRESH, PARALLELISM);
       return run;
     } catch (Exception | AssertionError e) {
       run.close();
@@ -135,16 +136,15 @@ final class FlightDelaysRun implements AutoCloseable {
 
   /** Submits a successor of the ended job, which starts from a savepoint. */
   void submitFrom(String savepoint) throws IOException, InterruptedException {
-    submit(new JobSubmission.Restore(savepoint, List.of()), PARALLELISM);
+    submit(new Restore(savepoint, List.of()), PARALLELISM);
   }
 
   /** Submits a successor of the ended job, which starts from that job's newest checkpoint. */
   void continueAt(int parallelism) throws IOException, InterruptedException {
-    submit(new JobSubmission.Restore("", List.of()), parallelism);
+    submit(new Restore("", List.of()), parallelism);
   }
 
-  private void submit(JobSubmission.Restore restore, int parallelism)
-      throws IOException, InterruptedException {
+  private void submit(Restore restore, int parallelism) throws IOException, InterruptedException {
     Map<String, String> arguments =
         Map.of(
             "input", ExampleFiles.FLIGHTS.toUri().toString(),

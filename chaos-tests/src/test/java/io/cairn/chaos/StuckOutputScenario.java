@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cairn.admin.Restore;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
@@ -89,7 +90,7 @@ abstract class StuckOutputScenario extends SharedClusterScenario {
   @Test
   void theCommandInTheAlarmGetsAJobPastARefusedRow() throws Exception {
     String url = database("refused");
-    JobHandle job = submit("refused", url, 1_000, 500, JobSubmission.Restore.FRESH);
+    JobHandle job = submit("refused", url, 1_000, 500, Restore.FRESH);
     // The first failures are alarms only while the job restarts; this one lasts between them.
     String alarms =
         Await.value(
@@ -113,11 +114,11 @@ abstract class StuckOutputScenario extends SharedClusterScenario {
   void aSecondJobFromASavepointWritesToAnotherDatabase() throws Exception {
     String first = database("first");
     String second = database("second");
-    submit("first", first, 1_000_000, -1, JobSubmission.Restore.FRESH);
+    submit("first", first, 1_000_000, -1, Restore.FRESH);
     awaitRows(first);
     cairnLine(0, "savepoint create first trial");
 
-    submit("second", second, 1_000_000, -1, new JobSubmission.Restore("first/trial", List.of()));
+    submit("second", second, 1_000_000, -1, new Restore("first/trial", List.of()));
 
     awaitRows(second);
     cairnLine(0, "job cancel first --yes");
@@ -126,8 +127,7 @@ abstract class StuckOutputScenario extends SharedClusterScenario {
   }
 
   @CanIgnoreReturnValue
-  private JobHandle submit(
-      String name, String url, long count, long bad, JobSubmission.Restore restore) {
+  private JobHandle submit(String name, String url, long count, long bad, Restore restore) {
     Map<String, String> arguments = Map.of("database", url, "count", "" + count, "bad", "" + bad);
     var policy = new JobSubmission.Policy(500, 120_000, 3, 200);
     return JobHandle.submit(

@@ -409,22 +409,6 @@ public final class AdminClient {
     return calls.transport().post(path, body);
   }
 
-  /** Works like {@link #get}, but waits as long as the coordinator is alive. */
-  public JsonNode getSlow(String path) throws InterruptedException {
-    return calls.transport().getSlow(path);
-  }
-
-  /** Works like {@link #post}, but waits as long as the coordinator is alive. */
-  public JsonNode postSlow(String path, JsonNode body) throws InterruptedException {
-    return calls.transport().postSlow(path, body);
-  }
-
-  /** Uploads the content of a file. */
-  public JsonNode postFile(String path, Path file)
-      throws InterruptedException, FileNotFoundException {
-    return calls.transport().postFile(path, file);
-  }
-
   private Accepted tellAgent(String id, String verb) throws InterruptedException {
     return calls.post(
         "agents/" + Calls.segment("agent's id", id) + "/" + verb,

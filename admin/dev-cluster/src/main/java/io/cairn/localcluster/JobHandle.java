@@ -88,7 +88,7 @@ public final class JobHandle {
   /** Submits a job, and returns without waiting for it to run. */
   @CanIgnoreReturnValue
   public static JobHandle submit(Cluster cluster, JobSubmission job) {
-    return submit(cluster, job.name(), admin -> job.send(admin).path("jobId").asLong());
+    return submit(cluster, job.name(), admin -> job.submit(admin).jobId());
   }
 
   /** Submits a job whose jar is in the cluster, and returns without waiting for it to run. */

@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.coordinator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.cli.admin.AdminClients;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
@@ -171,12 +171,11 @@ final class Coordinators implements AutoCloseable {
 
   /** Returns the current leader, determined by a linearizable read. */
   Leader leader() throws InterruptedException {
-    JsonNode leader = client().get("cluster").path("leader");
-    String id = leader.path("id").asText("");
-    if (id.isEmpty()) {
+    ClusterInfo.Leader leader = client().cluster().leader();
+    if (leader == null) {
       throw new IllegalStateException("the cluster names no leader");
     }
-    return new Leader(Integer.parseInt(id.substring(1)) - 1, leader.path("term").asLong());
+    return new Leader(Integer.parseInt(leader.id().substring(1)) - 1, leader.term());
   }
 
   /** A leader's index among the coordinators, and its term. */

@@ -1,14 +1,12 @@
 package io.cairn.benchmarks.coordinator;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -70,9 +68,6 @@ final class FailoverBenchmark {
 
   /** Changes a setting and waits until the change is committed. */
   private void write() throws InterruptedException {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
-    body.putObject("settings").put("timeoutMillis", value++);
-    var unused = client.post("jobs/" + job + "/settings", body);
+    client.job(job).changeSettings(Map.of("timeoutMillis", value++));
   }
 }

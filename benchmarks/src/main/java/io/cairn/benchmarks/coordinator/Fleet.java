@@ -1,16 +1,18 @@
 package io.cairn.benchmarks.coordinator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.JobCode;
+import io.cairn.admin.JobRequest;
+import io.cairn.admin.Restore;
+import io.cairn.admin.answer.GraphInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.agent.session.Dialer;
 import io.cairn.process.HostPort;
 import io.cairn.protocol.channel.FramedClient;
 import io.cairn.protocol.channel.FramedPreamble;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +36,6 @@ final class Fleet implements AutoCloseable {
   private static final HostPort NO_PORT = new HostPort("127.0.0.1", 1);
 
   private static final long BOUND_MILLIS = 60_000;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final AdminClient admin;
   private final LoadWatch watch = new LoadWatch();
@@ -83,30 +84,19 @@ final class Fleet implements AutoCloseable {
    * Half of the job's tasks are sources.
    */
   long job(String name, int tasks) throws InterruptedException, TimeoutException {
-    ObjectNode body = JSON.createObjectNode();
-    body.put("requestId", UUID.randomUUID().toString());
-    body.put("name", name);
-    body.put("jarSha256", "0".repeat(64));
-    body.put("entryClass", "none.Load");
-    body.putObject("arguments");
-    ObjectNode graph = body.putObject("graph");
     int sources = Math.max(1, tasks / 2);
-    var operators = graph.putArray("operators");
-    operators.addObject().put("id", "in").put("kind", "SOURCE").put("parallelism", sources);
+    List<GraphInfo.Operator> operators = new ArrayList<>();
+    List<GraphInfo.Edge> edges = new ArrayList<>();
+    operators.add(new GraphInfo.Operator("in", "SOURCE", sources, false, 0));
     if (tasks > sources) {
-      operators
-          .addObject()
-          .put("id", "work")
-          .put("kind", "TRANSFORM")
-          .put("parallelism", tasks - sources);
-      var edges = graph.putArray("edges");
-      edges.addObject().put("from", "in").put("to", "work").put("partitioning", "REBALANCE");
-    } else {
-      graph.putArray("edges");
+      operators.add(new GraphInfo.Operator("work", "TRANSFORM", tasks - sources, false, 0));
+      edges.add(new GraphInfo.Edge("in", "work", "REBALANCE", false, ""));
     }
-    ObjectNode policy = body.putObject("policy");
-    policy.put("intervalMillis", 0).put("timeoutMillis", BOUND_MILLIS).put("retained", 3);
-    long id = admin.post("jobs", body).path("jobId").asLong();
+    JobCode code = new JobCode("0".repeat(64), "none.Load", Map.of(), List.of());
+    Map<String, Long> settings =
+        Map.of("intervalMillis", 0L, "timeoutMillis", BOUND_MILLIS, "retained", 3L);
+    GraphInfo graph = new GraphInfo(operators, edges, 0);
+    long id = admin.submit(new JobRequest(name, code, graph, settings, Restore.CONTINUE)).jobId();
     awaitRunning(id);
     return id;
   }
@@ -115,10 +105,9 @@ final class Fleet implements AutoCloseable {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BOUND_MILLIS);
     String state = "";
     while (!state.equals("RUNNING")) {
-      JsonNode all = admin.get("jobs?consistency=stale").path("jobs");
-      for (JsonNode each : all) {
-        if (each.path("id").asText("").endsWith("job-" + job) || each.path("id").asLong() == job) {
-          state = each.path("state").asText("");
+      for (JobInfo each : admin.stale().jobs()) {
+        if (each.id() == job) {
+          state = each.state();
         }
       }
       if (System.nanoTime() > end) {
@@ -133,17 +122,17 @@ final class Fleet implements AutoCloseable {
    * the checkpoint is complete.
    */
   long checkpoint(long job) throws InterruptedException, TimeoutException {
-    ObjectNode body = JSON.createObjectNode().put("requestId", UUID.randomUUID().toString());
+
     long begun = System.nanoTime();
-    long id = admin.post("jobs/" + job + "/checkpoints", body).path("checkpointId").asLong();
+    long id = admin.job(job).triggerCheckpoint().checkpointId();
     watch.awaitCompleted(job, id, BOUND_MILLIS);
     return System.nanoTime() - begun;
   }
 
   /** Cancels a job, which frees its slots. */
   void cancel(long job) throws InterruptedException {
-    ObjectNode body = JSON.createObjectNode().put("requestId", UUID.randomUUID().toString());
-    admin.post("jobs/" + job + "/stop", body.put("mode", "cancel"));
+
+    admin.job(job).cancel();
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.cairn.benchmarks.coordinator;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
@@ -14,7 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -96,10 +94,7 @@ final class MachineLossBenchmark {
 
   /** Changes a setting and waits until the change is committed. */
   private void write(AdminClient client) throws InterruptedException {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
-    body.putObject("settings").put("timeoutMillis", value++);
-    var unused = client.post("jobs/" + job + "/settings", body);
+    client.job(job).changeSettings(Map.of("timeoutMillis", value++));
   }
 
   private static void ip(String... words) throws IOException, InterruptedException {

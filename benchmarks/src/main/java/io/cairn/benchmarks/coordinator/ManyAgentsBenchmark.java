@@ -1,8 +1,8 @@
 package io.cairn.benchmarks.coordinator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
 import java.io.Closeable;
@@ -178,22 +178,20 @@ final class ManyAgentsBenchmark implements Closeable {
   /**
    * Returns the job's entry in the list of jobs. Unlike the job's details, the entry omits tasks.
    */
-  private JsonNode job() throws InterruptedException {
-    return admin.get("jobs").path("jobs").path(0);
+  private JobInfo job() throws InterruptedException {
+    return admin.jobs().get(0);
   }
 
   private long attempt() throws InterruptedException {
-    return job().path("attempt").asLong();
+    return job().attempt();
   }
 
   private void awaitRunningAfter(long attempt) throws InterruptedException, TimeoutException {
     long end = System.nanoTime() + BOUND.toNanos();
-    JsonNode now = job();
-    while (now.path("attempt").asLong() <= attempt
-        || !now.path("state").asText().equals("RUNNING")) {
+    JobInfo now = job();
+    while (now.attempt() <= attempt || !now.state().equals("RUNNING")) {
       if (System.nanoTime() - end > 0) {
-        throw new TimeoutException(
-            "the job is " + now.path("state").asText() + " in attempt " + now.path("attempt"));
+        throw new TimeoutException("the job is " + now.state() + " in attempt " + now.attempt());
       }
       Thread.sleep(POLL_MILLIS);
       now = job();

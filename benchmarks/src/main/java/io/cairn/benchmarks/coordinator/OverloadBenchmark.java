@@ -1,11 +1,9 @@
 package io.cairn.benchmarks.coordinator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.BusyLoops;
 import io.cairn.benchmarks.report.Target;
@@ -18,8 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -32,9 +29,6 @@ final class OverloadBenchmark {
   private static final Duration START_BOUND = Duration.ofMinutes(10);
   private static final Duration WATCHED = Duration.ofMinutes(5);
   private static final long INTERVAL_MILLIS = 10_000;
-
-  /** The states that a completed checkpoint can have. */
-  private static final Set<String> KEPT = Set.of("COMPLETED", "SUBSUMED", "DISCARDED");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -72,27 +66,22 @@ final class OverloadBenchmark {
     }
     String addresses = JSON.readTree(card.toFile()).path("env").path("CAIRN_COORDINATORS").asText();
     AdminClient client = AdminClients.parse(addresses).within(Duration.ofSeconds(30));
-    await(begun, () -> get(client, "jobs/1").path("state").asText().equals("RUNNING"), "a job");
+    await(begun, () -> isRunning(client), "a job");
     report.metric("busyUntilRunningS", (System.nanoTime() - begun) / 1e9, Target.atMost(240));
 
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
-    body.putObject("settings").put("intervalMillis", INTERVAL_MILLIS);
-    var unused = client.post("jobs/1/settings", body);
-    long leaders = get(client, "leaders").path("changes").asLong();
+    client.job(1).changeSettings(Map.of("intervalMillis", INTERVAL_MILLIS));
+    long leaders = client.stale().leaders(1).changes();
     long since = System.currentTimeMillis();
     TimeUnit.MILLISECONDS.sleep(WATCHED.toMillis());
 
-    long changes = get(client, "leaders").path("changes").asLong() - leaders;
+    long changes = client.stale().leaders(1).changes() - leaders;
     report.metric("busyLeaderChanges", (double) changes, Target.atMost(2));
     long completed = 0;
     List<Long> millis = new ArrayList<>();
-    for (JsonNode each : get(client, "jobs/1/checkpoints?limit=1000").path("checkpoints")) {
-      boolean done =
-          KEPT.contains(each.path("state").asText()) && each.path("reason").asText().isEmpty();
-      if (done && each.path("requestedAt").asLong() >= since) {
+    for (CheckpointInfo each : client.stale().job(1).checkpoints(1_000).checkpoints()) {
+      if (each.hasSucceeded() && each.requestedAt() >= since) {
         completed++;
-        millis.add(each.path("durationMillis").asLong());
+        millis.add(each.durationMillis());
       }
     }
     long due = WATCHED.toMillis() / INTERVAL_MILLIS;
@@ -100,11 +89,11 @@ final class OverloadBenchmark {
     report.detail("busyCheckpointMs", millis);
   }
 
-  private static JsonNode get(AdminClient client, String path) throws InterruptedException {
+  private static boolean isRunning(AdminClient client) throws InterruptedException {
     try {
-      return client.get(path + (path.contains("?") ? "&" : "?") + "consistency=stale");
-    } catch (AdminException busy) { // The machine is overloaded, so treat this as an empty answer.
-      return JsonNodeFactory.instance.objectNode();
+      return client.stale().job(1).info().state().equals("RUNNING");
+    } catch (AdminException busy) { // The machine is overloaded, or the job is not submitted yet.
+      return false;
     }
   }
 

@@ -67,8 +67,7 @@ final class ReadBenchmark {
     fleet.checkpoint(job);
     String of = "jobs/" + job;
     String all = of + "/checkpoints";
-    long newest =
-        cluster.client().get(all + "?limit=1").path("checkpoints").path(0).path("id").asLong();
+    long newest = cluster.client().job(job).checkpoints(1).checkpoints().get(0).id();
     return new ReadLoad(
         cluster, List.of("cluster", "jobs", of, all, all + "/" + newest, "members"));
   }
@@ -117,7 +116,7 @@ final class ReadBenchmark {
     List<Double> millis = new ArrayList<>();
     for (int i = 0; i < DETAILS; i++) {
       long begun = System.nanoTime();
-      client.get("jobs/" + job + "/checkpoints/1");
+      client.job(job).checkpoint(1);
       millis.add((System.nanoTime() - begun) / 1e6);
     }
     Numbers numbers = new Numbers(millis);

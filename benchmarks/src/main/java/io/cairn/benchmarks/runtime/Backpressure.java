@@ -1,9 +1,9 @@
 package io.cairn.benchmarks.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
 
 /**
  * Measures how long operations take while a slow sink causes backpressure. The operations are
@@ -35,8 +33,6 @@ final class Backpressure {
 
   /** The time allowed for all buffers upstream of the sink to fill. */
   private static final long FILL_MILLIS = 15_000;
-
-  private static final Set<String> KEPT = Set.of("COMPLETED", "SUBSUMED", "DISCARDED");
 
   private final ClusterPlan.Store store;
   private final RuntimeSettings settings;
@@ -81,14 +77,10 @@ final class Backpressure {
           Thread.sleep(FILL_MILLIS);
           operations.put("drain", drain(cluster, job));
         }
-        var unused = cluster.admin().post("jobs/" + job + "/stop", body().put("mode", "CANCEL"));
+        cluster.admin().job(job).cancel();
       }
     }
     return new Result(checkpoints, operations);
-  }
-
-  private static ObjectNode body() {
-    return JsonNodeFactory.instance.objectNode().put("requestId", UUID.randomUUID().toString());
   }
 
   private static void submit(AdminClient admin, Path jar, String name, int rate)
@@ -100,19 +92,16 @@ final class Backpressure {
                 name,
                 Map.of(SlowSink.RATE, Integer.toString(rate)),
                 new JobSubmission.Policy(0, TIMEOUT_MILLIS, 3, 50))
-            .send(admin);
+            .submit(admin);
   }
 
   private static void awaitRunning(MeasuredCluster cluster, String job)
       throws IOException, InterruptedException {
-    await(
-        cluster,
-        job + " to run",
-        () -> view(cluster, job).path("state").asText().equals("RUNNING"));
+    await(cluster, job + " to run", () -> view(cluster, job).state().equals("RUNNING"));
   }
 
-  private static JsonNode view(MeasuredCluster cluster, String job) throws InterruptedException {
-    return cluster.admin().get("jobs/" + job);
+  private static JobInfo view(MeasuredCluster cluster, String job) throws InterruptedException {
+    return cluster.admin().job(job).info();
   }
 
   private static void await(
@@ -124,66 +113,45 @@ final class Backpressure {
   /** Takes a checkpoint and returns its duration in milliseconds, as the leader measured it. */
   private static long checkpoint(MeasuredCluster cluster, String job)
       throws IOException, InterruptedException {
-    String checkpoints = "jobs/" + job + "/checkpoints";
-    long id =
-        cluster
-            .admin()
-            .post(checkpoints, body().put("mode", "incremental"))
-            .path("checkpointId")
-            .asLong();
-    JsonNode[] last = {JsonNodeFactory.instance.objectNode()};
-    await(
-        cluster,
-        "checkpoint " + id,
-        () -> {
-          last[0] = cluster.admin().get(checkpoints + "/" + id);
-          String state = last[0].path("state").asText();
-          return KEPT.contains(state) || state.equals("ABORTED");
-        });
-    if (!KEPT.contains(last[0].path("state").asText())) {
-      throw new IOException("checkpoint " + id + " of " + job + ": " + last[0].path("reason"));
+    JobClient client = cluster.admin().job(job);
+    long id = client.triggerCheckpoint().checkpointId();
+    await(cluster, "checkpoint " + id, () -> client.checkpoint(id).hasEnded());
+    CheckpointInfo ended = client.checkpoint(id);
+    if (!ended.hasSucceeded()) {
+      throw new IOException("checkpoint " + id + " of " + job + ": " + ended.reason());
     }
-    return last[0].path("durationMillis").asLong();
+    return ended.durationMillis();
   }
 
   private static long savepoint(MeasuredCluster cluster, String job)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
-    String savepoints = "jobs/" + job + "/savepoints";
-    var unused = cluster.admin().post(savepoints, body().put("who", "bench").put("name", "one"));
+    JobClient client = cluster.admin().job(job);
+    long id = client.createSavepoint("").checkpointId();
     await(
         cluster,
         "the savepoint",
         () ->
-            cluster
-                .admin()
-                .get(savepoints)
-                .path("savepoints")
-                .path(0)
-                .path("state")
-                .asText()
-                .equals("COMPLETED"));
+            client.savepoints().stream()
+                .anyMatch(each -> each.checkpointId() == id && each.state().equals("COMPLETED")));
     return millisSince(begun);
   }
 
   private static long rescale(MeasuredCluster cluster, String job)
       throws IOException, InterruptedException {
-    long attempt = view(cluster, job).path("attempt").asLong();
+    long attempt = view(cluster, job).attempt();
     long begun = System.nanoTime();
-    var unused =
-        cluster
-            .admin()
-            .post("jobs/" + job + "/rescale", body().put("who", "bench").put("parallelism", 1));
+    cluster.admin().job(job).rescale(1);
     awaitNext(cluster, job, attempt);
     return millisSince(begun);
   }
 
   private static long drain(MeasuredCluster cluster, String job)
       throws IOException, InterruptedException {
-    long attempt = view(cluster, job).path("attempt").asLong();
-    String agent = view(cluster, job).path("placement").path(0).path("agent").asText();
+    long attempt = view(cluster, job).attempt();
+    String agent = view(cluster, job).placement().get(0).agent();
     long begun = System.nanoTime();
-    var unused = cluster.admin().post("agents/" + agent + "/drain", body().put("who", "bench"));
+    cluster.admin().drainAgent(agent);
     awaitNext(cluster, job, attempt);
     return millisSince(begun);
   }
@@ -194,9 +162,8 @@ final class Backpressure {
         cluster,
         job + " to run in a new attempt",
         () -> {
-          JsonNode now = view(cluster, job);
-          return now.path("attempt").asLong() > attempt
-              && now.path("state").asText().equals("RUNNING");
+          JobInfo now = view(cluster, job);
+          return now.attempt() > attempt && now.state().equals("RUNNING");
         });
   }
 

@@ -1,7 +1,12 @@
 package io.cairn.benchmarks.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.Answers;
+import io.cairn.admin.JobCode;
+import io.cairn.admin.JobRequest;
+import io.cairn.admin.Restore;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.GraphInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.agent.GraphJson;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.JobArguments;
@@ -17,6 +22,7 @@ import io.cairn.process.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -152,18 +158,19 @@ final class CairnTakeover implements TakeoverCluster {
   }
 
   void drain(String agent) throws InterruptedException {
-    var unused = cluster.admin().post("agents/" + agent + "/drain", MeasuredCluster.command());
+    cluster.admin().drainAgent(agent);
   }
 
   private void undrain(String agent) throws InterruptedException {
-    var unused = cluster.admin().post("agents/" + agent + "/undrain", MeasuredCluster.command());
+    cluster.admin().undrainAgent(agent);
   }
 
   /** Changes the number of keyed tasks, and of the sinks that are chained to them. */
   void rescale(int tasks) throws InterruptedException {
-    ObjectNode body = MeasuredCluster.command();
-    body.putObject("operators").put(TakeoverJob.KEYED, tasks).put(TakeoverJob.SINK, tasks);
-    var unused = cluster.admin().post("jobs/" + cluster.jobId() + "/rescale", body);
+    cluster
+        .admin()
+        .job(cluster.jobId())
+        .rescale(Map.of(TakeoverJob.KEYED, tasks, TakeoverJob.SINK, tasks));
   }
 
   /** Upgrades the job to a jar that no agent has yet, and returns a description of that. */
@@ -175,18 +182,23 @@ final class CairnTakeover implements TakeoverCluster {
     Path jar = JobJar.pack(scratch.resolve("new.jar"), places);
     Map<String, String> arguments = TakeoverJob.arguments(run.workload(), run.tasks(), run.sink());
     JobDefinition job = JobDefinition.of(new TakeoverJob(), JobArguments.of(arguments));
-    ObjectNode body = MeasuredCluster.command().put("entryClass", TakeoverJob.class.getName());
-    body.set("jarSha256", cluster.admin().postFile("jars", jar).path("sha256"));
-    body.set("graph", GraphJson.of(job.plan()));
-    arguments.forEach(body.putObject("arguments")::put);
+    JobCode code =
+        new JobCode(
+            cluster.admin().uploadJar(jar).sha256(),
+            TakeoverJob.class.getName(),
+            arguments,
+            List.of());
+    GraphInfo graph = Answers.read(GraphJson.of(job.plan()), GraphInfo.class);
+    JobRequest version =
+        new JobRequest(MeasuredCluster.NAME, code, graph, Map.of(), Restore.CONTINUE);
     return "upgrade "
-        + cluster.admin().post("jobs/" + cluster.jobId() + "/upgrade", body).path("id");
+        + cluster.admin().job(cluster.jobId()).upgrade(version, Duration.ofMinutes(2)).id();
   }
 
   /** Fails unless the last upgrade is done. A rollback restarts the tasks too. */
   void requireUpgraded() throws IOException, InterruptedException {
-    JsonNode upgrade = job().path("upgrade");
-    if (!upgrade.path("status").asText().equals("DONE")) {
+    JobInfo.Upgrade upgrade = job().upgrade();
+    if (upgrade == null || !upgrade.status().equals("DONE")) {
       throw new IOException("the upgrade is not done: " + upgrade);
     }
   }
@@ -195,18 +207,15 @@ final class CairnTakeover implements TakeoverCluster {
     return cluster;
   }
 
-  private JsonNode job() throws InterruptedException {
-    return cluster.admin().get("jobs/" + cluster.jobId());
+  private JobInfo job() throws InterruptedException {
+    return cluster.admin().job(cluster.jobId()).info();
   }
 
-  private JsonNode agent(String id) throws InterruptedException {
-    JsonNode agents = cluster.admin().get("cluster").path("agents");
-    for (JsonNode agent : agents) {
-      if (agent.path("id").asText().equals(id)) {
-        return agent;
-      }
-    }
-    throw new IllegalStateException("the cluster has no agent " + id + ": " + agents);
+  private AgentInfo agent(String id) throws InterruptedException {
+    return cluster
+        .admin()
+        .agent(id)
+        .orElseThrow(() -> new IllegalStateException("the cluster has no agent " + id));
   }
 
   @Override
@@ -214,22 +223,22 @@ final class CairnTakeover implements TakeoverCluster {
     await(
         standbys ? "the standby copies to be in step" : "the job to run",
         () -> {
-          JsonNode job = job();
-          attempt = job.path("attempt").asLong();
-          return job.path("state").asText().equals("RUNNING")
-              && (!standbys || job.path("standby").path("inStep").asBoolean());
+          JobInfo job = job();
+          attempt = job.attempt();
+          return job.state().equals("RUNNING")
+              && (!standbys || (job.standby() != null && job.standby().inStep()));
         });
   }
 
   @Override
   public Victim victim() throws InterruptedException {
     Map<String, List<String>> tasks = new TreeMap<>();
-    for (JsonNode task : job().path("placement")) {
-      String operator = task.path("operator").asText();
+    for (JobInfo.Task task : job().placement()) {
+      String operator = task.operator();
       if (!operator.equals(TakeoverJob.SINK)) {
         tasks
-            .computeIfAbsent(task.path("agent").asText(), agent -> new ArrayList<>())
-            .add(operator + "/" + task.path("instance").asInt());
+            .computeIfAbsent(task.agent(), agent -> new ArrayList<>())
+            .add(operator + "/" + task.instance());
       }
     }
     Map.Entry<String, List<String>> chosen =
@@ -243,7 +252,7 @@ final class CairnTakeover implements TakeoverCluster {
 
   @Override
   public void explain(long fromMillis, long toMillis) throws IOException, InterruptedException {
-    long attempts = job().path("attempt").asLong() - attempt;
+    long attempts = job().attempt() - attempt;
     if (attempts > 1) {
       TakeoverRun.say("  this took %d attempts", attempts);
     }
@@ -256,14 +265,12 @@ final class CairnTakeover implements TakeoverCluster {
   public void replace(Victim victim) throws IOException, InterruptedException {
     String id = victim.process().name();
     LocalCluster processes = cluster.processes();
-    long incarnation = agent(id).path("incarnation").asLong();
+    long incarnation = agent(id).incarnation();
     processes.kill(id);
     Directories.delete(processes.dataDir(id));
     processes.restart(id);
-    await(
-        id + " to register",
-        () -> processes.ready(id) && agent(id).path("incarnation").asLong() > incarnation);
-    if (agent(id).has("drain")) {
+    await(id + " to register", () -> processes.ready(id) && agent(id).incarnation() > incarnation);
+    if (agent(id).drain() != null) {
       undrain(id);
     }
   }

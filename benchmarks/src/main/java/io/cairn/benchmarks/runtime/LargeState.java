@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
@@ -59,7 +59,7 @@ final class LargeState {
       fill(cluster, stateBytes, Map.of());
       // Skip the next two checkpoints, which still upload data from the initial filling of the
       // state.
-      return watch(cluster, newest(cluster).path("id").asLong() + 2);
+      return watch(cluster, newest(cluster).id() + 2);
     }
   }
 
@@ -76,11 +76,11 @@ final class LargeState {
                 JOB,
                 arguments,
                 new JobSubmission.Policy(INTERVAL_MILLIS, TIMEOUT_MILLIS, 1, 50))
-            .send(cluster.admin());
+            .submit(cluster.admin());
     cluster.await(
         "the state to be filled",
         LOOK_MILLIS,
-        () -> newest(cluster).path("stateBytes").asLong() > stateBytes * 9 / 10,
+        () -> newest(cluster).stateBytes() > stateBytes * 9 / 10,
         FILL_BOUND_SECONDS);
   }
 
@@ -95,16 +95,16 @@ final class LargeState {
     while (System.nanoTime() < end) {
       Thread.sleep(LOOK_MILLIS);
       resident = Math.max(resident, cluster.memoryOfAgent("VmRSS"));
-      JsonNode newest = newest(cluster);
-      if (newest.path("id").asLong() <= last) {
+      CheckpointInfo newest = newest(cluster);
+      if (newest.id() <= last) {
         continue;
       }
-      last = newest.path("id").asLong();
-      long at = newest.path("requestedAt").asLong();
+      last = newest.id();
+      long at = newest.requestedAt();
       if (before > 0) {
         double written = (at - before) / 1_000.0 * RATE * RandomPages.PAGE_BYTES;
-        ratios.add(newest.path("uploadedBytes").asLong() / written);
-        held = Math.max(held, (double) newest.path("stateBytes").asLong() / stateBytes);
+        ratios.add(newest.uploadedBytes() / written);
+        held = Math.max(held, (double) newest.stateBytes() / stateBytes);
       }
       before = at;
     }
@@ -112,13 +112,13 @@ final class LargeState {
     return new Result(resident, allowed, ratios, held);
   }
 
-  private static JsonNode newest(MeasuredCluster cluster) throws InterruptedException {
-    for (JsonNode each :
-        cluster.admin().get("jobs/" + JOB + "/checkpoints?limit=5").path("checkpoints")) {
-      if (each.path("state").asText().equals("COMPLETED")) {
+  /** Returns the newest completed checkpoint. All its numbers are 0 if there is none. */
+  private static CheckpointInfo newest(MeasuredCluster cluster) throws InterruptedException {
+    for (CheckpointInfo each : cluster.admin().job(JOB).checkpoints(5).checkpoints()) {
+      if (each.state().equals("COMPLETED")) {
         return each;
       }
     }
-    return MissingNode.getInstance();
+    return Answers.read("{}", CheckpointInfo.class);
   }
 }

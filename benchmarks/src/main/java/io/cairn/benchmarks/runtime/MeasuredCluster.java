@@ -1,10 +1,8 @@
 package io.cairn.benchmarks.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.api.Job;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -34,7 +31,7 @@ import java.util.stream.IntStream;
  * KeyedCount}, which counts records by key. This class is not thread-safe.
  */
 final class MeasuredCluster implements Closeable {
-  private static final String NAME = "keyed-count";
+  static final String NAME = "keyed-count";
   private static final Duration BOUND = Duration.ofSeconds(90);
   private static final long RESTART_DELAY_MILLIS = 50;
   private static final long TIMEOUT_MILLIS = 60_000;
@@ -165,13 +162,7 @@ final class MeasuredCluster implements Closeable {
       throws IOException, InterruptedException {
     Path jar = JobJar.of(job, cluster.directory());
     JobSubmission submission = new JobSubmission(jar, job.getName(), NAME, arguments, policy);
-    jobId = submission.send(admin).path("jobId").asLong();
-  }
-
-  /** Returns the body of a new command, with the fields that every command needs. */
-  static ObjectNode command() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    return body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
+    jobId = submission.submit(admin).jobId();
   }
 
   /** Returns the progress file of each counting task. */
@@ -189,8 +180,11 @@ final class MeasuredCluster implements Closeable {
 
   /** Switches periodic checkpoints on or off. */
   void checkpointing(boolean on) throws InterruptedException {
-    ObjectNode body = command();
-    var unused = admin.post("jobs/" + NAME + "/checkpointing/" + (on ? "resume" : "pause"), body);
+    if (on) {
+      admin.job(NAME).resumeCheckpoints();
+    } else {
+      admin.job(NAME).pauseCheckpoints();
+    }
   }
 
   /** Changes the job's checkpoint interval. */
@@ -200,30 +194,26 @@ final class MeasuredCluster implements Closeable {
 
   /** Changes one of the job's settings. */
   void set(String setting, long value) throws InterruptedException {
-    ObjectNode body = command();
-    body.putObject("settings").put(setting, value);
-    var unused = admin.post("jobs/" + jobId + "/settings", body);
+    admin.job(jobId).changeSettings(Map.of(setting, value));
   }
 
   /** Returns the most recent checkpoints, newest first. */
-  JsonNode checkpoints(int limit) throws InterruptedException {
-    return admin.get("jobs/" + NAME + "/checkpoints?limit=" + limit).path("checkpoints");
+  List<CheckpointInfo> checkpoints(int limit) throws InterruptedException {
+    return admin.job(NAME).checkpoints(limit).checkpoints();
   }
 
   /** Returns how many checkpoints the job has completed in total. */
   long completed() throws InterruptedException {
-    return admin.get("jobs/" + NAME).path("counts").path("completed").asLong();
+    return admin.job(NAME).info().counts().completed();
   }
 
   /** Triggers a checkpoint and returns its id. */
   long trigger() throws InterruptedException {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("requestId", UUID.randomUUID().toString()).put("mode", "incremental");
-    return admin.post("jobs/" + NAME + "/checkpoints", body).path("checkpointId").asLong();
+    return admin.job(NAME).triggerCheckpoint().checkpointId();
   }
 
-  JsonNode checkpoint(long id) throws InterruptedException {
-    return admin.get("jobs/" + NAME + "/checkpoints/" + id);
+  CheckpointInfo checkpoint(long id) throws InterruptedException {
+    return admin.job(NAME).checkpoint(id);
   }
 
   /**
@@ -241,7 +231,7 @@ final class MeasuredCluster implements Closeable {
 
   /** Returns the id of the leader. */
   String leader() throws InterruptedException {
-    return admin.get("cluster").path("leader").path("id").asText("");
+    return admin.cluster().leaderId();
   }
 
   /** Returns the value of a gauge without labels on the leader, or 0 if there is no leader. */

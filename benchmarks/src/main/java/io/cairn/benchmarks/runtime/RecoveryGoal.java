@@ -1,18 +1,17 @@
 package io.cairn.benchmarks.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.answer.CheckpointInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.UUID;
 
 /**
  * Tests whether a job with growing state meets its recovery goal. The recovery goal is a setting
@@ -65,7 +64,8 @@ final class RecoveryGoal {
       for (int kill = 1; kill <= settings.kills(); kill++) {
         awaitRunning(cluster);
         Thread.sleep(random.nextLong(GOAL_MILLIS));
-        paces.add(job(cluster).path("pace").path("reason").asText());
+        JobInfo.Pace pace = job(cluster).pace();
+        paces.add(pace == null ? "" : pace.reason());
         cluster.processes().kill(agent);
         cluster.processes().restart(agent);
         int wanted = kill;
@@ -78,19 +78,18 @@ final class RecoveryGoal {
             "  kill %d: %s ms; %s%n", kill, last(directory), paces.get(paces.size() - 1));
       }
       awaitRunning(cluster);
-      long before = job(cluster).path("lastCompleted").asLong();
+      long before = job(cluster).lastCompleted();
       cluster.await(
           "a last checkpoint",
           POLL_MILLIS,
-          () -> job(cluster).path("lastCompleted").asLong() > before,
+          () -> job(cluster).lastCompleted() > before,
           BOUND_SECONDS);
-      JsonNode newest =
-          cluster.admin().get("jobs/" + JOB + "/checkpoints?limit=1").path("checkpoints").path(0);
+      CheckpointInfo newest = cluster.admin().job(JOB).checkpoints(1).checkpoints().get(0);
       List<Long> all = new ArrayList<>();
       for (int instance = 0; instance < GrowingState.PARALLELISM; instance++) {
         all.addAll(ReplayFile.replays(directory, instance));
       }
-      return new Result(all, newest.path("stateBytes").asLong(), paces);
+      return new Result(all, newest.stateBytes(), paces);
     }
   }
 
@@ -107,28 +106,18 @@ final class RecoveryGoal {
                     GrowingState.RATE, Long.toString(RATE),
                     GrowingState.DOUBLES_AT, Long.toString(half)),
                 new JobSubmission.Policy(0, TIMEOUT_MILLIS, 3, 50))
-            .send(cluster.admin());
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
-    body.putObject("settings").put("recoveryGoalMillis", GOAL_MILLIS);
-    cluster.await(
-        "the goal to be set",
-        POLL_MILLIS,
-        () -> cluster.admin().post("jobs/" + JOB + "/settings", body).has("changeId"),
-        BOUND_SECONDS);
+            .submit(cluster.admin());
+    JobHandle.of(cluster.processes(), JOB).set("recoveryGoalMillis", GOAL_MILLIS);
   }
 
-  private static JsonNode job(MeasuredCluster cluster) throws InterruptedException {
-    return cluster.admin().get("jobs/" + JOB);
+  private static JobInfo job(MeasuredCluster cluster) throws InterruptedException {
+    return cluster.admin().job(JOB).info();
   }
 
   private static void awaitRunning(MeasuredCluster cluster)
       throws IOException, InterruptedException {
     cluster.await(
-        "the job to run",
-        POLL_MILLIS,
-        () -> job(cluster).path("state").asText().equals("RUNNING"),
-        BOUND_SECONDS);
+        "the job to run", POLL_MILLIS, () -> job(cluster).state().equals("RUNNING"), BOUND_SECONDS);
   }
 
   /** Returns the smallest number of restarts that any source instance has recorded. */

@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,28 +48,18 @@ final class ShuffleCheckpoints {
       cluster.submit(parallelism, KEYS, RECORDS_PER_SECOND, 0);
       for (int i = 0; i < WARMUP + settings.checkpoints(); i++) {
         long id = cluster.trigger();
-        cluster.await("checkpoint " + id, POLL_MILLIS, () -> isOver(cluster.checkpoint(id)));
-        JsonNode checkpoint = cluster.checkpoint(id);
-        if (!isCompleted(checkpoint)) {
+        cluster.await("checkpoint " + id, POLL_MILLIS, () -> cluster.checkpoint(id).hasEnded());
+        CheckpointInfo checkpoint = cluster.checkpoint(id);
+        if (!checkpoint.hasSucceeded()) {
           throw new IOException("checkpoint " + id + ": " + checkpoint);
         }
         if (i >= WARMUP) {
-          millis.add(checkpoint.path("durationMillis").asLong());
+          millis.add(checkpoint.durationMillis());
         }
       }
       System.err.println(
-          "  the last checkpoint: "
-              + cluster.checkpoint(cluster.checkpoints(1).path(0).path("id").asLong()));
+          "  the last checkpoint: " + cluster.checkpoint(cluster.checkpoints(1).get(0).id()));
     }
     return millis.stream().sorted().toList();
-  }
-
-  private static boolean isCompleted(JsonNode checkpoint) {
-    String state = checkpoint.path("state").asText();
-    return state.equals("COMPLETED") || state.equals("SUBSUMED") || state.equals("DISCARDED");
-  }
-
-  private static boolean isOver(JsonNode checkpoint) {
-    return isCompleted(checkpoint) || checkpoint.path("state").asText().equals("ABORTED");
   }
 }

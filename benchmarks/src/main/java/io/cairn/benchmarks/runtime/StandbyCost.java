@@ -1,6 +1,6 @@
 package io.cairn.benchmarks.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.Target;
@@ -69,17 +69,17 @@ final class StandbyCost {
   private void addPeriod(CairnTakeover cluster, String label)
       throws IOException, InterruptedException {
     ChildProcess owner = cluster.victim().process();
-    long newest = cluster.measured().checkpoints(1).path(0).path("id").asLong();
+    long newest =
+        cluster.measured().checkpoints(1).stream().mapToLong(CheckpointInfo::id).max().orElse(0);
     Duration before = owner.processorTime();
     long begun = System.nanoTime();
     Thread.sleep(PERIOD.toMillis());
     double records = (System.nanoTime() - begun) / 1e9 * WORKLOAD.perSecond();
     double micros = owner.processorTime().minus(before).toNanos() / 1e3 / records;
     List<Double> millis = new ArrayList<>();
-    for (JsonNode checkpoint : cluster.measured().checkpoints(RECENT_CHECKPOINTS)) {
-      if (checkpoint.path("id").asLong() > newest
-          && checkpoint.path("status").asText().equals("COMPLETED")) {
-        millis.add(checkpoint.path("durationMillis").asDouble());
+    for (CheckpointInfo checkpoint : cluster.measured().checkpoints(RECENT_CHECKPOINTS)) {
+      if (checkpoint.id() > newest && checkpoint.hasSucceeded()) {
+        millis.add((double) checkpoint.durationMillis());
       }
     }
     if (millis.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.cairn.benchmarks.runtime;
 
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -126,7 +127,7 @@ final class Throughput {
 
   private static boolean hasNoCheckpointInProgress(MeasuredCluster cluster)
       throws InterruptedException {
-    return cluster.admin().get("jobs").path("jobs").path(0).path("running").size() == 0;
+    return cluster.admin().jobs().get(0).running().isEmpty();
   }
 
   private Window window(MeasuredCluster cluster, boolean checkpoints) throws InterruptedException {
@@ -137,15 +138,8 @@ final class Throughput {
     double records = cluster.records() - recordsBefore;
     double seconds = (System.nanoTime() - begin) / 1e9;
     double completed = cluster.completed() - completedBefore;
-    double reported =
-        cluster
-            .admin()
-            .get("jobs")
-            .path("jobs")
-            .path(0)
-            .path("pace")
-            .path("costPercent")
-            .asDouble();
+    JobInfo.Pace pace = cluster.admin().jobs().get(0).pace();
+    double reported = pace == null || pace.costPercent() == null ? 0 : pace.costPercent();
     Window window = new Window(checkpoints, records / seconds, completed / seconds, reported);
     System.err.printf(
         "  %s: %,.0f records/s, %.2f checkpoints/s%s%n",

@@ -3,7 +3,6 @@ package io.cairn.distribution;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.cli.admin.AdminClients;
 import java.io.IOException;
@@ -72,12 +71,14 @@ final class DevCluster implements AutoCloseable {
     return cairn.run(environment, arguments);
   }
 
-  /** Asks the HTTP API, which is cheaper to poll than a command that starts a JVM. */
-  JsonNode get(String path) throws InterruptedException {
+  /**
+   * Returns a client of the HTTP API, which is cheaper to poll than a command that starts a JVM.
+   */
+  AdminClient admin() throws InterruptedException {
     if (admin == null) {
       admin = AdminClients.parse(found(COORDINATORS)).within(BOUND);
     }
-    return admin.get(path);
+    return admin;
   }
 
   /** Ends a process of the cluster as a crash would. */

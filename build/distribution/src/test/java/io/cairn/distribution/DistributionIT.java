@@ -218,7 +218,8 @@ class DistributionIT {
               "input=" + cairn.directory().resolve("LICENSE").toUri(),
               "--set",
               "output=" + words.toUri());
-      cluster.until(() -> cluster.get("jobs").at("/jobs/0/state").asText().equals("FINISHED"));
+      cluster.until(
+          () -> cluster.admin().jobs().stream().anyMatch(job -> job.state().equals("FINISHED")));
       try (Stream<Path> parts = Files.list(words.resolve("committed"))) {
         assertTrue(parts.anyMatch(part -> read(part).contains("license ")), "no word was counted");
       }

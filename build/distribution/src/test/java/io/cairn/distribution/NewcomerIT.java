@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Launch;
 import java.io.IOException;
@@ -95,22 +95,22 @@ class NewcomerIT {
             "input=" + input,
             "--set",
             "output=" + output);
-    cluster.until(() -> cluster.get("jobs/words/checkpoints").at("/counts/completed").asLong() > 0);
+    cluster.until(() -> cluster.admin().job("words").info().counts().completed() > 0);
     assertTrue(cluster.run("checkpoint", "list", "words").contains("COMPLETED"));
-    cluster.kill(agentOfTheSink(cluster.get("jobs/words")));
+    cluster.kill(agentOfTheSink(cluster.admin().job("words").info()));
     Files.createFile(gate);
-    cluster.until(() -> cluster.get("jobs/words").path("state").asText().equals("FINISHED"));
-    assertTrue(cluster.get("jobs/words").path("attempt").asLong() > 1, "the kill has hit the job");
+    cluster.until(() -> cluster.admin().job("words").info().state().equals("FINISHED"));
+    assertTrue(cluster.admin().job("words").info().attempt() > 1, "the kill has hit the job");
     assertTrue(cluster.run("job", "show", "words").contains("FINISHED"));
     assertEquals(count(text, COPIES), results(output));
     // Only the leader has these lines, and the command finds it.
     cluster.until(() -> cluster.run("job", "logs", "words").contains("the input has ended"));
   }
 
-  private static String agentOfTheSink(JsonNode job) {
-    for (JsonNode task : job.path("placement")) {
-      if (task.path("operator").asText().equals("results")) {
-        return task.path("agent").asText();
+  private static String agentOfTheSink(JobInfo job) {
+    for (JobInfo.Task task : job.placement()) {
+      if (task.operator().equals("results")) {
+        return task.agent();
       }
     }
     throw new AssertionError("the sink is not placed: " + job);

@@ -175,7 +175,7 @@ class DebeziumIT {
                 name,
                 arguments,
                 new JobSubmission.Policy(1_000, 120_000, 3, 200))
-            .send(cluster.admin());
+            .submit(cluster.admin());
   }
 
   /** Writes on until new rows have come out twice; others are under way then. */
@@ -217,8 +217,8 @@ class DebeziumIT {
       if (System.nanoTime() > deadline) {
         throw new AssertionError(
             "not in time: "
-                + cluster.admin().get("jobs/changes")
-                + cluster.admin().get("jobs/copies"));
+                + cluster.admin().job("changes").info()
+                + cluster.admin().job("copies").info());
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }

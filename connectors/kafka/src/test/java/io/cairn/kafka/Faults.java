@@ -2,11 +2,10 @@ package io.cairn.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.JobSubmission;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.servers.KafkaServer;
 import io.cairn.servers.PostgresServer;
@@ -16,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -40,7 +38,7 @@ final class Faults {
   private final KafkaServer server;
   private final PostgresServer database;
   private final Topics topics;
-  private final String job;
+  private final JobHandle job;
 
   interface Condition {
     boolean holds() throws Exception;
@@ -54,23 +52,22 @@ final class Faults {
     this.database = database;
     this.topics = topics;
     Path password = Files.writeString(jar.resolveSibling("password"), KafkaServer.PASSWORD);
-    JsonNode sent =
+    JobSubmission submission =
         new JobSubmission(
-                jar,
-                CopyJob.class.getName(),
-                "copy",
-                Map.of(
-                    "kafka",
-                    server.securedAddress(),
-                    "trusted",
-                    server.keys().toString(),
-                    "password",
-                    "file:" + password,
-                    "database",
-                    database.url()),
-                new JobSubmission.Policy(500, 120_000, 3, 200))
-            .send(cluster.admin());
-    this.job = "jobs/" + sent.path("jobId").asLong();
+            jar,
+            CopyJob.class.getName(),
+            "copy",
+            Map.of(
+                "kafka",
+                server.securedAddress(),
+                "trusted",
+                server.keys().toString(),
+                "password",
+                "file:" + password,
+                "database",
+                database.url()),
+            new JobSubmission.Policy(500, 120_000, 3, 200));
+    this.job = JobHandle.submit(cluster, submission);
   }
 
   /** The next kill, and the rescales that are drawn before it; returns when output comes again. */
@@ -112,11 +109,11 @@ final class Faults {
 
   private void awaitOutput(String after, long before) throws Exception {
     await(after, () -> topics.size("out") > before + 200);
-    await(after, () -> state().path("state").asText().equals("RUNNING"));
+    await(after, () -> state().state().equals("RUNNING"));
   }
 
-  private JsonNode state() throws InterruptedException {
-    return cluster.admin().get(job);
+  private JobInfo state() throws InterruptedException {
+    return job.info();
   }
 
   private void restart(String name) throws Exception {
@@ -130,7 +127,7 @@ final class Faults {
     until(
         "a look for the leader",
         () -> {
-          leader[0] = cluster.admin().get("cluster").path("leader").path("id").asText();
+          leader[0] = cluster.admin().cluster().leaderId();
           return !leader[0].isEmpty();
         });
     return leader[0];
@@ -150,25 +147,16 @@ final class Faults {
     askFor(parallelism);
     await(
         "a rescale to " + parallelism,
-        () -> state().path("operators").path(0).path("parallelism").asInt() == parallelism);
+        () -> state().operators().get(0).parallelism() == parallelism);
     awaitRescaled();
   }
 
-  private void askFor(int parallelism) throws Exception {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("requestId", UUID.randomUUID().toString())
-        .put("who", "test")
-        .put("parallelism", parallelism);
-    until(
-        "a rescale was asked for",
-        () -> {
-          var unused = cluster.admin().post(job + "/rescale", body);
-          return true;
-        });
+  private void askFor(int parallelism) {
+    job.command(client -> client.rescale(parallelism));
   }
 
   private void awaitRescaled() throws Exception {
-    await("a rescale", () -> !state().has("rescale"));
+    await("a rescale", () -> state().rescale() == null);
   }
 
   /** Waits for something of the job. */
@@ -191,9 +179,8 @@ final class Faults {
   /** Tells output that is held up from output that is lost; the cluster's files go with it. */
   private String evidence() throws Exception {
     StringBuilder said = new StringBuilder();
-    for (String path : List.of("health", job)) {
-      var unused = holds(() -> !said.append(cluster.admin().get(path)).append('\n').isEmpty());
-    }
+    var unused = holds(() -> !said.append(cluster.admin().health()).append('\n').isEmpty());
+    var unusedToo = holds(() -> !said.append(state()).append('\n').isEmpty());
     said.append(topics.transactions(List.of("out", Marks.TOPIC)));
     for (String agent : cluster.agents()) {
       Path file = cluster.directory().resolve("logs").resolve(agent + ".log");

@@ -2,6 +2,7 @@ package io.cairn.flink;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.Restore;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.api.JobArguments;
 import io.cairn.cli.CairnMain;
@@ -230,7 +231,7 @@ public final class FlinkCluster implements Closeable {
    */
   public JobHandle submit(String name, FlinkProgram program, Map<String, String> arguments)
       throws Exception {
-    return submit(submission(name, program, arguments, JobSubmission.Restore.FRESH));
+    return submit(submission(name, program, arguments, Restore.FRESH));
   }
 
   /** Submits a job, without waiting for it to run. */
@@ -241,7 +242,7 @@ public final class FlinkCluster implements Closeable {
 
   /** Plans a program in this process, and returns a submission that may be sent many times. */
   public JobSubmission submission(
-      String name, FlinkProgram program, Map<String, String> arguments, JobSubmission.Restore from)
+      String name, FlinkProgram program, Map<String, String> arguments, Restore from)
       throws IOException {
     Plan plan = program.plan(JobArguments.of(arguments));
     Path files = Files.createTempDirectory(processes.directory(), name);

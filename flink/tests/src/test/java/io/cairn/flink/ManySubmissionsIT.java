@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.Restore;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.process.launch.Jvm;
@@ -74,7 +75,7 @@ class ManySubmissionsIT {
   private static JobSubmission submission(FlinkCluster cluster, FlinkProgram program)
       throws Exception {
     FlinkProgram single = program.with("parallelism.default", "1");
-    return cluster.submission("again", single, Map.of(), JobSubmission.Restore.FRESH);
+    return cluster.submission("again", single, Map.of(), Restore.FRESH);
   }
 
   /** Counts the class loaders of jobs that a full garbage collection leaves. */

@@ -1,12 +1,11 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.Answers;
 import io.cairn.admin.JobCode;
 import io.cairn.admin.JobRequest;
+import io.cairn.admin.Restore;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.GraphInfo;
 import io.cairn.agent.GraphJson;
@@ -79,29 +78,6 @@ public record JobSubmission(
   }
 
   /**
-   * Selects the state that a job starts from.
-   *
-   * @param fresh whether the job starts without state
-   * @param savepoint the savepoint to start from, given as {@code JOB/NAME} or as a directory
-   *     relative to the blob store's root. If it is empty and an earlier job had the same name, the
-   *     new job starts from that job's newest checkpoint.
-   * @param dropState the state that is not restored. Each element is either an operator's id, which
-   *     drops all states of that operator, or {@code OPERATOR/STATE}, which drops one state.
-   */
-  public record Restore(boolean fresh, String savepoint, List<String> dropState) {
-    /** Starts the job without state. */
-    public static final Restore FRESH = new Restore(true, "", List.of());
-
-    /**
-     * Starts the job from the given savepoint. If {@code savepoint} is empty, the job starts from
-     * the newest checkpoint of the last job that had the same name.
-     */
-    public Restore(String savepoint, List<String> dropState) {
-      this(false, savepoint, dropState);
-    }
-  }
-
-  /**
    * The settings that a submission names. The cluster has a default for every other setting, and
    * checks the names and the values.
    */
@@ -165,14 +141,8 @@ public record JobSubmission(
     }
     JobCode code =
         new JobCode(client.uploadJar(jar).sha256(), entryClass, arguments, needed.refs());
-    var from =
-        new io.cairn.admin.Restore(restore.fresh(), restore.savepoint(), restore.dropState());
-    return post(client, new JobRequest(name, code, graph, policy.settings(), from), needed);
-  }
 
-  /** Works like {@link #submit}, and returns the answer as JSON. */
-  public JsonNode send(AdminClient client) throws IOException, InterruptedException {
-    return JsonNodeFactory.instance.objectNode().put("jobId", submit(client).jobId());
+    return post(client, new JobRequest(name, code, graph, policy.settings(), restore), needed);
   }
 
   private static Accepted.Job post(AdminClient client, JobRequest request, LibraryJars needed)

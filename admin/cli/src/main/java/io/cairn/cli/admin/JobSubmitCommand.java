@@ -1,5 +1,6 @@
 package io.cairn.cli.admin;
 
+import io.cairn.admin.Restore;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
@@ -170,9 +171,7 @@ final class JobSubmitCommand implements Callable<Integer> {
     }
   }
 
-  private JobSubmission.Restore restore() {
-    return fresh
-        ? JobSubmission.Restore.FRESH
-        : new JobSubmission.Restore(savepoint == null ? "" : savepoint, dropState);
+  private Restore restore() {
+    return fresh ? Restore.FRESH : new Restore(savepoint == null ? "" : savepoint, dropState);
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.cli.flink;
 
+import io.cairn.admin.Restore;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.JobSubmission;
@@ -137,15 +138,15 @@ final class JobOptions {
    *
    * @param savepointOfCairn the job's savepoint, or an empty string
    */
-  JobSubmission.Restore restore(String savepointOfCairn) {
+  Restore restore(String savepointOfCairn) {
     if (continuing || !savepointOfCairn.isEmpty()) {
-      return new JobSubmission.Restore(savepointOfCairn, dropState);
+      return new Restore(savepointOfCairn, dropState);
     }
     if (!dropState.isEmpty()) {
       throw new CliException(
           ExitCode.USAGE,
           "--drop-state needs --continue or a savepoint of Cairn; for one of Flink, give -n");
     }
-    return JobSubmission.Restore.FRESH;
+    return Restore.FRESH;
   }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -95,7 +94,7 @@ final class RequestTimeoutTest {
       AdminClient client =
           AdminClients.parse(hanging.address() + "," + well.address())
               .forCommand(Duration.ofSeconds(90), RequestTimeoutOption.ADVICE);
-      assertTrue(client.get("jobs").has("jobs"));
+      assertEquals(List.of(), client.jobs());
     }
   }
 
@@ -119,16 +118,16 @@ final class RequestTimeoutTest {
       // The server's own first handshake is slow too, and that does count.
       AdminClients.of(address, context(keys, new SecureRandom()))
           .forCommand(Duration.ofMinutes(1), RequestTimeoutOption.ADVICE)
-          .get("jobs");
+          .jobs();
       StallingRandom random = new StallingRandom();
       AdminClient client =
           AdminClients.of(address, context(keys, random))
               .forCommand(TIMEOUT, RequestTimeoutOption.ADVICE);
       random.stalls.set(true);
-      assertTrue(client.get("jobs").has("jobs"));
+      assertEquals(List.of(), client.jobs());
       assertFalse(random.stalls.get(), "the handshake was not held up");
       random.stalls.set(true);
-      assertTrue(client.getSlow("jobs").has("jobs"));
+      assertEquals(0, client.findOrphans().count());
       assertFalse(random.stalls.get(), "the handshake of the slow call was not held up");
     } finally {
       server.stop(0);

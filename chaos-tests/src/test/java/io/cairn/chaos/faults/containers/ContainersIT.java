@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.Restore;
 import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.chaos.ExampleFiles;
@@ -57,7 +58,7 @@ class ContainersIT {
     String missing = ContainerCluster.missing();
     assumeTrue(missing.isEmpty(), "skipped: " + missing);
     cluster = ContainerCluster.start();
-    submit(JobSubmission.Restore.FRESH, FLIGHTS_PER_SECOND);
+    submit(Restore.FRESH, FLIGHTS_PER_SECOND);
     awaitProgress(ContainerCluster.coordinators());
   }
 
@@ -73,7 +74,7 @@ class ContainersIT {
     }
   }
 
-  private void submit(JobSubmission.Restore restore, long flightsPerSecond) throws Exception {
+  private void submit(Restore restore, long flightsPerSecond) throws Exception {
     Map<String, String> arguments =
         Map.of(
             "input", "file:///opt/cairn/examples/data/flights-2001-20k.csv",
@@ -151,7 +152,7 @@ class ContainersIT {
   /** What is left of the input would take minutes at the pace that the faults needed. */
   private void goOnAtFullSpeed() throws Exception {
     job.cancel();
-    submit(new JobSubmission.Restore("", List.of()), 0);
+    submit(new Restore("", List.of()), 0);
   }
 
   private ContainerCluster running() {
