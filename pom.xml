@@ -44,6 +44,7 @@
     <module>build/releases</module>
     <module>build/distribution</module>
     <module>chaos-tests</module>
+    <module>flink/test-cluster</module>
     <module>flink/tests</module>
   </modules>
 
@@ -214,6 +215,11 @@
       <dependency>
         <groupId>io.cairn</groupId>
         <artifactId>cairn-flink</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-flink-test-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,1 +1,0 @@
-../../../../../../../tests/src/test/java/io/cairn/flink/ClassPaths.java
