@@ -127,7 +127,7 @@ final class CairnTakeover implements TakeoverCluster {
   /** Switches the job's standby copies on or off. */
   void standbys(boolean on) throws InterruptedException {
     if (on != standbys) {
-      cluster.set("standbyCopies", on ? 1 : 0);
+      cluster.job().set("standbyCopies", on ? 1 : 0);
       standbys = on;
     }
   }
@@ -167,10 +167,7 @@ final class CairnTakeover implements TakeoverCluster {
 
   /** Changes the number of keyed tasks, and of the sinks that are chained to them. */
   void rescale(int tasks) throws InterruptedException {
-    cluster
-        .admin()
-        .job(cluster.jobId())
-        .rescale(Map.of(TakeoverJob.KEYED, tasks, TakeoverJob.SINK, tasks));
+    cluster.job().client().rescale(Map.of(TakeoverJob.KEYED, tasks, TakeoverJob.SINK, tasks));
   }
 
   /** Upgrades the job to a jar that no agent has yet, and returns a description of that. */
@@ -191,8 +188,7 @@ final class CairnTakeover implements TakeoverCluster {
     GraphInfo graph = Answers.read(GraphJson.of(job.plan()), GraphInfo.class);
     JobRequest version =
         new JobRequest(MeasuredCluster.NAME, code, graph, Map.of(), Restore.CONTINUE);
-    return "upgrade "
-        + cluster.admin().job(cluster.jobId()).upgrade(version, Duration.ofMinutes(2)).id();
+    return "upgrade " + cluster.job().client().upgrade(version, Duration.ofMinutes(2)).id();
   }
 
   /** Fails unless the last upgrade is done. A rollback restarts the tasks too. */
@@ -208,7 +204,7 @@ final class CairnTakeover implements TakeoverCluster {
   }
 
   private JobInfo job() throws InterruptedException {
-    return cluster.admin().job(cluster.jobId()).info();
+    return cluster.job().info();
   }
 
   private AgentInfo agent(String id) throws InterruptedException {

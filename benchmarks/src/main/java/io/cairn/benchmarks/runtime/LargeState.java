@@ -69,14 +69,13 @@ final class LargeState {
     Map<String, String> arguments = new HashMap<>(more);
     arguments.put(RandomPages.PAGES, Long.toString(stateBytes / RandomPages.PAGE_BYTES));
     arguments.put(RandomPages.RATE, Integer.toString(RATE));
-    var unused =
+    cluster.submit(
         new JobSubmission(
-                JobJar.of(RandomPages.class, cluster.processes().directory()),
-                RandomPages.class.getName(),
-                JOB,
-                arguments,
-                new JobSubmission.Policy(INTERVAL_MILLIS, TIMEOUT_MILLIS, 1, 50))
-            .submit(cluster.admin());
+            JobJar.of(RandomPages.class, cluster.processes().directory()),
+            RandomPages.class.getName(),
+            JOB,
+            arguments,
+            new JobSubmission.Policy(INTERVAL_MILLIS, TIMEOUT_MILLIS, 1, 50)));
     cluster.await(
         "the state to be filled",
         LOOK_MILLIS,
@@ -114,7 +113,7 @@ final class LargeState {
 
   /** Returns the newest completed checkpoint. All its numbers are 0 if there is none. */
   private static CheckpointInfo newest(MeasuredCluster cluster) throws InterruptedException {
-    for (CheckpointInfo each : cluster.admin().job(JOB).checkpoints(5).checkpoints()) {
+    for (CheckpointInfo each : cluster.job().client().checkpoints(5).checkpoints()) {
       if (each.state().equals("COMPLETED")) {
         return each;
       }

@@ -2,11 +2,11 @@ package io.cairn.benchmarks.runtime;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
-import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.api.Job;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Surroundings;
 import java.io.Closeable;
@@ -22,13 +22,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster for the runtime benchmarks. It has three coordinators and some agents, each in a
- * separate process. This class can submit and control one job. By default that job is {@link
- * KeyedCount}, which counts records by key. This class is not thread-safe.
+ * separate process. It runs one job at a time. By default that job is {@link KeyedCount}, which
+ * counts records by key. This class is not thread-safe.
  */
 final class MeasuredCluster implements Closeable {
   static final String NAME = "keyed-count";
@@ -48,7 +50,7 @@ final class MeasuredCluster implements Closeable {
   private final HttpClient http = HttpClient.newHttpClient();
 
   private final List<ProgressFile> progress = new ArrayList<>();
-  private long jobId;
+  private @Nullable JobHandle job;
 
   private MeasuredCluster(LocalCluster cluster, AdminClient admin) {
     this.cluster = cluster;
@@ -158,11 +160,20 @@ final class MeasuredCluster implements Closeable {
   }
 
   /** Submits any job, without waiting for it to run. */
-  void submit(Class<? extends Job> job, Map<String, String> arguments, JobSubmission.Policy policy)
-      throws IOException, InterruptedException {
-    Path jar = JobJar.of(job, cluster.directory());
-    JobSubmission submission = new JobSubmission(jar, job.getName(), NAME, arguments, policy);
-    jobId = submission.submit(admin).jobId();
+  void submit(Class<? extends Job> code, Map<String, String> arguments, JobSubmission.Policy policy)
+      throws IOException {
+    Path jar = JobJar.of(code, cluster.directory());
+    submit(new JobSubmission(jar, code.getName(), NAME, arguments, policy));
+  }
+
+  /** Submits a job with a name of its own, without waiting for it to run. */
+  void submit(JobSubmission submission) {
+    job = JobHandle.submit(() -> admin, submission);
+  }
+
+  /** Returns the job that was submitted last. */
+  JobHandle job() {
+    return Objects.requireNonNull(job, "no job has been submitted");
   }
 
   /** Returns the progress file of each counting task. */
@@ -178,42 +189,9 @@ final class MeasuredCluster implements Closeable {
     return progress.stream().mapToLong(ProgressFile::records).sum();
   }
 
-  /** Switches periodic checkpoints on or off. */
-  void checkpointing(boolean on) throws InterruptedException {
-    if (on) {
-      admin.job(NAME).resumeCheckpoints();
-    } else {
-      admin.job(NAME).pauseCheckpoints();
-    }
-  }
-
-  /** Changes the job's checkpoint interval. */
-  void checkpointEvery(long intervalMillis) throws InterruptedException {
-    set("intervalMillis", intervalMillis);
-  }
-
-  /** Changes one of the job's settings. */
-  void set(String setting, long value) throws InterruptedException {
-    admin.job(jobId).changeSettings(Map.of(setting, value));
-  }
-
-  /** Returns the most recent checkpoints, newest first. */
-  List<CheckpointInfo> checkpoints(int limit) throws InterruptedException {
-    return admin.job(NAME).checkpoints(limit).checkpoints();
-  }
-
   /** Returns how many checkpoints the job has completed in total. */
   long completed() throws InterruptedException {
-    return admin.job(NAME).info().counts().completed();
-  }
-
-  /** Triggers a checkpoint and returns its id. */
-  long trigger() throws InterruptedException {
-    return admin.job(NAME).triggerCheckpoint().checkpointId();
-  }
-
-  CheckpointInfo checkpoint(long id) throws InterruptedException {
-    return admin.job(NAME).checkpoint(id);
+    return job().info().counts().completed();
   }
 
   /**
@@ -259,12 +237,9 @@ final class MeasuredCluster implements Closeable {
     return cluster;
   }
 
-  long jobId() {
-    return jobId;
-  }
-
   /**
-   * Polls until a condition holds. A failed admin request counts as "not yet", because there may be
+   * Polls until a condition holds, more often than a {@link JobHandle} does, because benchmarks
+   * measure how long that takes. A failed admin request counts as "not yet", because there may be
    * no leader.
    */
   void await(String what, Condition condition) throws IOException, InterruptedException {

@@ -5,9 +5,9 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
-import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +62,9 @@ final class RecoveryGoal {
       List<String> paces = new ArrayList<>();
       String agent = cluster.processes().agents().get(0);
       for (int kill = 1; kill <= settings.kills(); kill++) {
-        awaitRunning(cluster);
+        cluster.job().within(Duration.ofSeconds(BOUND_SECONDS)).awaitRunning();
         Thread.sleep(random.nextLong(GOAL_MILLIS));
-        JobInfo.Pace pace = job(cluster).pace();
+        JobInfo.Pace pace = cluster.job().info().pace();
         paces.add(pace == null ? "" : pace.reason());
         cluster.processes().kill(agent);
         cluster.processes().restart(agent);
@@ -77,14 +77,14 @@ final class RecoveryGoal {
         System.err.printf(
             "  kill %d: %s ms; %s%n", kill, last(directory), paces.get(paces.size() - 1));
       }
-      awaitRunning(cluster);
-      long before = job(cluster).lastCompleted();
+      cluster.job().within(Duration.ofSeconds(BOUND_SECONDS)).awaitRunning();
+      long before = cluster.job().info().lastCompleted();
       cluster.await(
           "a last checkpoint",
           POLL_MILLIS,
-          () -> job(cluster).lastCompleted() > before,
+          () -> cluster.job().info().lastCompleted() > before,
           BOUND_SECONDS);
-      CheckpointInfo newest = cluster.admin().job(JOB).checkpoints(1).checkpoints().get(0);
+      CheckpointInfo newest = cluster.job().checkpoints().get(0);
       List<Long> all = new ArrayList<>();
       for (int instance = 0; instance < GrowingState.PARALLELISM; instance++) {
         all.addAll(ReplayFile.replays(directory, instance));
@@ -96,28 +96,17 @@ final class RecoveryGoal {
   private void submit(MeasuredCluster cluster, Path directory)
       throws IOException, InterruptedException {
     long half = RATE * GOAL_MILLIS / 1_000 * settings.kills() / 4; // Kills are about 17 s apart.
-    var unused =
+    cluster.submit(
         new JobSubmission(
-                JobJar.of(GrowingState.class, cluster.processes().directory()),
-                GrowingState.class.getName(),
-                JOB,
-                Map.of(
-                    GrowingState.DIRECTORY, directory.toString(),
-                    GrowingState.RATE, Long.toString(RATE),
-                    GrowingState.DOUBLES_AT, Long.toString(half)),
-                new JobSubmission.Policy(0, TIMEOUT_MILLIS, 3, 50))
-            .submit(cluster.admin());
-    JobHandle.of(cluster.processes(), JOB).set("recoveryGoalMillis", GOAL_MILLIS);
-  }
-
-  private static JobInfo job(MeasuredCluster cluster) throws InterruptedException {
-    return cluster.admin().job(JOB).info();
-  }
-
-  private static void awaitRunning(MeasuredCluster cluster)
-      throws IOException, InterruptedException {
-    cluster.await(
-        "the job to run", POLL_MILLIS, () -> job(cluster).state().equals("RUNNING"), BOUND_SECONDS);
+            JobJar.of(GrowingState.class, cluster.processes().directory()),
+            GrowingState.class.getName(),
+            JOB,
+            Map.of(
+                GrowingState.DIRECTORY, directory.toString(),
+                GrowingState.RATE, Long.toString(RATE),
+                GrowingState.DOUBLES_AT, Long.toString(half)),
+            new JobSubmission.Policy(0, TIMEOUT_MILLIS, 3, 50)));
+    cluster.job().set("recoveryGoalMillis", GOAL_MILLIS);
   }
 
   /** Returns the smallest number of restarts that any source instance has recorded. */

@@ -47,9 +47,10 @@ final class ShuffleCheckpoints {
             ClusterPlan.Store.FILE, AGENTS, settings.shuffleTasks() / AGENTS, settings)) {
       cluster.submit(parallelism, KEYS, RECORDS_PER_SECOND, 0);
       for (int i = 0; i < WARMUP + settings.checkpoints(); i++) {
-        long id = cluster.trigger();
-        cluster.await("checkpoint " + id, POLL_MILLIS, () -> cluster.checkpoint(id).hasEnded());
-        CheckpointInfo checkpoint = cluster.checkpoint(id);
+        long id = cluster.job().triggerCheckpoint();
+        cluster.await(
+            "checkpoint " + id, POLL_MILLIS, () -> cluster.job().checkpoint(id).hasEnded());
+        CheckpointInfo checkpoint = cluster.job().checkpoint(id);
         if (!checkpoint.hasSucceeded()) {
           throw new IOException("checkpoint " + id + ": " + checkpoint);
         }
@@ -58,7 +59,8 @@ final class ShuffleCheckpoints {
         }
       }
       System.err.println(
-          "  the last checkpoint: " + cluster.checkpoint(cluster.checkpoints(1).get(0).id()));
+          "  the last checkpoint: "
+              + cluster.job().checkpoint(cluster.job().checkpoints().get(0).id()));
     }
     return millis.stream().sorted().toList();
   }

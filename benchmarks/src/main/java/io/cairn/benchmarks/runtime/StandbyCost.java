@@ -70,14 +70,18 @@ final class StandbyCost {
       throws IOException, InterruptedException {
     ChildProcess owner = cluster.victim().process();
     long newest =
-        cluster.measured().checkpoints(1).stream().mapToLong(CheckpointInfo::id).max().orElse(0);
+        cluster.measured().job().client().checkpoints(1).checkpoints().stream()
+            .mapToLong(CheckpointInfo::id)
+            .max()
+            .orElse(0);
     Duration before = owner.processorTime();
     long begun = System.nanoTime();
     Thread.sleep(PERIOD.toMillis());
     double records = (System.nanoTime() - begun) / 1e9 * WORKLOAD.perSecond();
     double micros = owner.processorTime().minus(before).toNanos() / 1e3 / records;
     List<Double> millis = new ArrayList<>();
-    for (CheckpointInfo checkpoint : cluster.measured().checkpoints(RECENT_CHECKPOINTS)) {
+    for (CheckpointInfo checkpoint :
+        cluster.measured().job().client().checkpoints(RECENT_CHECKPOINTS).checkpoints()) {
       if (checkpoint.id() > newest && checkpoint.hasSucceeded()) {
         millis.add((double) checkpoint.durationMillis());
       }

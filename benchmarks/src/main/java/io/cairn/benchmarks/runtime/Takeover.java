@@ -222,7 +222,7 @@ final class Takeover {
 
   private void commitRate(TakeoverRun run, CairnTakeover cluster)
       throws IOException, InterruptedException {
-    cluster.measured().checkpointEvery(FAST_INTERVAL_MILLIS);
+    cluster.measured().job().set("intervalMillis", FAST_INTERVAL_MILLIS);
     run.settle(cluster);
     Thread.sleep(FAST_WARMUP.toMillis());
     double rate = run.commitsPerSecond(FAST_PERIOD);

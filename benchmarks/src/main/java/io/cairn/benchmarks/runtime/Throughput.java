@@ -1,5 +1,6 @@
 package io.cairn.benchmarks.runtime;
 
+import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
@@ -95,7 +96,7 @@ final class Throughput {
           () -> cluster.records() > WARMUP_RECORDS_PER_KEY * settings.keys());
       Thread.sleep(settings.warmupSeconds() * 1_000L);
       System.err.printf("  %d checkpoints during the warm-up%n", cluster.completed());
-      cluster.checkpointEvery(INTERVAL_MILLIS);
+      cluster.job().set("intervalMillis", INTERVAL_MILLIS);
       for (int round = 0; round < settings.rounds(); round++) {
         // Alternate the order within a pair. The job keeps getting faster, which would otherwise
         // always favour the same kind of window.
@@ -111,9 +112,13 @@ final class Throughput {
       throws IOException, InterruptedException {
     boolean taken = checkpoints || compared == Compared.UNALIGNED_CHECKPOINTS;
     if (compared == Compared.UNALIGNED_CHECKPOINTS) {
-      cluster.set("alignmentTimeoutMillis", checkpoints ? USUAL_ALIGNMENT_TIMEOUT_MILLIS : -1);
+      cluster
+          .job()
+          .set("alignmentTimeoutMillis", checkpoints ? USUAL_ALIGNMENT_TIMEOUT_MILLIS : -1);
     } else {
-      cluster.checkpointing(checkpoints);
+      cluster
+          .job()
+          .command(checkpoints ? JobClient::resumeCheckpoints : JobClient::pauseCheckpoints);
     }
     if (taken) {
       long before = cluster.completed();
@@ -127,7 +132,7 @@ final class Throughput {
 
   private static boolean hasNoCheckpointInProgress(MeasuredCluster cluster)
       throws InterruptedException {
-    return cluster.admin().jobs().get(0).running().isEmpty();
+    return cluster.job().info().running().isEmpty();
   }
 
   private Window window(MeasuredCluster cluster, boolean checkpoints) throws InterruptedException {
@@ -138,7 +143,7 @@ final class Throughput {
     double records = cluster.records() - recordsBefore;
     double seconds = (System.nanoTime() - begin) / 1e9;
     double completed = cluster.completed() - completedBefore;
-    JobInfo.Pace pace = cluster.admin().jobs().get(0).pace();
+    JobInfo.Pace pace = cluster.job().info().pace();
     double reported = pace == null || pace.costPercent() == null ? 0 : pace.costPercent();
     Window window = new Window(checkpoints, records / seconds, completed / seconds, reported);
     System.err.printf(

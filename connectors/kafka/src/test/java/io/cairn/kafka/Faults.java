@@ -6,6 +6,7 @@ import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.localcluster.JobHandle;
+import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.servers.KafkaServer;
 import io.cairn.servers.PostgresServer;
@@ -91,7 +92,7 @@ final class Faults {
       }
       case "database" -> database.crash();
       case "rescale" -> rescale();
-      case "leader" -> restart(leader());
+      case "leader" -> restart(Leaders.await(BOUND, cluster.admin(), cluster.coordinators()));
       default -> restart(struck);
     }
     awaitOutput(struck, before);
@@ -120,17 +121,6 @@ final class Faults {
     cluster.kill(name);
     cluster.restart(name);
     until(name + " was killed", () -> cluster.ready(name));
-  }
-
-  private String leader() throws Exception {
-    String[] leader = {""};
-    until(
-        "a look for the leader",
-        () -> {
-          leader[0] = cluster.admin().cluster().leaderId();
-          return !leader[0].isEmpty();
-        });
-    return leader[0];
   }
 
   /** Every other time an agent dies meanwhile. */
