@@ -179,6 +179,12 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
     return waiting.isEmpty() ? calls.settings().atMost() - inFlight.size() : 0;
   }
 
+  /** A call whose results wait for those of an earlier record still takes up its place. */
+  @Override
+  public double callShare() {
+    return (double) inFlight.size() / calls.settings().atMost();
+  }
+
   @Override
   public void work(Output<R> out) throws Exception {
     for (int left = completed.size(); left > 0; left--) {

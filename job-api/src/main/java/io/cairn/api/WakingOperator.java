@@ -33,6 +33,14 @@ public interface WakingOperator<T, R> extends Operator<T, R> {
   int room();
 
   /**
+   * Returns the share of its limit of open calls that the operator uses now, from 0 to 1. That
+   * share of the time in which the task waits counts as busy.
+   */
+  default double callShare() {
+    return 0;
+  }
+
+  /**
    * Takes the watermark of the input, and returns the watermark of the output. The operator must
    * hold the watermark back far enough that the results of earlier records are not late.
    */

@@ -10,8 +10,8 @@ import java.util.Optional;
  * bare operators.
  *
  * <p>The task has a thread of its own, and that thread calls all methods except {@link
- * #receiveReply} and {@link #status}. A bare operator without input edges is a source: checkpoints
- * begin there.
+ * #receiveReply}, {@link #status} and {@link #callWaitNanos}. A bare operator without input edges
+ * is a source: checkpoints begin there.
  *
  * <p>The edges of an operator are numbered from 0 in the order of their definition. Input edges and
  * output edges are numbered separately. Barriers are always aligned, so a barrier never overtakes a
@@ -151,6 +151,23 @@ public interface BareOperator {
    */
   default BareStatus status() {
     return BareStatus.NONE;
+  }
+
+  /**
+   * Returns the share of its limit of open asynchronous calls that the operator uses now, from 0 to
+   * 1. That share of the time in which the task waits for input counts as busy.
+   */
+  default double callShare() {
+    return 0;
+  }
+
+  /**
+   * Returns the total time for which the operator has waited for asynchronous calls inside its own
+   * methods, including a wait in progress. That time counts as busy, but never as a stall. Any
+   * thread may call this method at any time, so it must not block.
+   */
+  default long callWaitNanos() {
+    return 0;
   }
 
   /**

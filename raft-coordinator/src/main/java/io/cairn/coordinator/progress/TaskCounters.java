@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *     is restarted in a later attempt, all counters begin again at zero.
  * @param read the number of records read, which is 0 for a source
  * @param emitted the number of records emitted
- * @param busyMillis the time spent processing
+ * @param busyMillis the time spent processing, or waiting for asynchronous calls
  * @param blockedMillis the time spent blocked by backpressure
  * @param idleMillis the time spent waiting for input
  * @param still how long the task has made no progress
@@ -78,7 +78,12 @@ public record TaskCounters(
     /** The thread was running user code. */
     WORKING,
     /** The thread was blocked by backpressure. */
-    BLOCKED
+    BLOCKED,
+    /**
+     * The thread was waiting for the answers to asynchronous calls. That is never a stall, because
+     * each call has a timeout.
+     */
+    CALLING
   }
 
   /**

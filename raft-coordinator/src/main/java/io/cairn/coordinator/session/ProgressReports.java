@@ -30,6 +30,7 @@ final class ProgressReports {
         switch (task.getDoing()) {
           case DOING_WORKING -> TaskCounters.Doing.WORKING;
           case DOING_BLOCKED -> TaskCounters.Doing.BLOCKED;
+          case DOING_CALLING -> TaskCounters.Doing.CALLING;
           case DOING_IDLE, UNRECOGNIZED -> TaskCounters.Doing.IDLE;
         };
     return new TaskCounters(

@@ -192,6 +192,17 @@ final class JobProgressTest {
   }
 
   @Test
+  void aTaskThatWaitsForItsCallsIsTheBottleneckAndNoStall() {
+    Still calling = new Still(50_000, Doing.CALLING, 0);
+    report(CITY, standing(50, Doing.BLOCKED, 0, null));
+    report(CLEAN, after(10, 5, 0, 1, 0, null));
+    report(CLEAN, new TaskCounters(1, 5, 0, 60_000, 0, 0, calling, null, null, 0, TaskHealth.NONE));
+    report(CLEAN + 1, standing(50, Doing.IDLE, 0, null));
+    report(OUT, standing(50, Doing.IDLE, 0, null));
+    assertEquals("clean/0 is busy 100 % at 0.0 records/s and backpressures city/0", text());
+  }
+
+  @Test
   void anIdleSourceIsStalledOnlyIfThereIsMore() {
     report(CITY, standing(25, Doing.IDLE, 0, null));
     assertEquals(true, job().standstill().isEmpty());

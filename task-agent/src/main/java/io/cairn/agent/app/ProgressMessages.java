@@ -46,6 +46,7 @@ final class ProgressMessages {
                   case IDLE -> TaskActivity.Doing.DOING_IDLE;
                   case WORKING -> TaskActivity.Doing.DOING_WORKING;
                   case BLOCKED -> TaskActivity.Doing.DOING_BLOCKED;
+                  case CALLING -> TaskActivity.Doing.DOING_CALLING;
                 });
     InputProgress input = load.input();
     if (input != null) {

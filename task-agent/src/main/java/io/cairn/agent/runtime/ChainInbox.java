@@ -63,9 +63,11 @@ final class ChainInbox implements InputChannel.Listener {
   /** What the chain's thread is waiting for, or null if it is not waiting. */
   private @Nullable Wait wait;
 
-  private long idleNanos;
-  private long blockedNanos;
+  private WaitTimes waited = WaitTimes.NONE;
   private long waitsSince;
+
+  /** The share of the current wait that is spent on asynchronous calls. */
+  private double callShare;
 
   private volatile @Nullable AligningTask aligning;
 
@@ -280,11 +282,12 @@ final class ChainInbox implements InputChannel.Listener {
    * @param untilNanos the deadline, as a value of {@link System#nanoTime}
    * @param wanted how many barriers must arrive to end the wait if no records arrive. It is 0 if
    *     the chain has no credit and so cannot process any input.
+   * @param share what {@link Machine#callShare} has returned
    */
-  void await(long untilNanos, int wanted) throws InterruptedException {
+  void await(long untilNanos, int wanted, double share) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      await(new Wait(wanted, true), untilNanos);
+      await(new Wait(wanted, true), untilNanos, share);
     } finally {
       lock.unlock();
     }
@@ -299,7 +302,7 @@ final class ChainInbox implements InputChannel.Listener {
     int[] ready;
     lock.lockInterruptibly();
     try {
-      await(new Wait(0, false), System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+      await(new Wait(0, false), System.nanoTime() + TimeUnit.HOURS.toNanos(1), 0);
       if (stopped) {
         throw new InterruptedException();
       }
@@ -312,7 +315,8 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  private void await(Wait what, long untilNanos) throws InterruptedException {
+  private void await(Wait what, long untilNanos, double share) throws InterruptedException {
+    callShare = share;
     waitsSince = System.nanoTime();
     wait = what;
     try {
@@ -321,9 +325,7 @@ final class ChainInbox implements InputChannel.Listener {
         rest = changed.awaitNanos(rest);
       }
     } finally {
-      long waited = System.nanoTime() - waitsSince;
-      idleNanos += what.barriers() > 0 ? waited : 0;
-      blockedNanos += what.barriers() > 0 ? 0 : waited;
+      waited = plusCurrent(what);
       wait = null;
     }
   }
@@ -339,25 +341,18 @@ final class ChainInbox implements InputChannel.Listener {
         || (what.barriers() > 0 && (records > 0 || barriers >= what.barriers()));
   }
 
-  /** Returns the total time spent waiting for input, including the current wait. */
-  long idleNanos() {
+  /** Returns the total time spent waiting, including the current wait. */
+  WaitTimes waited() {
     lock.lock();
     try {
-      return idleNanos + (wait != null && wait.barriers() > 0 ? System.nanoTime() - waitsSince : 0);
+      return wait == null ? waited : plusCurrent(wait);
     } finally {
       lock.unlock();
     }
   }
 
-  /** Returns the total time spent under backpressure, including the current wait. */
-  long blockedNanos() {
-    lock.lock();
-    try {
-      boolean blocked = wait != null && wait.barriers() == 0;
-      return blockedNanos + (blocked ? System.nanoTime() - waitsSince : 0);
-    } finally {
-      lock.unlock();
-    }
+  private WaitTimes plusCurrent(Wait what) {
+    return waited.plus(System.nanoTime() - waitsSince, what.barriers() == 0, callShare);
   }
 
   /**

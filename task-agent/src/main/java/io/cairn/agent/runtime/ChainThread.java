@@ -114,14 +114,17 @@ final class ChainThread implements Runnable {
     if (since == 0) {
       return List.of();
     }
-    long blocked = tasks.inbox().blockedNanos();
+    WaitTimes waited = tasks.inbox().waited();
+    long blocked = waited.blockedNanos();
     long all = Math.max(0, System.nanoTime() - since - blocked);
-    long idle = tasks.inbox().idleNanos() + times.idlePollNanos();
+    long idle = waited.idleNanos() + times.idlePollNanos();
     long busy = Math.min(all, busyNanos.accumulateAndGet(all - idle, Math::max));
+    long calls = Math.min(busy, waited.callNanos() + callWaitOfBareOperator());
     List<TaskLoad> loads = new ArrayList<>();
     for (int i = 0; i < tasks.tasks().size(); i++) {
       TaskIdentity task = tasks.tasks().get(i);
-      long own = (long) (busy * times.share(i));
+      long ownCalls = i == 0 ? calls : 0; // An asynchronous operator begins its chain.
+      long own = (long) ((busy - calls) * times.share(i)) + ownCalls;
       SourceCode<?> read = i == 0 ? source : null;
       loads.add(
           new TaskLoad(
@@ -131,6 +134,7 @@ final class ChainThread implements Runnable {
               read == null ? times.read(i) : 0,
               emitting.get(i).getAsLong(),
               own,
+              ownCalls,
               blocked,
               all - own,
               read == null ? progressOfBareOperator() : read.progress(),
@@ -142,6 +146,10 @@ final class ChainThread implements Runnable {
 
   private @Nullable InputProgress progressOfBareOperator() {
     return stepped instanceof BareMachine bare ? bare.progress() : null;
+  }
+
+  private long callWaitOfBareOperator() {
+    return stepped instanceof BareMachine bare ? bare.callWaitNanos() : 0;
   }
 
   private int queuePercent() {
@@ -313,7 +321,7 @@ final class ChainThread implements Runnable {
     ChainTurns turns = new ChainTurns(machine, inbox, System::nanoTime, System::currentTimeMillis);
     while (!Thread.currentThread().isInterrupted()) {
       if (!turns.next()) {
-        inbox.await(turns.untilNanos(), turns.barriersWanted());
+        inbox.await(turns.untilNanos(), turns.barriersWanted(), machine.callShare());
       }
     }
     throw new InterruptedException();

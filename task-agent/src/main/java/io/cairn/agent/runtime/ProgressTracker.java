@@ -12,6 +12,7 @@ final class ProgressTracker {
   private long records = -1;
   private long sinceNanos;
   private long busyThen;
+  private long callsThen;
   private long blockedThen;
   private long idleThen;
   private long longest;
@@ -34,7 +35,9 @@ final class ProgressTracker {
     // times of all its tasks.
     long blocked = loads.get(0).backPressuredNanos();
     long idle = loads.get(0).busyNanos() + loads.get(0).idleNanos() - busy;
-    Doing did = did(busy - busyThen, blocked - blockedThen, idle - idleThen);
+    // Only the first task can make asynchronous calls.
+    long calls = loads.get(0).callNanos();
+    Doing did = did(busy - busyThen, calls - callsThen, blocked - blockedThen, idle - idleThen);
     if (moved != records) {
       if (records >= 0 && did == Doing.WORKING) {
         longest = Math.max(longest, nowNanos - sinceNanos);
@@ -42,21 +45,23 @@ final class ProgressTracker {
       records = moved;
       sinceNanos = nowNanos;
       busyThen = busy;
+      callsThen = calls;
       blockedThen = blocked;
       idleThen = idle;
     }
     List<TaskActivity> seen = new ArrayList<>();
     for (int i = 0; i < loads.size(); i++) {
-      Doing own = did == Doing.WORKING && i != inside ? Doing.IDLE : did;
+      boolean other = (did == Doing.WORKING && i != inside) || (did == Doing.CALLING && i != 0);
+      Doing own = other ? Doing.IDLE : did;
       seen.add(
           new TaskActivity(loads.get(i), nowNanos - sinceNanos, own, longest, TaskHealth.NONE));
     }
     return seen;
   }
 
-  private static Doing did(long busy, long blocked, long idle) {
+  private static Doing did(long busy, long calls, long blocked, long idle) {
     if (busy > blocked && busy > idle) {
-      return Doing.WORKING;
+      return calls > busy - calls ? Doing.CALLING : Doing.WORKING;
     }
     return blocked > idle ? Doing.BLOCKED : Doing.IDLE;
   }

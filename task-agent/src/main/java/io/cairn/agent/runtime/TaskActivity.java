@@ -24,6 +24,8 @@ public record TaskActivity(
     /** The task runs user code. */
     WORKING,
     /** The task is under backpressure: it waits until a receiver accepts more records. */
-    BLOCKED
+    BLOCKED,
+    /** The task waits for the answers to its asynchronous calls, which have a timeout. */
+    CALLING
   }
 }

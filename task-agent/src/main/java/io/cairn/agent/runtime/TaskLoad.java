@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param task the task's name, as {@code operator/instance}
  * @param read the number of records read, which is 0 for a source
  * @param emitted the number of records emitted
- * @param busyNanos the time spent processing and taking snapshots
+ * @param busyNanos the time spent processing, taking snapshots, and waiting for asynchronous calls
+ * @param callNanos the part of the busy time that was spent waiting for asynchronous calls
  * @param backPressuredNanos the time spent waiting until a receiver accepts more records
  * @param idleNanos the time spent waiting for input
  * @param input how far a source has read, or null if that is not known
@@ -26,6 +27,7 @@ public record TaskLoad(
     long read,
     long emitted,
     long busyNanos,
+    long callNanos,
     long backPressuredNanos,
     long idleNanos,
     @Nullable InputProgress input,

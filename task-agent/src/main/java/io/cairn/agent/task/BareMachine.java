@@ -305,6 +305,16 @@ public final class BareMachine implements Machine {
   }
 
   @Override
+  public double callShare() {
+    return outputs.isBlocked() ? 0 : operator.callShare();
+  }
+
+  /** Returns {@link BareOperator#callWaitNanos}. Any thread may call this method. */
+  public long callWaitNanos() {
+    return operator.callWaitNanos();
+  }
+
+  @Override
   public ChainWatermark timeReached() {
     BareStatus status = operator.status();
     int port = status.watermarkHolder().map(this::portOf).orElse(-1);

@@ -270,6 +270,11 @@ public final class ChainMachine implements Machine {
     return isBlocked() ? 0 : head.barriersWanted();
   }
 
+  @Override
+  public double callShare() {
+    return outputs.isBlocked() ? 0 : stages.get(0).code().callShare();
+  }
+
   private void readBacklog(int budget, BooleanSupplier blocked) throws TaskException {
     try {
       backlog.work(budget, stages, chain, blocked);

@@ -49,6 +49,14 @@ public interface Machine {
   int barriersWanted();
 
   /**
+   * Returns which share of the coming wait counts as busy, from 0 to 1. It is the share of its
+   * limit of open calls that an asynchronous operator uses. A task with 8 of 10 calls open is thus
+   * 80 % busy, although its thread does nothing. The share is 0 under backpressure, because the
+   * calls then stay open only until their results can be emitted.
+   */
+  double callShare();
+
+  /**
    * Returns the watermark for monitoring. Any thread may call this method, and the result may be
    * slightly stale.
    */

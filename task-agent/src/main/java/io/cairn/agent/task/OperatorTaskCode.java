@@ -100,6 +100,11 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   }
 
   @Override
+  public double callShare() {
+    return waking == null ? 0 : waking.callShare();
+  }
+
+  @Override
   public void endOfInput() throws Exception {
     output.begin();
     operator.endOfInput(output);

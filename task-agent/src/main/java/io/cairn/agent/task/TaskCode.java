@@ -5,7 +5,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The interface through which {@link ChainMachine} runs the user code of one task. Sources,
  * operators, keyed operators and sinks each have an implementation. The methods for watermarks and
- * timers are called only on the first task of an operator chain, and so is {@link #room}.
+ * timers are called only on the first task of an operator chain, and so are {@link #room} and
+ * {@link #callShare}.
  */
 public interface TaskCode {
 
@@ -77,6 +78,11 @@ public interface TaskCode {
   /** Returns how many more records the code can accept right now. */
   default int room() {
     return Integer.MAX_VALUE;
+  }
+
+  /** Returns the share of its limit of open asynchronous calls that the code uses, from 0 to 1. */
+  default double callShare() {
+    return 0;
   }
 
   /** Notifies the code that its input has ended. This happens once in the life of the job. */

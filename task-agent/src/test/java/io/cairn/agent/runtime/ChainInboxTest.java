@@ -32,12 +32,12 @@ class ChainInboxTest {
         CompletableFuture.runAsync(
             () -> {
               try {
-                inbox.await(System.nanoTime() + nanos, barriers);
+                inbox.await(System.nanoTime() + nanos, barriers, 0);
               } catch (InterruptedException e) {
                 throw new AssertionError(e);
               }
             });
-    while (!awake.isDone() && inbox.idleNanos() + inbox.blockedNanos() == 0) {
+    while (!awake.isDone() && inbox.waited().equals(WaitTimes.NONE)) {
       Thread.onSpinWait();
     }
     return awake;
@@ -54,7 +54,7 @@ class ChainInboxTest {
     assertSleeps(awake);
     inbox.available(second, BARRIER);
     awake.get(60, TimeUnit.SECONDS);
-    inbox.await(System.nanoTime() + LONG_NANOS, 2); // what is there is no reason to sleep
+    inbox.await(System.nanoTime() + LONG_NANOS, 2, 0); // what is there is no reason to sleep
   }
 
   @Test
@@ -80,7 +80,7 @@ class ChainInboxTest {
     assertSleeps(awake);
     inbox.credited(3);
     awake.get(60, TimeUnit.SECONDS);
-    assertTrue(inbox.blockedNanos() > 0);
+    assertTrue(inbox.waited().blockedNanos() > 0);
   }
 
   @Test

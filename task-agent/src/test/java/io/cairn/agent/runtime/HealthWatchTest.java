@@ -12,7 +12,7 @@ class HealthWatchTest {
 
   private TaskHealth look(int second, long read, int queuePercent, ChainWatermark watermark) {
     TaskLoad.TaskWatermark time = new TaskLoad.TaskWatermark(watermark, 0);
-    TaskLoad load = new TaskLoad(1, 1, "daily/0", read, 0, 0, 0, 0, null, time, queuePercent);
+    TaskLoad load = new TaskLoad(1, 1, "daily/0", read, 0, 0, 0, 0, 0, null, time, queuePercent);
     return watch.look(
         load,
         name -> name.equals("late_records") ? lateRecords : 0,

@@ -14,6 +14,7 @@ final class ProgressTrackerTest {
   private final ProgressTracker tracker = new ProgressTracker();
   private long now;
   private long busy;
+  private long calls;
   private long blocked;
   private long idle;
 
@@ -22,12 +23,14 @@ final class ProgressTrackerTest {
     long span = seconds * SECOND;
     now += span;
     busy += doing == Doing.WORKING ? span : 0;
+    calls += doing == Doing.CALLING ? span : 0;
     blocked += doing == Doing.BLOCKED ? span : 0;
     idle += doing == Doing.IDLE ? span : 0;
     // The second one does all the work; the first one waits for it meanwhile.
     TaskLoad read =
-        new TaskLoad(1, 0, "read/0", 0, records, 0, blocked, busy + idle, null, null, 0);
-    TaskLoad call = new TaskLoad(1, 1, "call/0", records, 0, busy, blocked, idle, null, null, 0);
+        new TaskLoad(1, 0, "read/0", 0, records, calls, calls, blocked, busy + idle, null, null, 0);
+    TaskLoad call =
+        new TaskLoad(1, 1, "call/0", records, 0, busy, 0, blocked, calls + idle, null, null, 0);
     return tracker.look(List.of(read, call), inside, now);
   }
 
@@ -56,6 +59,17 @@ final class ProgressTrackerTest {
     TaskActivity seen = look(3, 0, Doing.IDLE, 2).get(0);
     assertEquals(32 * SECOND, seen.longestNanos());
     assertEquals(Doing.IDLE, seen.doing());
+  }
+
+  @Test
+  void aTaskThatWaitsForItsCallsIsNeitherWorkingNorIdle() {
+    look(5, 1, Doing.WORKING, 2);
+    List<TaskActivity> seen = look(5, 0, Doing.CALLING, 30);
+    assertEquals(Doing.CALLING, seen.get(0).doing());
+    assertEquals(Doing.IDLE, seen.get(1).doing());
+
+    assertEquals(0, look(6, 1, Doing.WORKING, 1).get(0).longestNanos());
+    assertEquals(Doing.WORKING, look(6, 1, Doing.WORKING, 25).get(1).doing());
   }
 
   @Test

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one subtask from its restore to its end. Only the task's thread may use it, except for
- * {@link #receiveReply} and {@link #status}.
+ * {@link #receiveReply}, {@link #status} and {@link #callWaitNanos}.
  *
  * <p>A subtask ends in three steps, as in Flink, and it may do so while the rest of its job runs
  * on. The Cairn task that runs the subtask stays alive, and keeps passing barriers.
@@ -86,6 +86,7 @@ final class Lifecycle implements ControlClient.Listener {
   private @Nullable NetworkInputs inputs;
   private volatile Supplier<BareStatus> status = () -> BareStatus.NONE;
   private volatile @Nullable List<BareTap> taps;
+  private volatile OpenCalls calls = new OpenCalls();
 
   /** Whether the operators of this subtask had finished before the restored checkpoint. */
   private boolean hadFinished;
@@ -171,6 +172,7 @@ final class Lifecycle implements ControlClient.Listener {
     Configuration operators = secrets.resolveVertex(wiring.vertex().configuration());
     ChainSettings settings = ChainSettings.of(jobSettings, operators, wiring.writers(), loader);
     environment = new SubtaskEnvironment(wiring, settings, new RestoredState(restored), loader);
+    calls = environment.mailbox().calls();
     task = SteppedStreamTask.create(environment);
     try {
       task.open(vertexHadFinished);
@@ -393,6 +395,15 @@ final class Lifecycle implements ControlClient.Listener {
 
   BareStatus status() {
     return status.get();
+  }
+
+  /** A subtask that runs no mail does not take its answers, so its calls only seem to be open. */
+  double callShare() {
+    return started && !suspended ? calls.share() : 0;
+  }
+
+  long callWaitNanos() {
+    return calls.waitNanos();
   }
 
   void close() throws Exception {

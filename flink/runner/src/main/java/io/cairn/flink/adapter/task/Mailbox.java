@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Mailbox extends TaskMailboxImpl {
   private final BareContext context;
   private final List<PartitionWriter> writers;
+  private final OpenCalls calls = new OpenCalls();
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
   /** Whether the task is running mail, and so needs no wake-up for the mail that it puts. */
@@ -79,7 +80,17 @@ final class Mailbox extends TaskMailboxImpl {
     }
     // Flush first, because Cairn's task cannot send its buffers while its thread waits here.
     flushOutput();
-    return super.take(priority);
+    calls.beginWait(priority);
+    try {
+      return super.take(priority);
+    } finally {
+      calls.endWait();
+    }
+  }
+
+  /** Returns the calls of the chain's asynchronous operators, whose answers arrive as mail. */
+  OpenCalls calls() {
+    return calls;
   }
 
   /** Sends the buffered output, because the task's thread may be about to block. */

@@ -136,6 +136,9 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
   @Override
   @SuppressWarnings("unchecked") // the chain's output has the type of its first operator
   protected void init() throws Exception {
+    operatorChain
+        .getAllOperators()
+        .forEach(operator -> mailbox.calls().watch(operator.getStreamOperator()));
     if (mainOperator instanceof SourceOperator<?, ?> source) {
       source.initReader();
       refuseIf(source.getSourceReader() instanceof ExternallyInducedSourceReader);

@@ -160,6 +160,17 @@ public final class Subtask implements BareOperator {
   }
 
   @Override
+  public double callShare() {
+    return opened().callShare();
+  }
+
+  @Override
+  public long callWaitNanos() {
+    Lifecycle known = lifecycle;
+    return known == null ? 0 : known.callWaitNanos();
+  }
+
+  @Override
   public void close() throws Exception {
     Lifecycle known = lifecycle;
     if (known != null) {
