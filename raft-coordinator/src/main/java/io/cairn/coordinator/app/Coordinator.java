@@ -271,6 +271,7 @@ final class Coordinator implements AutoCloseable {
       CoordinatorConfig config, JraftReplicatedState replica, CoordinatorHistory history)
       throws ReplicaStartException {
     history.watch(replica);
+    replica.mayRefuse(config.refuseEntries(), history.appliedBefore());
     try {
       replica.start();
     } catch (ReplicaStartException e) {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.app;
 
 import io.cairn.coordinator.replication.ClusterMember;
+import io.cairn.coordinator.replication.EntryKey;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicationSettings;
 import io.cairn.process.HostPort;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,6 +41,7 @@ import java.util.stream.Stream;
  *     late
  * @param formatLevel the highest version of the replicated data's format that this coordinator lets
  *     the cluster use
+ * @param refuseEntries the entries of the Raft log whose events may be refused if their rules throw
  * @param orphanSweep the pause between two searches of the blob store for files that no checkpoint
  *     needs
  * @param security the settings for authentication and authorization
@@ -58,6 +61,7 @@ public record CoordinatorConfig(
     Duration shortestAgentLease,
     Duration longestAgentLease,
     int formatLevel,
+    Set<EntryKey> refuseEntries,
     Duration orphanSweep,
     SecuritySettings security,
     LogFormat logFormat,
@@ -135,6 +139,7 @@ public record CoordinatorConfig(
             shortestLease(top, lease),
             top.has("agentLeaseMillis") ? lease : LONGEST_LEASE,
             top.integer("formatLevel", FormatLevel.FIRST, FormatLevel.NEWEST, FormatLevel.NEWEST),
+            refuseEntries(top),
             Duration.ofSeconds(
                 top.integer("orphanSweepSeconds", 1, MAX_SWEEP_SECONDS, DEFAULT_SWEEP_SECONDS)),
             SecuritySettings.read(top, SecuritySettings.Kind.COORDINATOR),
@@ -144,6 +149,16 @@ public record CoordinatorConfig(
             new Faults(top, self, bind));
     top.rejectUnknownKeys();
     return config;
+  }
+
+  private static Set<EntryKey> refuseEntries(ConfigSection top) {
+    String key = "refuseEntries";
+    List<String> texts = top.has(key) ? top.texts(key) : List.of();
+    try {
+      return Set.copyOf(texts.stream().map(EntryKey::parse).toList());
+    } catch (IllegalArgumentException e) {
+      throw top.invalid(key, String.valueOf(e.getMessage()));
+    }
   }
 
   private static Duration shortestLease(ConfigSection top, Duration lease) {

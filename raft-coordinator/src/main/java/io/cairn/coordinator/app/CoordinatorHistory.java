@@ -58,6 +58,11 @@ final class CoordinatorHistory implements AutoCloseable {
     return history;
   }
 
+  /** Returns the index of the newest log entry that earlier runs have described, or 0. */
+  long appliedBefore() {
+    return before.index();
+  }
+
   /** Subscribes to a replica. It must be called before the replica starts. */
   void watch(ReplicatedState replica) {
     AppliedListener batches = applied -> enqueue(() -> write(applied));

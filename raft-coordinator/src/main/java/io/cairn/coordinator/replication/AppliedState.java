@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class AppliedState {
   private final List<AppliedListener> listeners = new CopyOnWriteArrayList<>();
+  private final Rules rules;
   private volatile At current = new At(0, ClusterState.empty());
 
   /**
@@ -22,6 +23,18 @@ final class AppliedState {
    * @param index the log index of the last batch that the state includes
    */
   record At(long index, ClusterState state) {}
+
+  AppliedState() {
+    this(StateMachine::apply);
+  }
+
+  AppliedState(Rules rules) {
+    this.rules = rules;
+  }
+
+  Rules rules() {
+    return rules;
+  }
 
   At current() {
     return current;
@@ -34,7 +47,7 @@ final class AppliedState {
   /** Applies a batch and notifies the listeners. */
   List<Outcome> apply(long index, Term term, Batch batch) {
     ClusterState before = current.state();
-    Step step = StateMachine.apply(before, batch);
+    Step step = rules.apply(before, batch);
     current = new At(index, step.next());
     AppliedListener.Applied applied = new AppliedListener.Applied(index, term, before, batch, step);
     for (AppliedListener listener : listeners) {

@@ -74,7 +74,8 @@ final class JraftGroup implements ReplicaGroup {
     try {
       // Read the applied index before looking up the hash. The hash for that index is then certain
       // to have been recorded.
-      long applied = current.getLastAppliedLogIndex();
+      long passed = current.getLastAppliedLogIndex();
+      long applied = heldEntry().map(held -> Math.min(passed, held.index() - 1)).orElse(passed);
       long hash = hashes.at(applied).orElse(0);
       ReplicaStatus status =
           new ReplicaStatus(term, current.getLastLogIndex(), applied, hash, voters(current));
@@ -107,6 +108,16 @@ final class JraftGroup implements ReplicaGroup {
     // jraft reports the voters only when they change. If they have never changed, the voters are
     // still the initial members.
     return fsm.members().members().stream().map(ClusterMember::raft).toList();
+  }
+
+  @Override
+  public Optional<HeldEntry> heldEntry() {
+    return fsm.held();
+  }
+
+  @Override
+  public boolean isRebuilding() {
+    return rebuilding.isUnfinished();
   }
 
   @Override

@@ -8,6 +8,8 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.NodeId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
+import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -23,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -45,7 +48,8 @@ public final class JraftReplicatedState implements ReplicatedState {
   private final ReplicationSettings settings;
   private final HostPort bind;
   private final Optional<TlsEngines> tls;
-  private final AppliedState applied = new AppliedState();
+  private final AppliedState applied;
+  private final Rehearsal rehearsal;
   private final LeadershipTracker leadership = new LeadershipTracker();
   private final ExecutorService answers;
   private final ExecutorService snapshotWriter;
@@ -58,6 +62,7 @@ public final class JraftReplicatedState implements ReplicatedState {
   private final ReplicaFiles files;
   private final RebuildMark mark;
   private final Rebuilding rebuilding;
+  private @Nullable RefusalWatch refusals;
   private @Nullable DirectoryLock lock;
   private @Nullable RaftRpc rpc;
   private @Nullable PeerGreeting greeting;
@@ -84,6 +89,18 @@ public final class JraftReplicatedState implements ReplicatedState {
    */
   public JraftReplicatedState(
       ReplicationSettings settings, HostPort bind, Optional<TlsEngines> tls, FaultHandler faults) {
+    this(settings, bind, tls, faults, StateMachine::apply);
+  }
+
+  /** Creates a replica that applies its log with these rules. */
+  JraftReplicatedState(
+      ReplicationSettings settings,
+      HostPort bind,
+      Optional<TlsEngines> tls,
+      FaultHandler faults,
+      Rules rules) {
+    this.applied = new AppliedState(rules);
+    this.rehearsal = new Rehearsal(rules, Rehearsal::isRare);
     this.settings = settings;
     this.bind = bind;
     this.tls = tls;
@@ -93,7 +110,8 @@ public final class JraftReplicatedState implements ReplicatedState {
     this.snapshotWriter =
         Executors.newSingleThreadExecutor(task -> criticalThread(task, id + "-snapshot", faults));
     this.proposer =
-        new Proposer(this::append, answers, faults, System::nanoTime, System::currentTimeMillis);
+        new Proposer(
+            this::append, answers, faults, System::nanoTime, System::currentTimeMillis, rehearsal);
     this.appender = Daemons.of(id + "-appender", proposer);
     SnapshotFiles snapshots = new SnapshotFiles(snapshotWriter);
     this.fsm = new LogStateMachine(settings, applied, leadership, proposer, snapshots, faults);
@@ -116,6 +134,22 @@ public final class JraftReplicatedState implements ReplicatedState {
               var unused = snapshot();
             },
             System::nanoTime);
+  }
+
+  /**
+   * Lets the cluster refuse the events of these entries whose rules throw. Call this method before
+   * {@link #start}. Agents and leaders repeat a refused event, so from now on every event is tried
+   * on a copy of the state before it is appended.
+   *
+   * @param appliedBefore the highest index that an earlier run of this coordinator has applied
+   */
+  public void mayRefuse(Set<EntryKey> entries, long appliedBefore) {
+    if (!entries.isEmpty()) {
+      fsm.holdAt(entries, appliedBefore);
+      rehearsal.includeAll();
+      refusals = new RefusalWatch(fsm, () -> node, this::snapshot);
+      applied.subscribe(refusals);
+    }
   }
 
   private PeerId self() {
@@ -152,6 +186,9 @@ public final class JraftReplicatedState implements ReplicatedState {
       rebuilding.watch(confirmed, this::appliedIndex);
       appender.start();
       greet(opened);
+      if (refusals != null) {
+        refusals.start();
+      }
       started = true;
     } finally {
       if (!started) {
@@ -219,7 +256,9 @@ public final class JraftReplicatedState implements ReplicatedState {
         new ReadIndexClosure(withinMillis) {
           @Override
           public void run(Status status, long index, byte[] context) {
-            if (status.isOk()) {
+            if (status.isOk() && fsm.held().isPresent()) {
+              then.accept(new Status(RaftError.EAGAIN, "an entry waits to be refused"));
+            } else if (status.isOk()) {
               voters.ifStill(answers, () -> then.accept(status), then);
             } else {
               then.accept(status);
@@ -334,6 +373,9 @@ public final class JraftReplicatedState implements ReplicatedState {
   public synchronized void close() {
     fsm.closing();
     reads = null;
+    if (refusals != null) {
+      refusals.close();
+    }
     if (greeting != null) {
       greeting.stop();
     }

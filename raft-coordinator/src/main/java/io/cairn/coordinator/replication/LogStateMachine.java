@@ -15,9 +15,11 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent.EventsRefused;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.codec.CorruptEntry;
 import io.cairn.coordinator.codec.LogCodec;
+import io.cairn.coordinator.replication.HeldEntries.Committed;
 import io.cairn.coordinator.replication.disk.DamageException;
 import io.cairn.coordinator.replication.disk.Refusal;
 import io.cairn.process.FaultHandler;
@@ -29,6 +31,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +44,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Everything runs on jraft's single apply thread, which must not wait for a disk, a socket or a
  * long-held lock. Any exception in {@link #onApply} is a violated invariant and halts this replica.
- * Skipping the entry is not an option, because other replicas may have applied it.
+ * A replica never skips an entry on its own, because others may have applied it. {@link
+ * HeldEntries} says how all replicas come to refuse the same events.
  */
 final class LogStateMachine extends StateMachineAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(LogStateMachine.class);
@@ -53,6 +57,9 @@ final class LogStateMachine extends StateMachineAdapter {
   private final SnapshotFiles snapshots;
   private final FaultHandler faults;
   private final CurrentMembership members;
+  private final HeldEntries holds = new HeldEntries();
+  private volatile @Nullable HeldEntry held;
+  private volatile boolean defers;
   private volatile List<HostPort> voters = List.of();
   private @Nullable LeaderChangeContext unnamed;
   private boolean open;
@@ -110,35 +117,78 @@ final class LogStateMachine extends StateMachineAdapter {
     closing = true;
   }
 
+  /** Sets the entries whose events may be refused. Call it before the replica starts. */
+  void holdAt(Set<EntryKey> keys, long appliedBefore) {
+    holds.list(keys, appliedBefore);
+  }
+
+  /** Returns the entry at which this replica waits for a leader's decision, if there is one. */
+  Optional<HeldEntry> held() {
+    return Optional.ofNullable(held);
+  }
+
+  /** Returns the coordinator to which this leader must leave that decision, if there is one. */
+  Optional<ClusterMember> decider() {
+    return defers ? held().flatMap(entry -> members.member(entry.proposer())) : Optional.empty();
+  }
+
   @Override
   public void onApply(Iterator entries) {
     while (entries.hasNext()) {
       try {
         applyOne(entries);
+        entries.next();
       } catch (Throwable broken) { // After any failure, continuing would make this replica diverge.
-        String what = "entry " + entries.getIndex() + " of term " + entries.getTerm();
-        // The exception's message says everything, so omit the stack trace.
-        if (broken instanceof CorruptEntry) {
-          faults.halt(what + " cannot be applied: " + broken.getMessage(), null);
-        } else {
-          faults.halt(what + " cannot be applied: " + broken, broken);
-        }
-        entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "%s", what));
+        haltAt(entries, broken);
         return;
       }
-      entries.next();
     }
   }
 
-  private void applyOne(Iterator entries) throws Exception {
+  private void haltAt(Iterator entries, Throwable broken) {
+    String what = "entry " + entries.getIndex() + " of term " + entries.getTerm();
+    if (broken instanceof DeadEnd) {
+      faults.halt(String.valueOf(broken.getMessage()), broken.getCause());
+    } else if (broken instanceof CorruptEntry) {
+      // The exception's message says everything, so omit the stack trace.
+      faults.halt(what + " cannot be applied: " + broken.getMessage(), null);
+    } else {
+      faults.halt(what + " cannot be applied: " + broken, broken);
+    }
+    entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "%s", what));
+  }
+
+  private List<Outcome> apply(Committed entry) throws DeadEnd {
+    try {
+      return applied.apply(entry.index(), entry.term(), entry.batch());
+    } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError bug) {
+      if (applied.current().index() == entry.index()) {
+        throw bug; // A listener has thrown, so refusing an event would not help.
+      }
+      throw DeadEnd.at(entry, bug);
+    }
+  }
+
+  private void applyOne(Iterator entries) throws DeadEnd {
     Term term = new Term(entries.getTerm());
     Batch batch = batch(entries);
     if (entries.done() instanceof Entry) {
       Failpoint.AFTER_COMMIT.reachedIf(() -> CheckpointEntries.isOne(batch.events()));
     }
-    List<Outcome> outcomes = applied.apply(entries.getIndex(), term, batch);
+    Committed committed = new Committed(entries.getIndex(), term, batch, entries.getData(), false);
+    List<Outcome> outcomes = List.of();
+    for (Committed released : holds.admit(committed)) {
+      outcomes = apply(released);
+    }
+    held = holds.first(applied.current().state());
+    EventsRefused refusal = committed.refusal();
+    if (refusal != null) {
+      LOG.warn(
+          "{} events count as refused, from entry {} on", refusal.events().size(), refusal.key());
+    }
     nameLeader();
     if (entries.done() instanceof Entry entry) {
+      proposer.reached(entry, applied.current().state());
       boolean ready = entry.isOpening() && proposer.ready(term);
       if (ready) {
         LOG.atInfo()
@@ -162,6 +212,11 @@ final class LogStateMachine extends StateMachineAdapter {
 
   @Override
   public void onSnapshotSave(SnapshotWriter writer, Closure done) {
+    if (held != null) {
+      // jraft would give the snapshot the index of an entry that the state does not include.
+      done.run(new Status(RaftError.EBUSY, "an entry waits for a leader's decision"));
+      return;
+    }
     long begun = System.nanoTime();
     snapshots.save(applied.current().state(), writer, done);
     long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begun);
@@ -179,6 +234,8 @@ final class LogStateMachine extends StateMachineAdapter {
         throw new DamageException("the snapshot in " + reader.getPath() + " has no index");
       }
       applied.replace(meta.getLastIncludedIndex(), snapshots.load(reader));
+      holds.clear();
+      held = null;
       nameLeader();
       LOG.info("loaded the snapshot of index {}", meta.getLastIncludedIndex());
       return true;
@@ -197,6 +254,13 @@ final class LogStateMachine extends StateMachineAdapter {
   public void onLeaderStart(long term) {
     leadership.elected(settings.membership().selfId(), new Term(term));
     List<Event> opening = new ArrayList<>();
+    Optional<EventsRefused> failing = holds.failing(applied.rules(), applied.current().state());
+    if (failing.isPresent()) {
+      if (!mayRefuse(failing.get())) {
+        return;
+      }
+      opening.add(failing.get());
+    }
     if (!applied.current().state().isBootstrapped()) {
       opening.add(new Event.Bootstrap(UUID.randomUUID().toString()));
     }
@@ -204,8 +268,24 @@ final class LogStateMachine extends StateMachineAdapter {
     proposer.begin(new Term(term), opening);
   }
 
+  /** Returns whether this leader may refuse the held events. If not, it must not act. */
+  private boolean mayRefuse(EventsRefused events) {
+    defers = !held().orElseThrow().proposer().equals(members.selfId());
+    if (defers) {
+      return false;
+    }
+    try {
+      holds.requireNeverApplied(events);
+      return true;
+    } catch (DeadEnd unsafe) {
+      faults.halt(String.valueOf(unsafe.getMessage()), null);
+      return false;
+    }
+  }
+
   @Override
   public void onLeaderStop(Status status) {
+    defers = false;
     LOG.atInfo()
         .addKeyValue(LogFields.TERM, leadership.view().currentTerm())
         .log("no longer leading: {}", status.getErrorMsg());

@@ -4,7 +4,9 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -24,6 +26,36 @@ record Proposal(
 
   static Proposal opening(List<Event> events) {
     return made(events, true);
+  }
+
+  /**
+   * Returns a proposal without some events. Its result completes this proposal, in which those
+   * events count as rejected.
+   *
+   * @param reasons the reason for each event that is left out, by its position
+   */
+  Proposal without(SortedMap<Integer, String> reasons) {
+    List<Event> kept = new ArrayList<>();
+    for (int position = 0; position < events.size(); position++) {
+      if (!reasons.containsKey(position)) {
+        kept.add(events.get(position));
+      }
+    }
+    Proposal rest = of(kept);
+    var unused =
+        rest.answer.whenComplete(
+            (outcomes, failure) -> {
+              if (failure != null) {
+                answer.completeExceptionally(failure);
+                return;
+              }
+              List<Outcome> all = new ArrayList<>(outcomes);
+              reasons.forEach(
+                  (position, why) ->
+                      all.add(position, new Outcome.Rejected(Outcome.Code.CONFLICT, why)));
+              answer.complete(List.copyOf(all));
+            });
+    return rest;
   }
 
   private static Proposal made(List<Event> events, boolean opening) {

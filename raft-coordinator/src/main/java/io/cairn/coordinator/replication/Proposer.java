@@ -2,8 +2,10 @@ package io.cairn.coordinator.replication;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
+import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.codec.LogCodec;
 import io.cairn.process.FaultHandler;
@@ -68,6 +70,7 @@ final class Proposer implements Runnable {
   private final LongSupplier nanoClock;
   private final LongSupplier wallClock;
   private final ElapsedMeter meter;
+  private final Rehearsal rehearsal;
   private final ArrayDeque<Proposal> queue = new ArrayDeque<>();
   private int queuedEvents;
   private int entriesInFlight;
@@ -76,6 +79,24 @@ final class Proposer implements Runnable {
   private boolean ready;
   private boolean stopped;
   private long busyUntilNanos;
+
+  /**
+   * Creates a proposer that rehearses nothing, so that a simulation sees every rule that throws.
+   */
+  Proposer(
+      EntryLog log,
+      Executor answers,
+      FaultHandler faults,
+      LongSupplier nanoClock,
+      LongSupplier wallClock) {
+    this(
+        log,
+        answers,
+        faults,
+        nanoClock,
+        wallClock,
+        new Rehearsal(StateMachine::apply, event -> false));
+  }
 
   /**
    * Creates a proposer for a replica that is not the leader yet.
@@ -89,7 +110,9 @@ final class Proposer implements Runnable {
       Executor answers,
       FaultHandler faults,
       LongSupplier nanoClock,
-      LongSupplier wallClock) {
+      LongSupplier wallClock,
+      Rehearsal rehearsal) {
+    this.rehearsal = rehearsal;
     this.log = log;
     this.answers = answers;
     this.faults = faults;
@@ -179,6 +202,11 @@ final class Proposer implements Runnable {
     }
   }
 
+  /** Records the state after an entry of this proposer. Later rehearsals start from it. */
+  void reached(Entry entry, ClusterState state) {
+    rehearsal.applied(entry.batch(), state);
+  }
+
   /**
    * Completes the proposals of an applied entry. For each entry, either this method or {@link
    * #onFailed} is called exactly once.
@@ -198,6 +226,7 @@ final class Proposer implements Runnable {
 
   /** Fails the proposals of an entry that jraft has rejected or abandoned. */
   void onFailed(Entry entry, Status status) {
+    rehearsal.failed(entry.batch());
     release(entry);
     boolean busy = status.getRaftError() == RaftError.EBUSY;
     if (busy) {
@@ -242,23 +271,49 @@ final class Proposer implements Runnable {
     notifyAll();
   }
 
-  /** Appends one entry if that is possible without waiting, and returns whether it did. */
-  synchronized boolean appendNow() {
-    boolean busy = busyUntilNanos - nanoClock.getAsLong() > 0;
-    if (stopped || leading == null || !isWorkThere() || busy) {
-      return false;
+  /**
+   * Takes the proposals for one entry if that is possible without waiting, and returns whether it
+   * did. It appends those that pass the {@link Rehearsal}.
+   */
+  boolean appendNow() {
+    Term term;
+    List<Proposal> taken;
+    Batch clock;
+    synchronized (this) {
+      boolean busy = busyUntilNanos - nanoClock.getAsLong() > 0;
+      if (stopped || leading == null || !isWorkThere() || busy) {
+        return false;
+      }
+      term = leading;
+      taken = takeProposals();
+      clock = new Batch(meter.take(), wallClock.getAsLong(), List.of());
+      if (rehearsal.needed(taken) == 0) {
+        append(term, taken, clock);
+        return true;
+      }
     }
-    append(leading);
+    // The lock is free meanwhile, so that the sessions and the apply thread do not wait for it.
+    List<Proposal> passed =
+        rehearsal.screen(taken, clock, (command, why) -> fail(List.of(command), why));
+    synchronized (this) {
+      if (!term.equals(leading)) {
+        fail(passed, new NotLeaderException("leadership was lost"));
+      } else if (passed.isEmpty()) {
+        meter.giveBack(clock.elapsedMillis());
+      } else {
+        append(term, passed, clock);
+      }
+    }
     return true;
   }
 
-  private void append(Term term) {
-    List<Proposal> taken = takeProposals();
+  private void append(Term term, List<Proposal> taken, Batch clock) {
     List<Event> events = new ArrayList<>();
     taken.forEach(proposal -> events.addAll(proposal.events()));
-    Batch batch = new Batch(meter.take(), wallClock.getAsLong(), events);
+    Batch batch = new Batch(clock.elapsedMillis(), clock.wallMillis(), events);
     byte[] bytes = LogCodec.encode(batch);
     Entry entry = new Entry(this, term, taken, batch, bytes.length, new AtomicBoolean());
+    rehearsal.appended(batch);
     entriesInFlight++;
     bytesInFlight += bytes.length;
     Failpoint.BEFORE_APPEND.reachedIf(() -> CheckpointEntries.isOne(events));

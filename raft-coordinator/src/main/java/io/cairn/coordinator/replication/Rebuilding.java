@@ -37,6 +37,11 @@ final class Rebuilding {
     this.executor = executor;
   }
 
+  /** Returns whether the replica must not vote yet. */
+  boolean isUnfinished() {
+    return mark.isHere();
+  }
+
   /** Retries a read until the replica has caught up or the executor is shut down. */
   void watch(LinearizableReads reads, LongSupplier appliedIndex) {
     if (!mark.isHere()) {

@@ -14,6 +14,16 @@ public interface ReplicaGroup {
   /** Returns the current status of this replica. */
   ReplicaStatus status();
 
+  /** Returns the entry at which this replica waits for a leader's decision, if there is one. */
+  default Optional<HeldEntry> heldEntry() {
+    return Optional.empty();
+  }
+
+  /** Returns whether this replica began with an empty disk, and may not vote yet. */
+  default boolean isRebuilding() {
+    return false;
+  }
+
   /**
    * Returns the hash of the state at a log index. The result is empty if this replica has not
    * applied that index yet or no longer remembers the hash.

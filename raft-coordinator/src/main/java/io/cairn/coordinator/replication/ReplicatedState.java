@@ -29,12 +29,14 @@ public interface ReplicatedState extends AutoCloseable {
    * that entry. An empty list is a tick, which only advances the state's elapsed time.
    *
    * <p>The future completes with one outcome per event, after this replica has applied the entry
-   * and notified its listeners. It can fail in three ways:
+   * and notified its listeners. It can fail in four ways:
    *
    * <ul>
    *   <li>{@link NotLeaderException}: this replica does not lead in the given term. The proposal
    *       had no effect.
    *   <li>{@link CommandRejectedException}: too many proposals are waiting. The proposal had no
+   *       effect.
+   *   <li>{@link RuleFailedException}: the proposal is a command whose rule throws. It had no
    *       effect.
    *   <li>{@link OutcomeUnknownException}: the proposal may or may not take effect.
    * </ul>

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -94,6 +95,26 @@ public final class TestCluster implements AutoCloseable {
 
   public JraftReplicatedState start(String id, boolean bootstrap) throws ReplicaStartException {
     JraftReplicatedState replica = started(() -> make(id, bootstrap));
+    running.put(id, replica);
+    return replica;
+  }
+
+  /** Starts a replica with these rules, which may refuse the events of these entries. */
+  JraftReplicatedState start(String id, Rules rules, Set<EntryKey> refusable, long appliedBefore)
+      throws ReplicaStartException {
+    JraftReplicatedState replica =
+        started(
+            () -> {
+              var made =
+                  new JraftReplicatedState(
+                      settings(id, true),
+                      membership(id).self().raft(),
+                      Optional.empty(),
+                      (what, cause) -> faults.add(id + ": " + what),
+                      rules);
+              made.mayRefuse(refusable, appliedBefore);
+              return made;
+            });
     running.put(id, replica);
     return replica;
   }
