@@ -941,6 +941,26 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/CheckpointId"}
         default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/backups:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: reportBackup
+      x-role: operator
+      tags: [savepoints]
+      summary: Record the result of a backup, for the metrics
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, succeeded]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                succeeded: {type: boolean}
+      responses:
+        "200": {$ref: "#/components/responses/Done"}
+        default: {$ref: "#/components/responses/Problem"}
   /gc/plan:
     get:
       operationId: gcPlan
@@ -1306,6 +1326,12 @@ components:
         raft: {$ref: "#/components/schemas/Address"}
         clusterId: {type: string}
         empty: {type: boolean}
+        rebuilding: {type: boolean, description: "Whether the replica began with an empty disk, and may not vote yet"}
+        heldEntry:
+          type: [object, "null"]
+          description: The entry of the log that waits to be refused, and the coordinator that must decide
+          required: [index, proposer]
+          properties: {index: {$ref: "#/components/schemas/Count"}, proposer: {type: string}}
         leader: {type: string}
         term: {$ref: "#/components/schemas/Count"}
         appliedIndex: {$ref: "#/components/schemas/Count"}
@@ -1319,6 +1345,11 @@ components:
           description: Null if the coordinator can reach the blob store
           required: [forMillis, why]
           properties: {forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
+        wrongStore:
+          type: [object, "null"]
+          description: Null unless the coordinator's blob store is known not to be the cluster's
+          required: [store, changed, mayLead, why, next]
+          properties: {store: {type: string}, changed: {type: boolean}, mayLead: {type: boolean}, why: {type: string}, next: {type: string}}
         diskTrouble:
           type: [object, "null"]
           description: Null if the coordinator can write to its disk

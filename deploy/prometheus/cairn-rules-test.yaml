@@ -363,3 +363,41 @@ tests:
               next: "cairn job show clicks; docs/troubleshooting.md#a-drain-or-a-rescale-does-not-finish"
       - {eval_time: 18m, alertname: CairnStandbyNotReady}
       - {eval_time: 18m, alertname: CairnMoveWaits}
+
+  - name: backups stop, fail or leave a job out, while an ended job and another cluster need none
+    interval: 5m
+    input_series:
+      - {series: 'cairn_job_lastBackupTimestamp{cluster="main",instance="c1",job="orders",job_id="7"}', values: "3600000x340"}
+      - {series: 'cairn_job_lastFailedBackupTimestamp{cluster="main",instance="c1",job="orders",job_id="7"}', values: "-1x23 7200000x316"}
+      - {series: 'cairn_job_runningTasks{cluster="main",instance="c1",job="orders",job_id="7"}', values: "2x340"}
+      - {series: 'cairn_job_lastBackupTimestamp{cluster="main",instance="c1",job="clicks",job_id="8"}', values: "-1x340"}
+      - {series: 'cairn_job_runningTasks{cluster="main",instance="c1",job="clicks",job_id="8"}', values: "2x340"}
+      - {series: 'cairn_job_lastBackupTimestamp{cluster="main",instance="c1",job="ended",job_id="6"}', values: "3600000x340"}
+      - {series: 'cairn_job_runningTasks{cluster="main",instance="c1",job="ended",job_id="6"}', values: "0x340"}
+      - {series: 'cairn_job_lastBackupTimestamp{cluster="test",instance="c1",job="trial",job_id="1"}', values: "-1x340"}
+      - {series: 'cairn_job_runningTasks{cluster="test",instance="c1",job="trial",job_id="1"}', values: "2x340"}
+    alert_rule_test:
+      - {eval_time: 150m, alertname: CairnBackupFailed}
+      - eval_time: 4h
+        alertname: CairnBackupFailed
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: the last backup of job orders has failed"
+              next: "read the output of the last 'cairn cluster backup', and run it again; docs/operations.md#back-up"
+      - {eval_time: 25h, alertname: CairnBackupTooOld}
+      - {eval_time: 25h, alertname: CairnBackupMissing}
+      - eval_time: 28h
+        alertname: CairnBackupTooOld
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: the last good backup of job orders is 1d 3h 0m 0s old"
+              next: "read the output of the last 'cairn cluster backup', and run it again; docs/operations.md#back-up"
+      - eval_time: 28h
+        alertname: CairnBackupMissing
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: clicks, job_id: "8"}
+            exp_annotations:
+              summary: "Cairn main: job clicks is more than a day old, and has no backup"
+              next: "read the output of the last 'cairn cluster backup', and run it again; docs/operations.md#back-up"

@@ -135,6 +135,42 @@ groups:
           summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} keeps failing and restarting"
           next: "cairn job show {{ $labels.job }}"
 
+  # These rules stay silent in a cluster for which "cairn cluster backup" has never run. They are
+  # meant for one backup a day. Jobs that do not run get no backup, and have their own alerts.
+  - name: cairn-backups
+    rules:
+      - alert: CairnBackupTooOld
+        expr: |
+          time() - max by (cluster, job, job_id) (cairn_job_lastBackupTimestamp > 0) / 1000 > 26 * 3600
+            and max by (cluster, job, job_id) (cairn_job_runningTasks) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: the last good backup of job {{ $labels.job }} is {{ $value | humanizeDuration }} old"
+          next: &backup "read the output of the last 'cairn cluster backup', and run it again; docs/operations.md#back-up"
+
+      - alert: CairnBackupMissing
+        expr: |
+          max by (cluster, job, job_id) (cairn_job_lastBackupTimestamp) == -1
+            and max by (cluster, job, job_id) (cairn_job_runningTasks) > 0
+            and max by (cluster, job, job_id) (cairn_job_runningTasks offset 26h)
+            and on (cluster) cairn_job_lastBackupTimestamp > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} is more than a day old, and has no backup"
+          next: *backup
+
+      # "for" leaves time for the retries of a scheduler.
+      - alert: CairnBackupFailed
+        expr: |
+          max by (cluster, job, job_id) (cairn_job_lastFailedBackupTimestamp)
+            > max by (cluster, job, job_id) (cairn_job_lastBackupTimestamp)
+            and max by (cluster, job, job_id) (cairn_job_runningTasks) > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: the last backup of job {{ $labels.job }} has failed"
+          next: *backup
+
   # Only the leader has these metrics. Each rule takes its value from a metric, but fires only if
   # the leader has raised an alarm. The leader knows the job's checkpoint interval, and can tell a
   # replay from a stall. For critical alarms, CairnUsersLose has already paged.

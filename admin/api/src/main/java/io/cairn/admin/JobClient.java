@@ -233,6 +233,11 @@ public final class JobClient {
         Accepted.Checkpoint.class);
   }
 
+  /** Records the result of a backup, so that the metrics show the age of the last good one. */
+  public Accepted reportBackup(boolean succeeded) throws InterruptedException {
+    return command("/backups", calls.body().put("succeeded", succeeded));
+  }
+
   /** Changes all of these settings, or none. */
   public Accepted.Settings changeSettings(Map<String, Long> settings) throws InterruptedException {
     ObjectNode body = calls.signedBody();

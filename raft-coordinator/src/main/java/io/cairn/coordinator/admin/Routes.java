@@ -167,6 +167,7 @@ final class Routes {
     command("POST jobs/*/savepoints", CheckpointingCommands::savepoint);
     command("DELETE jobs/*/savepoints/*", CheckpointingCommands::deleteSavepoint);
     command("POST jobs/*/savepoints/*/delete", CheckpointingCommands::deleteSavepoint);
+    command("POST jobs/*/backups", CheckpointingCommands::backupEnded);
     command("PATCH jobs/*/settings", CheckpointingCommands::change);
     command("POST jobs/*/settings", CheckpointingCommands::change);
     command("POST agents/*/drain", given -> AgentCommands.drain(given, true));

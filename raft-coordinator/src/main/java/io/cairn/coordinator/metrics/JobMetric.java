@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 
 /**
  * One metric of a job. If Flink has the same metric, Flink's name and unit are used. As in Flink,
@@ -76,6 +77,14 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
               "numberOfRestoredCheckpoints",
               "Attempts that began from a checkpoint",
               job -> job.counters().restores().count()),
+          ofTime(
+              "lastBackupTimestamp",
+              "When the newest good backup was made, in milliseconds since 1970",
+              job -> job.counters().backups().goodWallMillis()),
+          ofTime(
+              "lastFailedBackupTimestamp",
+              "When a backup last failed, in milliseconds since 1970",
+              job -> job.counters().backups().failedWallMillis()),
           ofPace(
               "checkpointInterval",
               "Time between periodic checkpoints, in milliseconds",
@@ -116,6 +125,11 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
 
   private static JobMetric of(String shown, String what, Function<JobState, Number> value) {
     return new JobMetric(shown, what, (state, job) -> value.apply(job).doubleValue());
+  }
+
+  /** Creates a metric for a time that is 0 in the state until the event has happened. */
+  private static JobMetric ofTime(String shown, String what, ToLongFunction<JobState> millis) {
+    return of(shown, what, job -> millis.applyAsLong(job) == 0 ? -1 : millis.applyAsLong(job));
   }
 
   /**

@@ -14,13 +14,16 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * Finds the checkpoint that a user has named, and opens its blob store. This picocli mixin holds
@@ -42,6 +45,12 @@ public final class CheckpointAddress {
   /** Matches {@code JOB} and {@code JOB/ID}. Text of this form could also be a relative path. */
   private static final Pattern NAME =
       Pattern.compile("(?:id:|name:)?[A-Za-z0-9_-]+(?:/[a-z0-9-]+)?");
+
+  /** This is long enough for a change of leader and for the retries of a slow store. */
+  private static final Duration PUBLISHED_WITHIN = Duration.ofSeconds(30);
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
 
   @Mixin private AdminOptions admin = new AdminOptions();
 
@@ -88,7 +97,8 @@ public final class CheckpointAddress {
   public <T> T open(String typed, @Nullable String id, Work<T> work) throws InterruptedException {
     CheckpointPlace wanted = place(typed, id);
     try (BlobStore store = BlobStores.open(wanted.root(), hadoop)) {
-      CheckpointPlace place = StoredPlaces.find(store, wanted);
+      CheckpointPlace place =
+          StoredPlaces.find(store, wanted, new Publication(PUBLISHED_WITHIN, this::note));
       try {
         var checkpoint = StoredCheckpoint.read(store, place.jobRoot(), place.directory());
         return work.with(new Opened(place.root(), store, checkpoint, wanted.isNewest()));
@@ -107,6 +117,11 @@ public final class CheckpointAddress {
           line.lines().findFirst().orElse(e.toString()) + ", in " + wanted.root(),
           e);
     }
+  }
+
+  private void note(String line) {
+    command.commandLine().getErr().println(line);
+    command.commandLine().getErr().flush();
   }
 
   /** Returns the options that say where the cluster is. */

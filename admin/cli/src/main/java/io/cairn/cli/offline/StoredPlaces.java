@@ -1,7 +1,6 @@
 package io.cairn.cli.offline;
 
 import io.cairn.cli.CliException;
-import io.cairn.coordinator.leader.StorePaths;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
@@ -30,7 +29,7 @@ final class StoredPlaces {
   private StoredPlaces() {}
 
   /**
-   * Returns the given location if its directory exists.
+   * Returns the given location if its directory exists, and waits for its publication.
    *
    * <p>If the directory does not exist, the user may have meant a savepoint. A savepoint's
    * directory is called {@code NAME-ID}, and the user may have typed only the NAME or only the ID.
@@ -40,10 +39,18 @@ final class StoredPlaces {
    * @throws CliException if no savepoint matches either; the message says what probably happened to
    *     the checkpoint
    */
-  static CheckpointPlace find(BlobStore store, CheckpointPlace place) throws IOException {
+  static CheckpointPlace find(BlobStore store, CheckpointPlace place, Publication publication)
+      throws IOException, InterruptedException {
     if (place.isNewest()) {
-      return newest(store, place);
+      return newest(store, place, publication);
     }
+    CheckpointPlace found = named(store, place);
+    boolean unused =
+        publication.await(store, found.directory()); // The reader says what is missing.
+    return found;
+  }
+
+  private static CheckpointPlace named(BlobStore store, CheckpointPlace place) throws IOException {
     if (store.exists(place.directory())) {
       return place;
     }
@@ -61,8 +68,10 @@ final class StoredPlaces {
         .orElseThrow(() -> gone(store, place, typed, savepoints));
   }
 
-  /** Returns the job's checkpoint or savepoint with the highest id whose metadata is published. */
-  private static CheckpointPlace newest(BlobStore store, CheckpointPlace job) throws IOException {
+  /** Returns the job's checkpoint or savepoint with the highest id that is or gets published. */
+  private static CheckpointPlace newest(
+      BlobStore store, CheckpointPlace job, Publication publication)
+      throws IOException, InterruptedException {
     TreeMap<Long, CheckpointPlace> places = new TreeMap<>(Comparator.reverseOrder());
     for (BlobInfo found : store.list(job.jobRoot() + "/checkpoints")) {
       places.put(
@@ -72,7 +81,7 @@ final class StoredPlaces {
       places.put(idOf(found.name()), new CheckpointPlace(job.root(), found.path(), found.path()));
     }
     for (CheckpointPlace place : places.values()) {
-      if (store.exists(StorePaths.metadata(place.directory()))) {
+      if (publication.await(store, place.directory())) {
         return place;
       }
     }

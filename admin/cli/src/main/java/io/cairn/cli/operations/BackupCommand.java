@@ -4,15 +4,18 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.TypedPlace;
 import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.offline.Publication;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -106,7 +109,8 @@ public final class BackupCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>();
     try (BlobStore from = BlobStores.open(TypedPlace.uri(root), hadoop);
         BlobStore to = BlobStores.open(TypedPlace.uri(target), hadoop)) {
-      JobBackup backup = new JobBackup(from, to, keep);
+      JobBackup backup =
+          new JobBackup(from, to, keep, new Publication(Duration.ofSeconds(seconds), this::note));
       for (JobInfo job : admin.ask(AdminClient::jobs)) {
         String name = job.name();
         if (OVER.contains(job.state())) {
@@ -117,8 +121,10 @@ public final class BackupCommand implements Callable<Integer> {
           String path = place + "/" + backup(backup, job);
           backups.addObject().put("job", name).put("path", path);
           lines.add(name + ": " + path);
+          report(job, true);
         } catch (IOException | CliException e) {
           failed.add(name + " has no new backup: " + e.getMessage());
+          report(job, false);
         }
       }
     } catch (IOException e) {
@@ -129,6 +135,23 @@ public final class BackupCommand implements Callable<Integer> {
       throw new CliException(ExitCode.FAILED, String.join("; ", failed));
     }
     return ExitCode.OK;
+  }
+
+  /** Tells the cluster the result, for its metrics. A backup is good even if this fails. */
+  private void report(JobInfo job, boolean succeeded) throws InterruptedException {
+    try {
+      admin.client().job(job.id()).reportBackup(succeeded);
+    } catch (AdminException e) {
+      // A cluster of an earlier release, or one that is being upgraded, keeps no such record.
+      if (!e.isUnknownPath() && !e.code().equals("format-level")) {
+        note("the cluster has not recorded the result for " + job.name() + ": " + e.getMessage());
+      }
+    }
+  }
+
+  private void note(String line) {
+    spec.commandLine().getErr().println(line);
+    spec.commandLine().getErr().flush();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.cairn.cli.operations;
 
+import io.cairn.cli.offline.Publication;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.storage.blob.BlobInfo;
@@ -30,8 +31,10 @@ final class JobBackup {
   private final BlobStore from;
   private final BlobStore to;
   private final int keep;
+  private final Publication publication;
 
-  JobBackup(BlobStore from, BlobStore to, int keep) {
+  JobBackup(BlobStore from, BlobStore to, int keep, Publication publication) {
+    this.publication = publication;
     this.from = from;
     this.to = to;
     this.keep = keep;
@@ -43,7 +46,8 @@ final class JobBackup {
    * @param directory the savepoint's directory, such as {@code jobs/7/savepoints/NAME-ID}
    * @throws IOException if the copy is incomplete or damaged; the older backups are then kept
    */
-  void copy(String directory) throws IOException {
+  void copy(String directory) throws IOException, InterruptedException {
+    boolean unused = publication.await(from, directory); // The next line says what is missing.
     StoredCheckpoint savepoint = StoredCheckpoint.read(from, directory, directory);
     String jar = "jars/" + savepoint.metadata().spec().jarSha256() + ".jar";
     if (from.exists(jar)) {
@@ -75,13 +79,14 @@ final class JobBackup {
 
   /**
    * Copies a directory except for its metadata file. The caller copies that file last, so that only
-   * a complete copy has metadata.
+   * a complete copy has metadata. The pending metadata is left out too. An object store renames it
+   * by copying and deleting, so it may still be listed.
    */
   private void copyTree(String directory) throws IOException {
     for (BlobInfo info : from.list(directory)) {
       if (info.directory()) {
         copyTree(info.path());
-      } else if (!info.name().equals(METADATA)) {
+      } else if (!info.name().startsWith(METADATA)) {
         copyFile(info.path(), info.path());
       }
     }

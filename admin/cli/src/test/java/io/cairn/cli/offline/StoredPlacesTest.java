@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CliException;
 import io.cairn.storage.blob.BlobOutput;
+import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +19,8 @@ class StoredPlacesTest {
   private static final String SAVEPOINT = "jobs/7/savepoints/before-upgrade-13";
 
   private final InMemoryBlobStore store = new InMemoryBlobStore();
+
+  private Publication publication = new Publication(Duration.ofSeconds(60), note -> {});
 
   @BeforeEach
   void fill() throws IOException {
@@ -27,8 +32,9 @@ class StoredPlacesTest {
     }
   }
 
-  private String found(String typed) throws IOException {
-    CheckpointPlace place = StoredPlaces.find(store, CheckpointPlace.parse(typed, ROOT));
+  private String found(String typed) throws Exception {
+    CheckpointPlace place =
+        StoredPlaces.find(store, CheckpointPlace.parse(typed, ROOT), publication);
     assertEquals(place.directory().contains("/checkpoints/"), !place.jobRoot().contains("-13"));
     return place.directory();
   }
@@ -39,13 +45,60 @@ class StoredPlacesTest {
   }
 
   @Test
-  void aSavepointIsFoundByItsIdItsNameAndItsDirectoryAndWhereItWasCopied() throws IOException {
+  void aSavepointIsFoundByItsIdItsNameAndItsDirectoryAndWhereItWasCopied() throws Exception {
     assertEquals("jobs/7/checkpoints/20", found("7/20"));
     assertEquals(SAVEPOINT, found("7/13"));
     assertEquals(SAVEPOINT, found("job-7/before-upgrade"));
     assertEquals(SAVEPOINT, found("7/before-upgrade-13"));
     assertEquals(SAVEPOINT, found(ROOT + "/jobs/7/checkpoints/13"));
     assertEquals("copy-13", found(ROOT + "/copy-13/"));
+  }
+
+  private void pending(String directory) throws IOException {
+    try (BlobOutput out = store.create(directory + "/_metadata.pending")) {
+      out.write(1);
+    }
+  }
+
+  /**
+   * Returns the store with a leader that renames a pending file only after readers have seen it.
+   */
+  private BlobStore publishingLate() {
+    int[] looks = {0};
+    return (BlobStore)
+        Proxy.newProxyInstance(
+            BlobStore.class.getClassLoader(),
+            new Class<?>[] {BlobStore.class},
+            (proxy, method, arguments) -> {
+              String path = (String) arguments[0];
+              if (path.endsWith(".pending") && ++looks[0] == 3) {
+                store.publish(path, path.replace(".pending", ""));
+              }
+              return method.invoke(store, arguments);
+            });
+  }
+
+  @Test
+  void aReaderWaitsUntilWhatWasJustCompletedIsPublished() throws Exception {
+    String savepoint = "jobs/7/savepoints/fresh-23";
+    pending(savepoint);
+    CheckpointPlace named = CheckpointPlace.parse("7/fresh", ROOT);
+    assertEquals(savepoint, StoredPlaces.find(publishingLate(), named, publication).directory());
+    assertTrue(store.exists(savepoint + "/_metadata"));
+
+    pending("jobs/7/checkpoints/24");
+    CheckpointPlace newest = CheckpointPlace.newest(ROOT, "7");
+    assertEquals(
+        "jobs/7/checkpoints/24",
+        StoredPlaces.find(publishingLate(), newest, publication).directory());
+  }
+
+  @Test
+  void whatAStoppedClusterHasNotPublishedIsNotTheNewest() throws Exception {
+    pending("jobs/7/checkpoints/24");
+    publication = new Publication(Duration.ofMillis(1), note -> {});
+
+    assertEquals("jobs/7/checkpoints/22", found(ROOT + "/jobs/7"));
   }
 
   @Test

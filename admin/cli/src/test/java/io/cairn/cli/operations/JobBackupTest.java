@@ -1,8 +1,10 @@
 package io.cairn.cli.operations;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.cairn.cli.offline.Publication;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.codec.MetadataCodec;
@@ -13,6 +15,7 @@ import io.cairn.storage.blob.BlobStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Of savepoints as a cluster has written them. */
 final class JobBackupTest {
   private static final String SAVEPOINTS = "jobs/1/savepoints";
+  private static final Publication PUBLICATION = new Publication(Duration.ofMinutes(1), note -> {});
 
   @TempDir private Path directory;
 
@@ -71,13 +75,32 @@ final class JobBackupTest {
                       .jarSha256()
                   + ".jar";
           from.create(jar).close();
-          JobBackup backup = new JobBackup(from, to, 2);
+          JobBackup backup = new JobBackup(from, to, 2, PUBLICATION);
           for (String place : places) {
             backup.copy(place);
           }
           assertEquals(List.of("backup-2-6", "backup-3-7"), names(to));
           assertEquals(3, names(from).size());
           assertEquals(List.of(jar), to.list("jars").stream().map(BlobInfo::path).toList());
+        });
+  }
+
+  @Test
+  void aSavepointThatAnObjectStoreIsStillRenamingIsAwaitedAndCopiedOnce() throws Exception {
+    String place = savepoint("backup-1-5");
+    Path metadata = directory.resolve("store").resolve(place).resolve("_metadata");
+    Path pending = Files.move(metadata, metadata.resolveSibling("_metadata.pending"));
+    // The rename begins when the user is told of the wait, and has not deleted its source yet.
+    Publication slow =
+        new Publication(
+            Duration.ofMinutes(1), note -> assertDoesNotThrow(() -> Files.copy(pending, metadata)));
+    open(
+        (from, to) -> {
+          new JobBackup(from, to, 1, slow).copy(place);
+
+          assertEquals(
+              List.of("_metadata", "segments"),
+              to.list(place).stream().map(BlobInfo::name).toList());
         });
   }
 
@@ -104,7 +127,7 @@ final class JobBackupTest {
                 was.savepoint())));
     open(
         (from, to) -> {
-          JobBackup backup = new JobBackup(from, to, 1);
+          JobBackup backup = new JobBackup(from, to, 1, PUBLICATION);
           assertThrows(IOException.class, () -> backup.copy(place));
           assertEquals(List.of(), names(to));
           from.create(library.path()).close();
@@ -127,7 +150,7 @@ final class JobBackupTest {
     }
     open(
         (from, to) -> {
-          JobBackup backup = new JobBackup(from, to, 1);
+          JobBackup backup = new JobBackup(from, to, 1, PUBLICATION);
           backup.copy(sound);
           assertThrows(IOException.class, () -> backup.copy(damaged));
           assertEquals(List.of("backup-1-5"), names(to));

@@ -3,6 +3,7 @@ package io.cairn.coordinator.admin.commands;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.cairn.admin.answer.Accepted;
+import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -132,5 +133,13 @@ public final class CheckpointingCommands {
     return command.propose(
         new Event.SavepointDeleted(body.requestId(), command.job().id(), name, body.who()),
         Accepted.Checkpoint::new);
+  }
+
+  private record Backup(boolean succeeded) {}
+
+  /** Records the result of a backup that the caller has made of the job. */
+  public static CompletableFuture<Reply> backupEnded(Command command) {
+    boolean succeeded = command.body().as(Backup.class).succeeded();
+    return command.propose(new BackupEnded(command.job().id(), succeeded));
   }
 }

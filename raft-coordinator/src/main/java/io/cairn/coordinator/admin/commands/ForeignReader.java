@@ -146,6 +146,9 @@ final class ForeignReader {
     if (file == null) {
       file = WholeFiles.read(store, StorePaths.pending(directory));
     }
+    if (file == null) { // A running cluster may have renamed the file between the two reads.
+      file = WholeFiles.read(store, StorePaths.metadata(directory));
+    }
     if (file == null) {
       return null;
     }
