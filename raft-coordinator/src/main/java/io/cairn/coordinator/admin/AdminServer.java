@@ -39,6 +39,7 @@ import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.join.AgentCertificates;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
+import io.cairn.coordinator.leader.StoreFit;
 import io.cairn.coordinator.metrics.HealthMeters;
 import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
@@ -98,6 +99,7 @@ public final class AdminServer implements AutoCloseable {
   private final Cluster cluster;
   private final ReplicaRoute self;
   private final Probe store;
+  private final Supplier<StoreFit> fit;
   private final Optional<Probe> disk;
   private final AlarmWatch alarms;
   private final Readiness readiness;
@@ -111,11 +113,13 @@ public final class AdminServer implements AutoCloseable {
    * @param others opens the blob stores of other clusters
    * @param directory this coordinator's data directory, whose disk is monitored; empty if no disk
    *     is monitored
+   * @param fit says whether {@code own} has turned out to be the cluster's store
    */
-  public record Stores(BlobStore own, StoreOpener others, Optional<Path> directory) {
+  public record Stores(
+      BlobStore own, StoreOpener others, Optional<Path> directory, Supplier<StoreFit> fit) {
     /** Creates stores without a monitored disk. */
     public Stores(BlobStore own, StoreOpener others) {
-      this(own, others, Optional.empty());
+      this(own, others, Optional.empty(), () -> StoreFit.RIGHT);
     }
   }
 
@@ -148,6 +152,7 @@ public final class AdminServer implements AutoCloseable {
     this.restoreThreads = Daemons.pool("admin-restore", Limits.JAR_THREADS, Limits.JAR_THREADS);
     this.libraryThreads = Daemons.pool("admin-library", Limits.JAR_THREADS, LIBRARY_QUEUE);
     this.cluster = cluster;
+    this.fit = stores.fit();
     this.peers = new PeerClient(routeThreads, entrance.tls(), entrance.access());
     this.store = Probe.ofStore(stores.own(), System::nanoTime);
     this.disk = stores.directory().map(directory -> Probe.ofDisk(directory, System::nanoTime));
@@ -188,9 +193,9 @@ public final class AdminServer implements AutoCloseable {
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());
     this.events = new EventStream(cluster.replica());
     this.texts = new TextPages(observation.metrics());
-    this.readiness = new Readiness(cluster, peers, store);
+    this.readiness = new Readiness(cluster, peers, store, fit);
     this.join = join(entrance, live);
-    JarReceiver jars = new JarReceiver(stores.own(), jarThreads, System::nanoTime);
+    JarReceiver jars = new JarReceiver(stores.own(), fit, jarThreads, System::nanoTime);
     AccessControl access = new AccessControl(entrance.access());
     server.setHandler(new AdminHandler(routes, jars, events, pages(observation), access));
   }
@@ -330,6 +335,7 @@ public final class AdminServer implements AutoCloseable {
     return () ->
         new ReplicaInfo.Observations(
             store.trouble(),
+            fit.get().problem(),
             disk.map(Probe::trouble).orElse(null),
             progressQueries.standstills(),
             progressQueries.allTroubles(),

@@ -21,6 +21,7 @@ import io.cairn.coordinator.replication.JraftReplicatedState;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicaStartException;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.replication.SuspendableLeader;
 import io.cairn.coordinator.scaling.Autoscaler;
 import io.cairn.coordinator.session.SessionServer;
 import io.cairn.coordinator.session.SessionSettings;
@@ -106,7 +107,11 @@ final class Coordinator implements AutoCloseable {
 
     Metrics metrics = opened(Metrics.ofThisProcess());
     tls.ifPresent(own -> metrics.certificateEnds(own::expires));
-    ReplicatedState timed = new TimedProposals(replica, metrics.registry());
+    StoreClaim claim =
+        new StoreClaim(replica, blobs, config.blobStore(), config.dataDir(), System::nanoTime);
+    SuspendableLeader leader =
+        SuspendableLeader.of(replica, config.self().id(), !claim.fit().mayLead());
+    ReplicatedState timed = new TimedProposals(leader, metrics.registry());
     Cluster cluster =
         new Cluster(timed, replica.group(), replica.members(), config.formatLevel())
             .withBlobStore(config.blobStore());
@@ -116,7 +121,7 @@ final class Coordinator implements AutoCloseable {
     LiveProgress progress = new LiveProgress();
     AgentLiveness liveness = new AgentLiveness(System::nanoTime);
     liveness.startedSlower(StartPace.timesSlower());
-    Leading leading = new Leading(timed, blobs, progress, metrics, tls);
+    Leading leading = new Leading(timed, blobs, claim, progress, metrics, tls);
     startLeading(config, leading, liveness, faults);
     AdminServer admin = startAdmin(config, cluster, leading);
     faults.notifyWith(admin::reportFailedDisk);
@@ -127,6 +132,7 @@ final class Coordinator implements AutoCloseable {
     components.push(answers::shutdownNow);
     PeerClient peers = new PeerClient(answers, tls, AdminAccess.of(config.security()));
     components.push(new MembershipWatch(cluster, membership, peers, bootstrap, removed).start());
+    components.push(new StoreWatch(replica, leader, claim, peers).start());
     components.push(new FormatWatch(cluster, liveness, peers).start());
   }
 
@@ -137,6 +143,7 @@ final class Coordinator implements AutoCloseable {
   private record Leading(
       ReplicatedState replica,
       BlobStore blobs,
+      StoreClaim claim,
       LiveProgress progress,
       Metrics metrics,
       Optional<Tls> tls) {}
@@ -184,8 +191,6 @@ final class Coordinator implements AutoCloseable {
     loop.publishOn(components.progress().copies());
     loop.start(faults);
     this.components.push(new Autoscaler(components.progress().tasks()).start(components.replica()));
-    StoreClaim claim = new StoreClaim(components.replica(), components.blobs());
-    this.components.push(claim.start());
     SessionServer sessions =
         opened(
             new SessionServer(
@@ -195,7 +200,7 @@ final class Coordinator implements AutoCloseable {
                 components.progress(),
                 new SessionSettings(leaseMillis)
                     .shortestLease(shortestMillis)
-                    .claimed(claim::isSettled)
+                    .claimed(components.claim()::isSettled)
                     .provenBy(config.security().agentSecret().map(file -> file::keys)),
                 faults));
     SessionMeters.register(components.metrics(), sessions::load, loop::leaseMillis);
@@ -220,7 +225,8 @@ final class Coordinator implements AutoCloseable {
                 new AdminServer.Stores(
                     components.blobs(),
                     root -> BlobStores.open(root, config.hadoop()),
-                    Optional.of(config.dataDir())),
+                    Optional.of(config.dataDir()),
+                    components.claim()::fit),
                 orphans,
                 components.progress(),
                 new Observation(components.metrics(), audit::write)));

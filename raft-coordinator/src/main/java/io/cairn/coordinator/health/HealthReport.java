@@ -69,6 +69,7 @@ final class HealthReport {
               alarms.removeIf(alarm -> lost.contains(alarm.kind()));
               alarms.add(founding);
             });
+    LeaderObstacles.explain(members, answers, confirmed, now, alarms);
     // Apply refused registrations after expired certificates, so that the refusal wins as the
     // cause. An agent needs a valid certificate to attempt a registration at all.
     List<Alarm> explained = Certificates.explained(answers, disks.explained(answers, alarms));

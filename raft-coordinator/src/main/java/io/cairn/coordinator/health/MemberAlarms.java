@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * store. This class has no side effects.
  */
 final class MemberAlarms {
+  static final String LAGS = "lags behind the leader";
+  static final String STORE_UNREACHED = "does not reach the blob store";
+
   /**
    * The largest tolerated difference between the clocks of two coordinators. A smaller difference
    * bothers no user. It also could not be measured reliably, because the measurement includes the
@@ -132,8 +135,7 @@ final class MemberAlarms {
                   AlarmKind.COORDINATOR,
                   member.id(),
                   "does not answer; " + left(spare, confirmed));
-          case LAGS, EMPTY ->
-              Alarm.warning(AlarmKind.COORDINATOR, member.id(), "lags behind the leader");
+          case LAGS, EMPTY -> Alarm.warning(AlarmKind.COORDINATOR, member.id(), LAGS);
         };
     if (alarm != null) {
       alarms.add(alarm.because(member.detail()).next(step(member)));
@@ -215,7 +217,7 @@ final class MemberAlarms {
                   leads ? Severity.CRITICAL : Severity.WARNING,
                   AlarmKind.STORE,
                   members.get(i).id(),
-                  "does not reach the blob store")
+                  STORE_UNREACHED)
               .because(trouble.why())
               .since(now - trouble.forMillis())
               .next("look at the store and the network path to it");

@@ -1,20 +1,25 @@
 package io.cairn.coordinator.health;
 
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.StoreClaim;
+import io.cairn.coordinator.leader.StoreFit;
 import io.cairn.coordinator.replication.ClusterMember;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Answers a supervisor's probes {@code /live} and {@code /ready}. They need no token, so the
  * answers say little, and one check serves all probes of a short period. This class is thread-safe.
  *
  * <p>A coordinator is ready when another one may be stopped: it has caught up with a leader. It
- * must also have reached the blob store once, so that a rollout with wrong credentials stops.
+ * must also have reached the blob store once, so that a rollout with wrong credentials stops. If
+ * the cluster has checkpoints, that store must be theirs.
  *
  * <p>A coordinator that waits for the cluster to be founded is ready too. Founding needs all
  * members. If the first install was wrong, Kubernetes replaces them one at a time, and would wait
@@ -30,11 +35,13 @@ public final class Readiness {
   private final Cluster cluster;
   private final PeerClient peers;
   private final Probe store;
+  private final Supplier<StoreFit> fit;
   private CompletableFuture<String> newest = CompletableFuture.completedFuture("");
   private long newestNanos = System.nanoTime() - 2 * REUSE_NANOS;
   private volatile boolean stopping;
 
-  public Readiness(Cluster cluster, PeerClient peers, Probe store) {
+  public Readiness(Cluster cluster, PeerClient peers, Probe store, Supplier<StoreFit> fit) {
+    this.fit = fit;
     this.cluster = cluster;
     this.peers = peers;
     this.store = store;
@@ -75,9 +82,18 @@ public final class Readiness {
     return cluster
         .replica()
         .readLinearizable()
-        .thenApply(state -> "")
+        .thenApply(this::whyNotThisStore)
         .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
         .exceptionally(failure -> "the coordinator has not caught up with a leader");
+  }
+
+  private String whyNotThisStore(ClusterState state) {
+    return switch (fit.get().kind()) {
+      case RIGHT -> "";
+      case WRONG -> "the coordinator's blobStore is not the cluster's; 'cairn status' says more";
+      case OPEN, CHANGED ->
+          StoreClaim.hasCheckpoints(state) ? "the coordinator has not verified its blobStore" : "";
+    };
   }
 
   private CompletableFuture<String> withoutLog() {

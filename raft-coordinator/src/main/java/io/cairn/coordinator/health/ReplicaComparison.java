@@ -94,7 +94,17 @@ public final class ReplicaComparison {
       return health(answer.member(), Verdict.FOREIGN, status, id + " answers at its address");
     }
     if (theirs.isEmpty()) {
-      return health(answer.member(), Verdict.EMPTY, status, "it waits for the log");
+      // After a restart, a replica applies its own log only when a leader says what is committed.
+      return status.lastLogIndex() == 0
+          ? health(answer.member(), Verdict.EMPTY, status, "it waits for the log")
+          : health(answer.member(), Verdict.LAGS, status, "it has not applied its log yet");
+    }
+    if (ours.isEmpty()) {
+      return health(
+          answer.member(),
+          Verdict.NOT_COMPARED,
+          status,
+          "the coordinator that was asked has no state");
     }
     if (!theirs.equals(ours)) {
       return health(

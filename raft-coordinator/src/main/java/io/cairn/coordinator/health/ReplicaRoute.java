@@ -84,6 +84,12 @@ public final class ReplicaRoute {
         cluster.members().self().raft().toString(),
         cluster.replica().state().clusterId(),
         status.isEmpty(),
+        cluster.group().isRebuilding(),
+        cluster
+            .group()
+            .heldEntry()
+            .map(held -> new ReplicaInfo.HeldEntry(held.index(), held.proposer()))
+            .orElse(null),
         cluster.replica().leadership().leaderId().orElse(""),
         status.term(),
         status.appliedIndex(),

@@ -5,6 +5,7 @@ import io.cairn.coordinator.replication.CommandRejectedException;
 import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.OutcomeUnknownException;
+import io.cairn.coordinator.replication.RuleFailedException;
 import io.cairn.process.Futures;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -46,6 +47,14 @@ public final class Failures {
     }
     if (cause instanceof CommandRejectedException) {
       return Problems.of(429, "overloaded", cause.getMessage() + "; try again later");
+    }
+    if (cause instanceof RuleFailedException) {
+      return Problems.of(
+          500,
+          "internal",
+          cause.getMessage()
+              + "; the request was refused and has changed nothing; report the stack trace in the"
+              + " leader's log");
     }
     if (cause instanceof RejectedExecutionException) {
       return Problems.of(

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;
@@ -61,13 +62,27 @@ public final class BlobOwnership {
   }
 
   /**
-   * Makes this cluster the owner if the root has none, and then checks that the root belongs to
-   * this cluster.
+   * Checks that the root belongs to this cluster. If the root has no owner, the cluster claims it,
+   * unless the cluster has checkpoints that are not there. The root is then a wrong one.
+   *
+   * @throws ForeignStoreException if the root is not this cluster's
+   * @throws IOException if the owner cannot be determined now
+   */
+  public void check(ClusterState state) throws IOException {
+    check(state.clusterId(), state);
+  }
+
+  /**
+   * Works like {@link #check(ClusterState)}, for a cluster that has no checkpoints.
    *
    * @throws ForeignStoreException if it belongs to another cluster
    * @throws IOException if the owner cannot be determined now
    */
   public void check(String clusterId) throws IOException {
+    check(clusterId, ClusterState.empty());
+  }
+
+  private void check(String clusterId, ClusterState state) throws IOException {
     long now = nanoClock.getAsLong();
     Found last = found;
     if (last != null
@@ -77,6 +92,9 @@ public final class BlobOwnership {
     }
     String owner = StoreOwner.read(store);
     if (owner.isEmpty()) {
+      if (StoredCheckpoints.areAllMissing(store, state)) {
+        throw ForeignStoreException.withoutCheckpoints();
+      }
       claim(clusterId);
       owner = StoreOwner.read(store);
       if (owner.isEmpty()) {

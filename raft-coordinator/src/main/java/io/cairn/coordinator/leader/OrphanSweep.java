@@ -191,7 +191,7 @@ public final class OrphanSweep implements AutoCloseable {
         break;
       }
       if (deleted.isEmpty()) {
-        ownership.check(readState().clusterId());
+        ownership.check(readState());
       }
       if (orphan.why() == OrphanPlan.Why.DEAD_METADATA) {
         files.deleteCheckpoint(orphan.path());

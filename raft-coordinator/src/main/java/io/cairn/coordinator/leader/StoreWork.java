@@ -45,7 +45,7 @@ final class StoreWork implements AutoCloseable {
         threads.deciding(),
         () -> {
           Failpoint.BEFORE_PENDING.reached();
-          ownership.check(state.clusterId());
+          ownership.check(state);
           byte[] bytes = MetadataCodec.encode(state, job, checkpoint);
           requireLeads(leads);
           files.writePending(directory(state, job, checkpoint), bytes);
@@ -61,7 +61,7 @@ final class StoreWork implements AutoCloseable {
         threads.publishing(),
         () -> {
           Failpoint.AFTER_COMPLETED_BEFORE_RENAME.reached();
-          ownership.check(state.clusterId());
+          ownership.check(state);
           requireLeads(leads);
           files.publish(
               directory(state, job, checkpoint),
@@ -80,7 +80,7 @@ final class StoreWork implements AutoCloseable {
     return Futures.call(
         threads.deleting(),
         () -> {
-          ownership.check(state.clusterId());
+          ownership.check(state);
           for (CheckpointId checkpoint : what.checkpoints()) {
             files.deleteCheckpoint(directory(state, what.job(), checkpoint));
             Failpoint.DURING_DELETION.reached();

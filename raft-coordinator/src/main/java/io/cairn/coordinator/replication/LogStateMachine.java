@@ -183,8 +183,7 @@ final class LogStateMachine extends StateMachineAdapter {
     held = holds.first(applied.current().state());
     EventsRefused refusal = committed.refusal();
     if (refusal != null) {
-      LOG.warn(
-          "{} events count as refused, from entry {} on", refusal.events().size(), refusal.key());
+      LOG.warn("these events count as refused: {}", refusal.events());
     }
     nameLeader();
     if (entries.done() instanceof Entry entry) {

@@ -1,12 +1,19 @@
 package io.cairn.coordinator.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.coordinator.checkpoint.Samples;
+import io.cairn.coordinator.checkpoint.Scenario;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.replication.Await;
+import io.cairn.coordinator.replication.JraftReplicatedState;
 import io.cairn.coordinator.replication.TestCluster;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.history.HistoryEvent;
@@ -31,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -252,6 +260,85 @@ class CoordinatorTest {
         coordinator.close();
       }
     }
+  }
+
+  /** Writes logs in which job 1 has completed checkpoint 1, and that checkpoint's directory. */
+  private void writeLogsWithACheckpoint() throws Exception {
+    List<JraftReplicatedState> replicas = new ArrayList<>();
+    try {
+      for (int i = 1; i <= 3; i++) {
+        var settings = CoordinatorConfig.read(config("c" + i, 3, CALM)).replication();
+        replicas.add(
+            TestCluster.started(() -> new JraftReplicatedState(settings, (what, e) -> {})));
+      }
+      Await.until("one leads", () -> replicas.stream().anyMatch(r -> r.leadership().isReady()));
+      var leader = replicas.stream().filter(r -> r.leadership().isReady()).findAny().orElseThrow();
+      var unused =
+          leader
+              .propose(
+                  leader.leadership().readyTerm().orElseThrow(),
+                  List.of(
+                      Samples.register("a1", "n", 1),
+                      new Event.SubmitJob("one", Samples.sourceOnly("one")),
+                      Samples.start(1, 0, 0, 1, Scenario.PLACE),
+                      Samples.status(1, 1, 0, TaskPhase.RUNNING, 0),
+                      Samples.request(1, CheckpointKind.MANUAL, "first"),
+                      Samples.inlineAck(1, 1, 0, 1),
+                      Samples.durable(1, 1)))
+              .join();
+      Files.createDirectories(root.resolve("store/jobs/1/checkpoints/1"));
+      Files.writeString(root.resolve("store/_owner"), leader.state().clusterId());
+    } finally {
+      replicas.forEach(JraftReplicatedState::close);
+    }
+  }
+
+  private Path withStore(String id, String store) throws Exception {
+    Path file = config(id, 3, CALM);
+    return Files.writeString(file, Files.readString(file).replace("/store", "/" + store));
+  }
+
+  private void awaitAnswer(int member, String path, String part) {
+    Await.until(path + " has " + part, () -> answer(member, "GET", path, "").contains(part));
+  }
+
+  @Test
+  @Tag("full")
+  void aCoordinatorWithAMistypedStoreIsNotReadyAndDoesNotLead() throws Exception {
+    writeLogsWithACheckpoint();
+    List<Coordinator> running = new ArrayList<>();
+    try {
+      running.add(restart(withStore("c1", "stroe")));
+      running.add(restart(withStore("c2", "stroe")));
+      for (int member = 0; member < 2; member++) {
+        awaitAnswer(member, "../../ready", "503 the coordinator's blobStore is not the cluster's");
+        awaitAnswer(member, "../../metrics", "cairn_raft_leading 0");
+      }
+      JsonNode alarm = json(0, "GET", "health", "").path("alarms").path(0);
+      assertEquals("critical", alarm.path("severity").asText(), alarm::toString);
+      assertTrue(alarm.path("what").asText().contains("/stroe"), alarm::toString);
+      assertTrue(answer(0, "POST", "jars", "PK").startsWith("503 "));
+
+      running.add(restart(config("c3", 3, CALM)));
+
+      awaitAnswer(2, "../../metrics", "cairn_raft_leading 1");
+      awaitAnswer(2, "../../ready", "200 ready");
+      String pause = "jobs/one/checkpointing/pause";
+      String body = "{\"requestId\":\"p\",\"who\":\"ada\"}";
+      Await.until("c3 serves", () -> answer(0, "POST", pause, body).startsWith("200 "));
+      assertFalse(Files.exists(root.resolve("stroe/_owner")));
+    } finally {
+      running.forEach(Coordinator::close);
+    }
+  }
+
+  @Test
+  void aMistypedKeyOfAnEntryNamesFileAndLine() throws Exception {
+    Path good = config("c1", 1, "refuseEntries: [17-12345678, 18-1e000000]\n");
+    assertEquals(2, CoordinatorConfig.read(good).refuseEntries().size());
+
+    Path bad = config("c1", 1, "refuseEntries: [17]\n");
+    assertRefused(() -> CoordinatorConfig.read(bad), "c1.yaml:10: refuseEntries: '17' names no");
   }
 
   /** Bolt gives an address up some time after it was shut down. */

@@ -84,6 +84,16 @@ class ReplicaComparisonTest {
     assertEquals("no answer at h:3", silent.detail());
   }
 
+  @Test
+  void aReplicaWithoutStateCallsNobodyForeignAndARestartedOneIsNotEmpty() throws Exception {
+    assertJudged(
+        ReplicaComparison.Verdict.LAGS, json("{'id':'c1','clusterId':'','lastLogIndex':9}"));
+    InMemoryReplicatedState empty = new InMemoryReplicatedState();
+    cluster = new Cluster(empty, new SilentGroup(empty), cluster.members());
+
+    assertJudged(ReplicaComparison.Verdict.NOT_COMPARED, json("{'id':'c1','clusterId':'k1'}"));
+  }
+
   private static String json(String quoted) {
     return quoted.replace('\'', '"').replace("00%%s", "00%s");
   }

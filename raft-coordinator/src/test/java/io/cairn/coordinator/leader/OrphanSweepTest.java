@@ -147,6 +147,7 @@ final class OrphanSweepTest {
 
   @Test
   void afterARunThePlanIsEmpty() throws Exception {
+    new BlobOwnership(store).check(s.state);
     completed(1);
     writeSegments(1);
     write(segment("1-1-a9-late"));

@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.http.Failures;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.TreeMap;
@@ -87,10 +88,11 @@ class RehearsalTest {
     var unused = append(FIRST);
     commitAll();
 
-    String detail = assertRefused(append(SECOND)).getMessage();
+    String detail = Failures.problemOf(assertRefused(append(SECOND))).detail();
 
     assertTrue(log.isEmpty());
     assertTrue(detail.contains("SubmitJob fail with IllegalStateException"), detail);
+    assertTrue(detail.contains("has changed nothing"), detail);
   }
 
   @Test

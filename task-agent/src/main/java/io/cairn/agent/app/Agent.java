@@ -131,7 +131,8 @@ public final class Agent implements AutoCloseable {
             System::nanoTime,
             listener);
     shutdown = new AgentShutdown(thread, jobs, session, pipeline, stuck);
-    probes = new AgentProbes(listener::isRegistered, () -> whose.owner().isPresent());
+    probes = new AgentProbes(listener::isRegistered, whose::owner, cluster::clusterId);
+    whose.onLateResult(session::reportStoreOwner);
     metricsServer = startMetrics(metrics);
     session.start(cluster.clusterId());
     var unused =

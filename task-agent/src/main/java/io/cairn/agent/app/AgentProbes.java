@@ -2,16 +2,22 @@ package io.cairn.agent.app;
 
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Says whether an agent is ready, for a supervisor's probes. This class is thread-safe. */
 final class AgentProbes {
   private final BooleanSupplier isRegistered;
-  private final BooleanSupplier hasReadStore;
+  private final Supplier<Optional<String>> storeOwner;
+  private final Supplier<String> clusterId;
   private volatile boolean stopping;
 
-  AgentProbes(BooleanSupplier isRegistered, BooleanSupplier hasReadStore) {
+  AgentProbes(
+      BooleanSupplier isRegistered,
+      Supplier<Optional<String>> storeOwner,
+      Supplier<String> clusterId) {
     this.isRegistered = isRegistered;
-    this.hasReadStore = hasReadStore;
+    this.storeOwner = storeOwner;
+    this.clusterId = clusterId;
   }
 
   void stopping() {
@@ -20,7 +26,8 @@ final class AgentProbes {
 
   /**
    * Returns why the agent is not ready, or nothing if it is. Reading the store once is required so
-   * that a rollout with wrong credentials stops. A later outage of the store does not count.
+   * that a rollout with wrong credentials or a wrong store stops. A later outage of the store does
+   * not count.
    */
   Optional<String> whyNotReady() {
     if (stopping) {
@@ -29,8 +36,12 @@ final class AgentProbes {
     if (!isRegistered.getAsBoolean()) {
       return Optional.of("the agent is not registered with a leader; its log says why");
     }
-    return hasReadStore.getAsBoolean()
+    Optional<String> owner = storeOwner.get();
+    if (owner.isEmpty()) {
+      return Optional.of("the agent has not been able to read the blob store; its log says why");
+    }
+    return owner.get().equals(clusterId.get())
         ? Optional.empty()
-        : Optional.of("the agent has not been able to read the blob store; its log says why");
+        : Optional.of("the agent's blobStore is not owned by its cluster");
   }
 }

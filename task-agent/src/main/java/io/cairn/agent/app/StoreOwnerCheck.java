@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class StoreOwnerCheck implements AutoCloseable {
   private static final long PAUSE_MILLIS = 2_000;
 
-  private static final long PATIENCE_MILLIS = 1_000;
+  private static final long PATIENCE_MILLIS = 10_000;
 
   /** This gives about one warning a minute. */
   private static final int FAILURES_PER_WARNING = 30;
@@ -28,6 +28,7 @@ final class StoreOwnerCheck implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StoreOwnerCheck.class);
 
   private final BlobStore store;
+  private volatile Runnable onLateResult = () -> {};
   private int failures;
   private Repeated.@Nullable Running looking;
   private volatile Optional<String> owner = Optional.empty();
@@ -40,8 +41,9 @@ final class StoreOwnerCheck implements AutoCloseable {
   }
 
   /**
-   * Starts the check, and waits up to a second for the first result, so that the agent's first
-   * hello message to a coordinator can include that result.
+   * Starts the check, and waits up to ten seconds for the first result, so that the agent's first
+   * hello message to a coordinator can include that result. The first request to an object store
+   * takes seconds.
    */
   void start() {
     looking =
@@ -61,10 +63,22 @@ final class StoreOwnerCheck implements AutoCloseable {
     return owner;
   }
 
+  /**
+   * Sets the action for a first result that comes after {@link #start} has returned. The agent may
+   * have registered without the result by then.
+   */
+  void onLateResult(Runnable action) {
+    onLateResult = action;
+  }
+
   private void look() {
     if (owner.orElse("").isEmpty()) {
       try {
+        boolean isFirst = owner.isEmpty();
         owner = Optional.of(StoreOwner.read(store));
+        if (isFirst) {
+          onLateResult.run();
+        }
       } catch (IOException | RuntimeException unknown) {
         // store clients throw both checked and unchecked exceptions
         owner = Optional.empty();

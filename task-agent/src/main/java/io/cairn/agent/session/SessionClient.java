@@ -133,6 +133,25 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   /**
+   * Registers again if the blob store has turned out not to be owned by the agent's cluster. The
+   * leader judges the store only at a registration, and has let the agent in without knowing it.
+   */
+  public void reportStoreOwner() {
+    thread.execute(
+        () -> {
+          if (closed || settings.storeOwner().get().equals(Optional.of(clusterId))) {
+            return;
+          }
+          CoordinatorLink session = leader;
+          if (session == null) {
+            attempts.drop();
+          } else {
+            lose(session, "the leader has not checked this agent's blob store yet");
+          }
+        });
+  }
+
+  /**
    * Repeats the last heartbeat if the session's thread is too busy to send one. Call this method
    * several times in each heartbeat interval, from a thread that has no other work.
    */

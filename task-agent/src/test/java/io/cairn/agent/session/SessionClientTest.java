@@ -20,12 +20,14 @@ import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -102,6 +104,23 @@ class SessionClientTest {
           return one.heartbeats.get() > before + 3;
         });
     free.complete(null);
+  }
+
+  @Test
+  void anAgentThatLearnsLateThatItsStoreIsEmptyRegistersAgain() {
+    session.close();
+    AtomicReference<Optional<String>> owner = new AtomicReference<>(Optional.empty());
+    AgentHello hello = AgentHello.newBuilder().setAgentId("a1").setNonce("n").build();
+    var settings = new SessionClientSettings(hello, List.of(one.address()), List.of(), owner::get);
+    session = new SessionClient(settings, Dialer.of(client), thread, System::nanoTime, listener);
+    one.lead(3, () -> {});
+    session.start("");
+    await(() -> listener.welcomes.size() == 1);
+
+    owner.set(Optional.of(""));
+    session.reportStoreOwner();
+
+    await(() -> one.hellos.stream().anyMatch(AgentHello::hasStoreOwner));
   }
 
   @Test

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clusterId empty until the replica has applied the first entry of the log
  * @param empty whether the replica's log is empty
+ * @param rebuilding whether the replica began with an empty disk, and may not vote yet
+ * @param heldEntry the entry of the log at which the replica waits, because it may be refused
  * @param leader the leader's id; empty if none is known
  * @param formatLevel the highest format level that this coordinator can read
  * @param waitsLongerMillis by how much the coordinator has extended its timeouts because of
@@ -24,6 +26,8 @@ public record ReplicaInfo(
     String raft,
     String clusterId,
     boolean empty,
+    boolean rebuilding,
+    @Nullable HeldEntry heldEntry,
     String leader,
     long term,
     long appliedIndex,
@@ -45,6 +49,7 @@ public record ReplicaInfo(
    */
   public record Observations(
       @Nullable Trouble storeTrouble,
+      @Nullable WrongStore wrongStore,
       @Nullable Trouble diskTrouble,
       List<Standstill> standstills,
       List<JobTrouble> jobTroubles,
@@ -61,6 +66,19 @@ public record ReplicaInfo(
    * @param why the description, for people
    */
   public record Trouble(long forMillis, String why) {}
+
+  /** An entry of the log, and the coordinator that must decide which of its events are refused. */
+  public record HeldEntry(long index, String proposer) {}
+
+  /**
+   * A configured blob store that is not the cluster's.
+   *
+   * @param changed whether the coordinator has seen the cluster's checkpoints under another root
+   * @param mayLead whether it may lead nevertheless, because the cluster has no checkpoints
+   * @param next the remedy
+   */
+  public record WrongStore(
+      String store, boolean changed, boolean mayLead, String why, String next) {}
 
   /**
    * A stalled job.

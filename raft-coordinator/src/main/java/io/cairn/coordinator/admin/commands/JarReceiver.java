@@ -5,6 +5,7 @@ import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.StoreFit;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,7 @@ public final class JarReceiver {
   }
 
   private final BlobStore blobs;
+  private final Supplier<StoreFit> fit;
   private final Executor threads;
   private final LongSupplier nanoClock;
   private final Semaphore places = new Semaphore(Limits.JARS_COMING);
@@ -44,7 +47,9 @@ public final class JarReceiver {
    * @param threads the executor for the uploads. Its threads may be blocked by the blob store, and
    *     it must accept {@link Limits#JARS_COMING} tasks at once
    */
-  public JarReceiver(BlobStore blobs, Executor threads, LongSupplier nanoClock) {
+  public JarReceiver(
+      BlobStore blobs, Supplier<StoreFit> fit, Executor threads, LongSupplier nanoClock) {
+    this.fit = fit;
     this.blobs = blobs;
     this.threads = threads;
     this.nanoClock = nanoClock;
@@ -59,6 +64,13 @@ public final class JarReceiver {
   public CompletableFuture<Reply> receive(Content.Source body, long length, Naming naming) {
     if (length > Limits.MAX_JAR_BYTES) {
       return CompletableFuture.failedFuture(JarUpload.tooLarge());
+    }
+    if (!fit.get().mayLead()) {
+      return CompletableFuture.failedFuture(
+          ProblemException.of(
+              503,
+              "blob-store",
+              "this coordinator's blobStore is not the cluster's; see 'cairn status'"));
     }
     if (!places.tryAcquire()) {
       return CompletableFuture.failedFuture(

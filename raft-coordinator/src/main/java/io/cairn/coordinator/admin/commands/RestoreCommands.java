@@ -93,7 +93,7 @@ public final class RestoreCommands {
       throw ProblemException.of(503, "no-leader", "the cluster is not founded yet; try again");
     }
     try (BlobStore foreign = stores.open(place.root())) {
-      new BlobOwnership(blobs).check(clusterId);
+      new BlobOwnership(blobs).check(replica.state());
       ForeignReader.Found found = new ForeignReader(foreign, place).find(wish.older());
       JobSpec stored = found.metadata().spec();
       JobSpec named = wish.name().isEmpty() ? stored : stored.withName(wish.name());

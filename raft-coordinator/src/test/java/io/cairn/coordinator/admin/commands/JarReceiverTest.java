@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.StoreFit;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.Test;
 final class JarReceiverTest {
   private final InMemoryBlobStore blobs = new InMemoryBlobStore();
   private final ExecutorService oneThread = Executors.newSingleThreadExecutor();
-  private final JarReceiver receiver = new JarReceiver(blobs, oneThread, System::nanoTime);
+  private final JarReceiver receiver =
+      new JarReceiver(blobs, () -> StoreFit.RIGHT, oneThread, System::nanoTime);
 
   @AfterEach
   void stop() {

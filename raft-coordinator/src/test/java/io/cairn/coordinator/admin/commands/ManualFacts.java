@@ -82,10 +82,18 @@ final class ManualFacts {
     return this;
   }
 
+  private static List<Class<?>> kinds(Class<?> events) {
+    return events.isSealed()
+        ? Arrays.stream(events.getPermittedSubclasses())
+            .flatMap(each -> kinds(each).stream())
+            .toList()
+        : List.of(events);
+  }
+
   /** Checks the levels that the manual gives for events and settings. */
   ManualFacts levelsOfFeatures() {
     Map<String, Integer> levels = new HashMap<>();
-    for (Class<?> event : Event.class.getDeclaredClasses()) {
+    for (Class<?> event : kinds(Event.class)) {
       levels.put(event.getSimpleName(), RequiredLevel.ofKind(event).level());
     }
     Arrays.stream(Setting.values()).forEach(one -> levels.put(one.shown(), one.level()));
