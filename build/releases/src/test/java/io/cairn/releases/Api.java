@@ -18,12 +18,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javassist.bytecode.AccessFlag;
 import javassist.bytecode.AttributeInfo;
 import javassist.bytecode.ClassFile;
+import javassist.bytecode.MethodInfo;
 
 /**
  * The classes that jobs can see, with their signatures and without their code. Such classes cannot
@@ -43,6 +45,15 @@ final class Api {
 
   /** These classes follow Flink's internal classes, and jobs do not use them. */
   private static final String FLINK_ADAPTER = "io.cairn.flink.adapter.";
+
+  /** This class is public only because Hadoop creates it by name. It needs the optional AWS SDK. */
+  private static final String FOR_HADOOP = "io.cairn.storage.blob.S3CredentialsFile";
+
+  /** A release may add a component to these records, so their constructors are not in the API. */
+  private static final String ANSWERS = "io.cairn.admin.answer.";
+
+  /** Users also build these records, as parts of requests. */
+  private static final Pattern IN_REQUESTS = Pattern.compile(".*\\.(GraphInfo.*|LibraryRef)");
 
   /** The same classes give the same jar. */
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
@@ -77,7 +88,7 @@ final class Api {
         try (DataInputStream in =
             new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file)))) {
           ClassFile type = new ClassFile(in);
-          if (!type.getName().startsWith(FLINK_ADAPTER)) {
+          if (!type.getName().startsWith(FLINK_ADAPTER) && !type.getName().equals(FOR_HADOOP)) {
             classes.put(type.getName(), withoutCode(type));
           }
         }
@@ -88,6 +99,9 @@ final class Api {
   private static ClassFile withoutCode(ClassFile type) {
     type.getFields().removeIf(field -> isHidden(field.getAccessFlags()));
     type.getMethods().removeIf(method -> isHidden(method.getAccessFlags()));
+    if (type.getName().startsWith(ANSWERS) && !IN_REQUESTS.matcher(type.getName()).matches()) {
+      type.getMethods().removeIf(MethodInfo::isConstructor);
+    }
     keepSignatures(type.getAttributes());
     type.getFields().forEach(field -> keepSignatures(field.getAttributes()));
     type.getMethods().forEach(method -> keepSignatures(method.getAttributes()));

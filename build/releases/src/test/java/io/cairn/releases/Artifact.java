@@ -3,11 +3,13 @@ package io.cairn.releases;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An artifact that jobs compile or test against, with the packages of it that they may use.
+ * An artifact that users' code compiles or tests against, with the packages of it that the code may
+ * use.
  *
  * <p>The classes of a package are looked for only in the artifacts that name it here. So a class
  * that moves to an artifact on which a job need not depend counts as removed.
@@ -16,8 +18,9 @@ import java.util.stream.Stream;
  * @param packages the packages, each with those below it
  */
 record Artifact(String module, List<String> packages) {
-  /** The only module whose artifact is not named after its directory. */
-  private static final String FLINK_MODULE = "flink/runner";
+  /** The artifacts that are not named after their directories. */
+  private static final Map<String, String> OTHER_NAMES =
+      Map.of("flink/runner", "cairn-flink", "admin/api", "cairn-admin-api");
 
   static final List<Artifact> ALL =
       List.of(
@@ -27,7 +30,8 @@ record Artifact(String module, List<String> packages) {
           of("connectors/kafka", "io.cairn.kafka"),
           of("connectors/jdbc", "io.cairn.jdbc"),
           of("connectors/connect", "io.cairn.connect"),
-          of(FLINK_MODULE, "io.cairn.flink"),
+          of("flink/runner", "io.cairn.flink"),
+          of("admin/api", "io.cairn.admin"),
           of("storage", "io.cairn.storage.blob"),
           of("testing", "io.cairn.local", "io.cairn.testing", "io.cairn.trial"));
 
@@ -36,7 +40,7 @@ record Artifact(String module, List<String> packages) {
   }
 
   String artifactId() {
-    return module.equals(FLINK_MODULE) ? "cairn-flink" : "cairn-" + Path.of(module).getFileName();
+    return OTHER_NAMES.getOrDefault(module, "cairn-" + Path.of(module).getFileName());
   }
 
   /** Returns the jar or the directory of classes that Maven has put on the class path. */

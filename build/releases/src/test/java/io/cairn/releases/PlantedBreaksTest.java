@@ -63,6 +63,18 @@ class PlantedBreaksTest {
     }
   }
 
+  @Test
+  void aFieldThatIsRemovedFromAnAnswerIsFound() throws IOException {
+    Api api = Api.current();
+    api.type("io.cairn.admin.answer.JobInfo")
+        .getMethods()
+        .removeIf(method -> method.getName().equals("state"));
+
+    assertEquals(
+        List.of("io.cairn.admin.answer.JobInfo.state(): METHOD_REMOVED"),
+        Incompatibilities.between(Api.current().toJar(), api.toJar()));
+  }
+
   private static List<String> breaks(Release release, Api api) throws IOException {
     return Incompatibilities.between(Files.readAllBytes(release.baseline()), api.toJar());
   }
