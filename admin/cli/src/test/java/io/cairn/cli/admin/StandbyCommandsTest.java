@@ -171,6 +171,21 @@ class StandbyCommandsTest {
     words.add("--standby-copies=1");
     assertEquals(ExitCode.OK, run(words.toArray(String[]::new)));
     assertTrue(api.asked().toString().contains("\"standbyCopies\":1"));
+    // A coordinator before 0.4.0 refuses the setting. Only a job without standbys can do without
+    // it.
+    api.record(
+        "POST /api/v1/jobs", 400, "{\"detail\":\"policy.standbyCopies: is not a known field\"}");
+    for (String copies : List.of("1", "0")) {
+      api.asked().clear();
+      words.set(words.size() - 1, "--standby-copies=" + copies);
+      assertEquals(ExitCode.FAILED, run(words.toArray(String[]::new)));
+      assertEquals(
+          copies.equals("0") ? List.of(true, false) : List.of(true),
+          api.asked().stream()
+              .filter(call -> call.startsWith("POST /api/v1/jobs"))
+              .map(call -> call.contains("standbyCopies"))
+              .toList());
+    }
     words.set(words.size() - 1, "--standby-copies=2");
     assertEquals(ExitCode.USAGE, run(words.toArray(String[]::new)));
   }
