@@ -400,12 +400,12 @@ public final class AdminClient {
   }
 
   /** Sends a GET request to {@code /api/v1/PATH}, for a route that this client does not know. */
-  public JsonNode get(String path) throws InterruptedException {
+  public JsonNode rawGet(String path) throws InterruptedException {
     return calls.transport().get(path);
   }
 
   /** Posts JSON to {@code /api/v1/PATH}, for a route that this client does not know. */
-  public JsonNode post(String path, JsonNode body) throws InterruptedException {
+  public JsonNode rawPost(String path, JsonNode body) throws InterruptedException {
     return calls.transport().post(path, body);
   }
 

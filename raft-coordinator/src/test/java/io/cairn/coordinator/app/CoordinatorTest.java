@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.MemberHealth;
+import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -38,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -188,38 +192,43 @@ class CoordinatorTest {
     assertTrue(figures.toString().contains("job=\"flights\""), figures.toString());
   }
 
+  /** The fields of a line in the audit log that say which way a command took. */
+  public record Audited(int status, String node, String from, @Nullable String via) {}
+
   /** Where it came, and where it was done, with the one who asked first. */
   private void assertAudited() throws Exception {
-    List<JsonNode> passedOn = new ArrayList<>();
-    List<JsonNode> direct = new ArrayList<>();
+    List<Audited> passedOn = new ArrayList<>();
+    List<Audited> direct = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
       for (String line : Files.readAllLines(root.resolve("c" + i).resolve("audit.jsonl"))) {
-        JsonNode noted = new ObjectMapper().readTree(line);
-        if (noted.path("status").asInt() == 200) {
-          (noted.has("via") ? passedOn : direct).add(noted);
+        Audited noted = Answers.read(line, Audited.class);
+        if (noted.status() == 200) {
+          (noted.via() != null ? passedOn : direct).add(noted);
         }
       }
     }
     assertEquals(3, direct.size(), direct.toString());
     assertEquals(2, passedOn.size(), passedOn.toString());
-    for (JsonNode noted : passedOn) {
+    for (Audited noted : passedOn) {
       assertTrue(
           direct.stream()
               .anyMatch(
-                  first ->
-                      first.path("node").equals(noted.path("via"))
-                          && first.path("from").equals(noted.path("from"))),
+                  first -> first.node().equals(noted.via()) && first.from().equals(noted.from())),
           noted + " in " + direct);
     }
   }
 
-  private JsonNode json(int member, String method, String path, String body) throws Exception {
-    return new ObjectMapper().readTree(call(member, method, path, body).body());
+  private HealthInfo health(int member) throws Exception {
+    return Answers.read(call(member, "GET", "health", "").body(), HealthInfo.class);
+  }
+
+  private MembershipInfo members(int member) throws Exception {
+    return Answers.read(call(member, "GET", "members", "").body(), MembershipInfo.class);
   }
 
   private String status(int member) {
     try {
-      return json(member, "GET", "health", "").path("status").asText();
+      return health(member).status();
     } catch (Exception notYet) {
       return notYet.toString();
     }
@@ -233,16 +242,16 @@ class CoordinatorTest {
         running.put("c" + i, start(config("c" + i, 3, CALM)));
       }
       Await.until("all is well", () -> status(0).equals("ok"));
-      String cluster = json(0, "GET", "members", "").path("clusterId").asText();
+      String cluster = members(0).clusterId();
 
       running.remove("c3").close();
       Await.until("c3 is missed", () -> status(0).equals("degraded"));
-      JsonNode silent = json(0, "GET", "health", "").path("members").path(2);
-      assertEquals("UNREACHABLE", silent.path("verdict").asText(), silent.toString());
+      MemberHealth silent = health(0).members().get(2);
+      assertEquals("UNREACHABLE", silent.verdict(), silent.toString());
       Files.move(root.resolve("c3"), root.resolve("c3-lost"));
       running.put("c3", restart(config("c3", 3, CALM)));
       Await.until("c3 is rebuilt by the others", () -> status(0).equals("ok"));
-      assertEquals(cluster, json(2, "GET", "members", "").path("clusterId").asText());
+      assertEquals(cluster, members(2).clusterId());
 
       running.remove("c3").close();
       String done = "200 {\"state\":\"DONE\"}";
@@ -250,11 +259,11 @@ class CoordinatorTest {
           "c3 is removed",
           () -> answer(0, "POST", "members/c3/remove", "{\"requestId\":\"r\"}").equals(done));
       Await.until("two are well", () -> status(0).equals("ok"));
-      long term = json(0, "GET", "health", "").path("term").asLong();
+      long term = health(0).term();
       running.put("c3", restart(config("c3", 3, ""))); // impatient: it would stand for election
       Await.until("c3 learns it", () -> !removed.isEmpty());
       assertTrue(removed.get(0).contains("c3 was removed from the cluster " + cluster));
-      assertEquals(term, json(0, "GET", "health", "").path("term").asLong(), "undisturbed");
+      assertEquals(term, health(0).term(), "undisturbed");
     } finally {
       for (Coordinator coordinator : running.values()) {
         coordinator.close();
@@ -314,9 +323,9 @@ class CoordinatorTest {
         awaitAnswer(member, "../../ready", "503 the coordinator's blobStore is not the cluster's");
         awaitAnswer(member, "../../metrics", "cairn_raft_leading 0");
       }
-      JsonNode alarm = json(0, "GET", "health", "").path("alarms").path(0);
-      assertEquals("critical", alarm.path("severity").asText(), alarm::toString);
-      assertTrue(alarm.path("what").asText().contains("/stroe"), alarm::toString);
+      AlarmInfo alarm = health(0).alarms().get(0);
+      assertEquals("critical", alarm.severity(), alarm::toString);
+      assertTrue(alarm.what().contains("/stroe"), alarm::toString);
       assertTrue(answer(0, "POST", "jars", "PK").startsWith("503 "));
 
       running.add(restart(config("c3", 3, CALM)));
@@ -374,7 +383,7 @@ class CoordinatorTest {
     assertEquals("127.0.0.1", config.self().raft().host());
     try (Coordinator coordinator = start(bound)) {
       Await.until("it serves", () -> status(0).equals("ok"));
-      String raft = json(0, "GET", "members", "").path("members").path(0).path("raft").asText();
+      String raft = members(0).members().get(0).raft();
       assertEquals("127.0.0.1:" + ports.get(0), raft);
       assertTrue(coordinator != null);
     }

@@ -3,8 +3,12 @@ package io.cairn.coordinator.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.Answers;
+import io.cairn.admin.answer.AlarmInfo;
+import io.cairn.admin.answer.HealthInfo;
+import io.cairn.admin.answer.JobHealth;
+import io.cairn.admin.answer.Listing;
+import io.cairn.admin.answer.ProgressInfo;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.alarm.Alarm;
@@ -41,16 +45,17 @@ final class JobTroublesTest {
     AdminFixture admin = new AdminFixture();
     try {
       JobId job = new JobId(admin.run(1));
-      JsonNode progress;
+      ProgressInfo progress;
       do { // the leader judges once a second
         admin.progress.tasks().put(job, 1, waiting(Duration.ofSeconds(40)));
-        progress = admin.get("jobs/flights/movement").json();
-      } while (progress.path("troubles").isEmpty());
-      assertTrue(progress.path("told").asText().startsWith("output waits for " + STORE));
-      JsonNode sink = progress.path("health").path("sinks").path(0);
-      assertEquals(2_048, sink.path("waitingBytes").asLong());
-      assertEquals(77, sink.path("deliveredRecords").asLong());
-      assertTrue(admin.get("movement").json().path("jobs").path(0).path("delayed").asBoolean());
+        progress = Answers.read(admin.get("jobs/flights/movement").text(), ProgressInfo.class);
+      } while (progress.troubles().isEmpty());
+      assertTrue(progress.told().startsWith("output waits for " + STORE));
+      JobHealth.Sink sink = progress.health().sinks().get(0);
+      assertEquals(2_048, sink.waitingBytes());
+      assertEquals(77, sink.deliveredRecords());
+      assertTrue(
+          Answers.read(admin.get("movement").text(), Listing.Paces.class).jobs().get(0).delayed());
 
       String page = admin.send("GET", "/metrics", "").text();
       String ofJob = "{job=\"flights\",job_id=\"1\",";
@@ -58,12 +63,12 @@ final class JobTroublesTest {
       assertTrue(page.contains("cairn_sink_waiting_seconds" + ofSink + " 40.0"), page);
       assertTrue(page.contains("cairn_job_alarm" + ofJob + "kind=\"output-waits\"} 2.0"), page);
 
-      JsonNode health = admin.get("health").json();
-      JsonNode alarm = health.path("alarms").path(0);
-      assertEquals("critical", health.path("verdict").asText());
-      assertEquals("output-waits", alarm.path("kind").asText(), health.toString());
-      assertEquals("output waits for " + STORE, alarm.path("what").asText());
-      assertEquals("Connection refused", alarm.path("why").asText());
+      HealthInfo health = Answers.read(admin.get("health").text(), HealthInfo.class);
+      AlarmInfo alarm = health.alarms().get(0);
+      assertEquals("critical", health.verdict());
+      assertEquals("output-waits", alarm.kind(), health.toString());
+      assertEquals("output waits for " + STORE, alarm.what());
+      assertEquals("Connection refused", alarm.why());
     } finally {
       admin.close();
     }
