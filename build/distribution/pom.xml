@@ -12,7 +12,7 @@
   </parent>
   <artifactId>cairn-distribution</artifactId>
   <name>Cairn: distribution</name>
-  <description>What is installed: one archive that needs nothing but a Java.</description>
+  <description>What is installed: a full and a slim archive, which need nothing but a Java.</description>
 
   <properties>
     <!-- An archive is no artifact that a build depends on. -->
@@ -147,6 +147,52 @@
                 <delete file="${project.build.directory}/sbom.cdx.json"/>
                 <delete dir="${project.build.directory}/javadoc"/>
                 <delete dir="${project.build.directory}/javadoc-input"/>
+                <delete dir="${project.build.directory}/manual"/>
+                <delete dir="${project.build.directory}/slim-lib"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- In an archive, the source files to which the manual links are in docs/source. -->
+            <id>manual</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${project.build.directory}/manual">
+                  <fileset dir="${maven.multiModuleProjectDirectory}/docs"/>
+                </copy>
+                <replaceregexp flags="g" encoding="UTF-8" replace="](\1source/\2/"
+                    match="\]\(((?:\.\./)*)\.\./(admin|chaos-tests|connectors|job-api|libraries|testing)/">
+                  <fileset dir="${project.build.directory}/manual" includes="**/*.md"/>
+                </replaceregexp>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The slim archive keeps only the native code for Linux with glibc, on x86-64 and ARM64. -->
+            <id>slim-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="slim" location="${project.build.directory}/slim-lib"/>
+                <basename property="rocksdb.file" file="${org.rocksdb:rocksdbjni:jar}"/>
+                <basename property="zstd.file" file="${com.github.luben:zstd-jni:jar}"/>
+                <mkdir dir="${slim}"/>
+                <zip destfile="${slim}/${rocksdb.file}" modificationtime="2020-01-01T00:00">
+                  <zipfileset src="${org.rocksdb:rocksdbjni:jar}" excludes="librocksdbjni-*"/>
+                  <zipfileset src="${org.rocksdb:rocksdbjni:jar}"
+                      includes="librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so"/>
+                </zip>
+                <zip destfile="${slim}/${zstd.file}" modificationtime="2020-01-01T00:00">
+                  <zipfileset src="${com.github.luben:zstd-jni:jar}"
+                      includes="META-INF/**,com/**,*.class,linux/amd64/*,linux/aarch64/*"/>
+                </zip>
               </target>
             </configuration>
           </execution>
@@ -339,6 +385,24 @@
               <tarLongFileMode>posix</tarLongFileMode>
               <descriptors>
                 <descriptor>src/assembly/cairn.xml</descriptor>
+              </descriptors>
+            </configuration>
+          </execution>
+          <execution>
+            <id>slim-archive</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <finalName>cairn-${project.version}-slim</finalName>
+              <!-- Scripts take target/cairn-*.tar.gz for the full archive. -->
+              <outputDirectory>${project.build.directory}/slim</outputDirectory>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+              <descriptors>
+                <descriptor>src/assembly/slim.xml</descriptor>
               </descriptors>
             </configuration>
           </execution>

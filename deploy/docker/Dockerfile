@@ -1,6 +1,6 @@
 # Cairn on a Java runtime: coordinator, agent and command line in one image.
 #
-#   deploy/docker/build [BASE_IMAGE]
+#   deploy/docker/build [--slim] [BASE_IMAGE]
 #
 # The base image needs a JRE 17 or later, bash and coreutils; nothing is fetched while building.
 ARG BASE_IMAGE=eclipse-temurin:17-jre
@@ -9,13 +9,15 @@ FROM ${BASE_IMAGE}
 # ADD unpacks the archive. The build script gives the archive this name.
 ADD cairn.tar /opt/
 COPY healthcheck /opt/cairn/bin/healthcheck
+# The class data archive shortens the start of a process. The slim image saves its 90 MB instead.
+ARG PREPARE=true
 # A volume that is mounted at an empty /var/lib/cairn takes its owner from here.
 RUN groupadd --gid 10001 cairn \
     && useradd --uid 10001 --gid cairn --home-dir /var/lib/cairn --no-create-home cairn \
     && mkdir -p /var/lib/cairn /etc/cairn \
     && chown cairn:cairn /var/lib/cairn \
     && chmod 0755 /opt/cairn/bin/healthcheck \
-    && /opt/cairn/bin/cairn prepare
+    && if $PREPARE; then /opt/cairn/bin/cairn prepare; fi
 
 # Without a locale, Java would print question marks for all characters beyond ASCII.
 ENV PATH=/opt/cairn/bin:$PATH LANG=C.UTF-8

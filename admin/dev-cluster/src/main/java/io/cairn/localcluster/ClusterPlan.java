@@ -47,12 +47,23 @@ public record ClusterPlan(
     /** A local directory. */
     FILE;
 
+    /** Returns whether the store's servers are on the class path. The slim archive lacks them. */
+    boolean isInstalled() {
+      String server = "/org/apache/hadoop/hdfs/server/namenode/NameNode.class";
+      return this != HDFS || Store.class.getResource(server) != null;
+    }
+
     /**
-     * Checks that HDFS can work in the temporary directory. Hadoop's DataNode uses the URI of its
-     * directory as a format string. So it fails if the path contains a character that a URI encodes
-     * with a percent sign, such as a space.
+     * Checks that HDFS is installed, and can work in the temporary directory. Hadoop's DataNode
+     * uses the URI of its directory as a format string. So it fails if the path contains a
+     * character that a URI encodes with a percent sign, such as a space.
      */
-    void checkTemporaryDirectory() {
+    void checkUsable() {
+      if (!isInstalled()) {
+        throw new CliException(
+            ExitCode.USAGE,
+            "the slim archive has no embedded HDFS; use --store file, or the full archive");
+      }
       Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
       if (this == HDFS && temporary.toUri().getRawPath().contains("%")) {
         throw new CliException(

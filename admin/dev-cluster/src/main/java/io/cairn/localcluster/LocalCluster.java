@@ -87,7 +87,7 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
    */
   public static LocalCluster create(
       ClusterPlan plan, Surroundings surroundings, Consumer<String> progress) throws IOException {
-    plan.store().checkTemporaryDirectory();
+    plan.store().checkUsable();
     ScratchDirectory directory = ScratchDirectory.create(plan.name() + "-", plan.keep());
     LocalCluster cluster = new LocalCluster(plan, surroundings, directory, progress);
     Runtime.getRuntime().addShutdownHook(new Thread(cluster::interrupt, "cluster-close"));

@@ -30,12 +30,19 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
   /** The help text of the option. */
   public static final String OPTION =
       "Where snapshots are stored. 'hdfs' and 'file' create a temporary store. A URI selects a"
-          + " directory in an existing store (default ${DEFAULT-VALUE}).";
+          + " directory in an existing store (default hdfs, or file in the slim archive).";
 
-  /** The default choice. */
+  /** The default choice of the full archive. */
   public static final StoreChoice HDFS = new StoreChoice(ClusterPlan.Store.HDFS, "");
 
   private static final DateTimeFormatter NOW = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
+
+  /** Returns the default choice, which is a directory if this installation has no HDFS servers. */
+  public static StoreChoice usual() {
+    return ClusterPlan.Store.HDFS.isInstalled()
+        ? HDFS
+        : new StoreChoice(ClusterPlan.Store.FILE, "");
+  }
 
   /** Parses the option's value for picocli. */
   public static final class Converter implements ITypeConverter<StoreChoice> {

@@ -48,16 +48,28 @@ final class Installation {
   }
 
   static Path archive() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("target"))) {
+    return archiveIn(Path.of("target"));
+  }
+
+  static Path slimArchive() throws IOException {
+    return archiveIn(Path.of("target", "slim"));
+  }
+
+  private static Path archiveIn(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       List<Path> archives =
           files.filter(file -> file.getFileName().toString().endsWith(".tar.gz")).toList();
-      assertEquals(1, archives.size(), () -> "archives in target: " + archives);
+      assertEquals(1, archives.size(), () -> "archives in " + directory + ": " + archives);
       return archives.get(0).toAbsolutePath();
     }
   }
 
   static Installation unpack(Path scratch) throws IOException, InterruptedException {
-    Launch.of("tar", "xzf", archive().toString(), "-C", scratch.toString())
+    return unpack(archive(), scratch);
+  }
+
+  static Installation unpack(Path archive, Path scratch) throws IOException, InterruptedException {
+    Launch.of("tar", "xzf", archive.toString(), "-C", scratch.toString())
         .run(BOUND)
         .requireSuccess();
     Path home = Files.createDirectory(scratch.resolve("home"));
@@ -71,7 +83,7 @@ final class Installation {
           UTF_8);
       assertTrue(script.toFile().setExecutable(true), () -> script + " cannot be made executable");
     }
-    String name = archive().getFileName().toString();
+    String name = archive.getFileName().toString();
     return new Installation(
         scratch.resolve(name.substring(0, name.length() - ".tar.gz".length())), home, path);
   }

@@ -32,8 +32,9 @@ class ReleaseScriptTest {
       #!/bin/sh
       echo mvn >>"$CALLS"
       version=$(sed -n 's,^  <version>\\(.*\\)</version>,\\1,p' pom.xml)
-      mkdir -p build/distribution/target build/releases/target
+      mkdir -p build/distribution/target/slim build/releases/target
       echo archive >"build/distribution/target/cairn-$version.tar.gz"
+      echo slim >"build/distribution/target/slim/cairn-$version-slim.tar.gz"
       echo sbom >build/distribution/target/sbom.cdx.json
       echo signatures >build/releases/target/api.jar
       """;
@@ -88,7 +89,7 @@ class ReleaseScriptTest {
         shell("tail -n 1 " + LIST));
     assertEquals("signatures", shell("git show HEAD:build/releases/api/7.9.0.jar"));
     assertEquals(
-        "cairn-7.9.0.tar.gz: OK\nNew.",
+        "cairn-7.9.0.tar.gz: OK\ncairn-7.9.0-slim.tar.gz: OK\nNew.",
         shell("cd target/release-7.9.0 && sha256sum --check SHA256SUMS && cat NOTES.md"));
   }
 

@@ -88,10 +88,9 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--store",
       paramLabel = "STORE",
-      defaultValue = "hdfs",
       converter = StoreChoice.Converter.class,
       description = StoreChoice.OPTION)
-  private StoreChoice store = StoreChoice.HDFS;
+  private StoreChoice store = StoreChoice.usual();
 
   @Option(names = "--input", paramLabel = "CSV", description = InputFile.OPTION)
   private @Nullable Path input;

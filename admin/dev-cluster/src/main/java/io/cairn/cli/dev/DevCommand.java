@@ -59,10 +59,9 @@ public final class DevCommand implements Callable<Integer> {
   @Option(
       names = "--store",
       paramLabel = "STORE",
-      defaultValue = "hdfs",
       converter = StoreChoice.Converter.class,
       description = StoreChoice.OPTION)
-  private StoreChoice store = StoreChoice.HDFS;
+  private StoreChoice store = StoreChoice.usual();
 
   @Option(names = "--input", paramLabel = "CSV", description = InputFile.OPTION)
   private @Nullable Path input;
