@@ -68,7 +68,7 @@ final class Commands {
   List<Action> ofOneRound() {
     List<Action> actions = new ArrayList<>();
     add(actions, 4, onNewest(this::upgradeToGoodVersion));
-    add(actions, 3, onNewest(this::upgradeToBadVersion));
+    add(actions, 4, onNewest(this::upgradeToBadVersion));
     add(actions, 5, onNewest(this::rescale));
     add(actions, 3, onNewest(this::savepoint));
     add(actions, 2, onNewest(this::stopAndSubmit));
@@ -163,7 +163,9 @@ final class Commands {
   private void upgrade(String kind, JobInfo job, VersionedLedger.Defect defect, Random random)
       throws InterruptedException, IOException {
     JobName name = watch.nameOf(job);
-    VersionedLedger.Version version = version(name, defect, random);
+    VersionedLedger.Version drawn = version(name, defect, random);
+    // A version of another size is often refused for lack of slots.
+    VersionedLedger.Version version = random.nextBoolean() ? drawn : drawn.sizedLike(job);
     JobRequest request = version.request(name.text(), jarSha256, name.output(), Map.of());
     Duration timeout =
         defect == VersionedLedger.Defect.HANGS_IN_SNAPSHOT

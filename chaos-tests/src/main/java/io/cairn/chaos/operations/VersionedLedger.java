@@ -4,6 +4,7 @@ import io.cairn.admin.JobCode;
 import io.cairn.admin.JobRequest;
 import io.cairn.admin.Restore;
 import io.cairn.admin.answer.GraphInfo;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
@@ -67,6 +68,18 @@ public final class VersionedLedger implements Job {
    */
   record Version(
       String label, int readers, int counters, int workMillis, int pageBytes, Defect defect) {
+    /** Returns a copy with the present parallelism of a job. */
+    Version sizedLike(JobInfo job) {
+      Map<String, Integer> tasks = job.parallelism();
+      return new Version(
+          label,
+          tasks.getOrDefault("read", readers),
+          tasks.getOrDefault("count", counters),
+          workMillis,
+          pageBytes,
+          defect);
+    }
+
     /** Returns the request that submits this version under a name, or upgrades a job to it. */
     JobRequest request(String name, String jarSha256, Path output, Map<String, Long> settings) {
       Map<String, String> arguments =
