@@ -1643,6 +1643,7 @@ components:
         scalingIntervalMillis: {type: integer, minimum: 4000, maximum: 3600000}
         scaleDownDelayMillis: {type: integer, minimum: 0, maximum: 604800000}
         jobList: {type: integer, minimum: 0}
+        scalingSpareAgents: {type: integer, minimum: 0, maximum: 1000}
     Graph:
       type: object
       required: [operators, edges]
@@ -2033,7 +2034,7 @@ components:
         leftOut: {$ref: "#/components/schemas/Count"}
     Settings:
       type: object
-      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList]
+      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList, scalingSpareAgents]
       properties:
         intervalMillis: {$ref: "#/components/schemas/Millis"}
         timeoutMillis: {$ref: "#/components/schemas/Millis"}
@@ -2056,6 +2057,7 @@ components:
         scalingIntervalMillis: {type: integer, minimum: 4000, maximum: 3600000}
         scaleDownDelayMillis: {type: integer, minimum: 0, maximum: 604800000}
         jobList: {type: integer, minimum: 0}
+        scalingSpareAgents: {type: integer, minimum: 0, maximum: 1000}
     Orphan:
       type: object
       required: [path, why, bytes, detail]

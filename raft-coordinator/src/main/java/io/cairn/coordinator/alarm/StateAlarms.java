@@ -1,6 +1,7 @@
 package io.cairn.coordinator.alarm;
 
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
+import io.cairn.coordinator.checkpoint.rules.SlotShares;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -49,14 +50,14 @@ public final class StateAlarms {
 
   private final ClusterState state;
   private final Ages ages;
-  private final long freeSlots;
+  private final SlotShares shares;
   private final Map<String, JobState> newestOfName = new HashMap<>();
   private final List<Alarm> alarms = new ArrayList<>();
 
   private StateAlarms(ClusterState state, Ages ages) {
     this.state = state;
     this.ages = ages;
-    this.freeSlots = Slots.free(state, Slots.used(state));
+    this.shares = SlotShares.of(state);
   }
 
   /**
@@ -248,15 +249,12 @@ public final class StateAlarms {
 
   private Alarm notRunning(JobState job) {
     int needed = Slots.needed(state, job.spec().graph());
-    // Some of the job's failover regions may still be running. The number of needed slots covers
-    // the whole job, so the slots that these regions occupy must count as free.
-    boolean partlyRuns = job.attempt() != null && job.attempt().isPartlyDown();
-    long free = partlyRuns ? Slots.free(state, Slots.usedExcept(state, job.id())) : freeSlots;
+    long free = needed - shares.missingToStart(job);
     boolean waits = job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
     if (waits && needed > free) {
       return critical(job, AlarmKind.JOB_NOT_RUNNING, "does not run: too few free slots")
           .because("it needs " + needed + ", " + free + " are free")
-          .next("start another agent");
+          .next("start another agent, or make the job smaller with 'cairn job rescale'");
     }
     Optional<Alarm> failing = keepsFailing(job);
     if (failing.isPresent()) {

@@ -101,7 +101,7 @@ final class AppliedEvents {
   private void compare(@Nullable JobState before, JobState after) {
     if (before == null) {
       after.checkpoints().values().forEach(checkpoint -> checkpoint(after, checkpoint));
-    } else if (before.checkpoints().sum() != after.checkpoints().sum()) {
+    } else if (before.checkpoints().sum(true) != after.checkpoints().sum(true)) {
       for (CheckpointState old : before.checkpoints().live().values()) {
         CheckpointState now = after.checkpoint(old.id());
         if (now != null && now.status() != old.status()) {

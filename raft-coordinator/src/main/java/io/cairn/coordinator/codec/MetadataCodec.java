@@ -2,8 +2,10 @@ package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
+import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -49,12 +51,14 @@ public final class MetadataCodec {
    * @throws IllegalArgumentException when an ack is missing
    */
   public static byte[] encode(String clusterId, JobState job, CheckpointState checkpoint) {
+    JobSpec spec = job.specOf(checkpoint);
+    CheckpointPolicy settings = checkpoint.settings();
     return encode(
         new StoredMetadata(
             VERSION,
             clusterId,
             job.id(),
-            job.specOf(checkpoint),
+            settings == null ? spec : spec.withPolicy(settings),
             checkpoint.id(),
             checkpoint.attempt(),
             checkpoint.kind(),

@@ -6,7 +6,9 @@ import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.member.RemovedMember;
 import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
@@ -43,6 +45,8 @@ final class SnapshotReader {
   private History history = History.empty(FormatLevel.FIRST);
   private SettingsHistory settings = SettingsHistory.EMPTY;
   private MemberDirectory members = MemberDirectory.EMPTY;
+  private HashedMap<String, ForgottenName> names = HashedMap.empty();
+  private ClusterLimits limits = ClusterLimits.USUAL;
 
   void accept(Object record) throws NewerFormatException {
     if (record instanceof SnapshotRecords.Header first) {
@@ -72,6 +76,10 @@ final class SnapshotReader {
       members = members.plus(leader);
     } else if (record instanceof MemberChange change) {
       members = members.plus(change);
+    } else if (record instanceof ForgottenName name) {
+      names = names.plus(name.name(), name);
+    } else if (record instanceof ClusterLimits lowered) {
+      limits = lowered;
     } else {
       acceptOfJob(record);
     }
@@ -103,7 +111,9 @@ final class SnapshotReader {
         new RequestLog(start.nextRequest(), requests.answers(), requests.order()),
         history,
         new SettingsHistory(start.lastSettingsChange(), settings.changes()),
-        members.withFormat(FormatLevel.told(start.formatLevel())));
+        members.withFormat(FormatLevel.told(start.formatLevel())),
+        names,
+        limits);
   }
 
   private void begin(SnapshotRecords.Header first) throws NewerFormatException {

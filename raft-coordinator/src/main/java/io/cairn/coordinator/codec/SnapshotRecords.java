@@ -10,6 +10,8 @@ import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
+import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
 import io.cairn.coordinator.checkpoint.state.SettingsChange;
@@ -58,7 +60,9 @@ final class SnapshotRecords {
           MemberState.class,
           RemovedMember.class,
           MemberChange.class,
-          LeaderChange.class);
+          LeaderChange.class,
+          ForgottenName.class,
+          ClusterLimits.class);
 
   private SnapshotRecords() {}
 

@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.protocol.FormatLevel;
@@ -52,6 +53,10 @@ final class SnapshotWriter {
     putAll(members.removed().values());
     putAll(members.leaders().values());
     putAll(members.changes().values());
+    putAll(state.names().values());
+    if (!state.limits().equals(ClusterLimits.USUAL)) {
+      put(state.limits());
+    }
     for (JobState job : state.jobs().values()) {
       write(job);
     }

@@ -15,7 +15,8 @@ import java.util.List;
  * @param version the version of the file format
  * @param clusterId the id of the cluster that took the checkpoint
  * @param job the job's id in that cluster
- * @param spec the specification of the job's version that took the checkpoint
+ * @param spec the specification of the job's version that took the checkpoint. From format level 13
+ *     on, its policy is the one that was in force at the checkpoint's request
  * @param checkpoint the checkpoint's id
  * @param attempt the number of the job's deployment that took the checkpoint
  * @param kind why the checkpoint was requested

@@ -21,6 +21,7 @@ public record ActionKey(Kind kind, String subject) {
     REQUEST,
     ABORT,
     START,
+    MAKE_ROOM,
     DECLARE_LOST,
     WRITE_PENDING,
     PUBLISH,

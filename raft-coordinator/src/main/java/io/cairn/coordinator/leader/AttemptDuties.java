@@ -54,6 +54,9 @@ final class AttemptDuties {
     if (plan.memory().underWay().contains(ActionKey.of(ActionKey.Kind.START, job.id()))) {
       return; // placing a large job takes a while, and the result would not be used
     }
+    if (plan.shares().missingToStart(job) > 0) {
+      return;
+    }
     if (isAnyInDoubt(plan.view(), job)) {
       plan.wakeIn(DOUBT_POLL_MILLIS);
       return;
@@ -107,7 +110,7 @@ final class AttemptDuties {
   }
 
   /** Returns whether the job must wait until an agent has either connected or been lost. */
-  private static boolean isAnyInDoubt(LeaderView view, JobState job) {
+  static boolean isAnyInDoubt(LeaderView view, JobState job) {
     AttemptState attempt = job.attempt();
     Set<AgentId> needed = null;
     if (attempt != null

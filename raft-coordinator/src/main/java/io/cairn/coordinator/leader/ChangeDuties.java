@@ -65,7 +65,7 @@ final class ChangeDuties {
       return true;
     }
     plan.wakeIn(Preparer.RENEW_MILLIS); // the progress of the copies is not an event in the log
-    if (change.phase() == JobChange.Phase.REQUESTED && !isPrepared(plan.view(), change)) {
+    if (change.phase() == JobChange.Phase.REQUESTED && !isPrepared(plan, change)) {
       return false;
     }
     if (change instanceof PendingDrain) {
@@ -83,7 +83,8 @@ final class ChangeDuties {
   }
 
   /** Returns whether the sources may stop for a move now. */
-  private static boolean isPrepared(LeaderView view, JobChange change) {
+  private static boolean isPrepared(Plan.Builder plan, JobChange change) {
+    LeaderView view = plan.view();
     JobState job = change.job();
     if (!view.preparations().mayMove(view.state(), job)) {
       return false;
@@ -92,7 +93,7 @@ final class ChangeDuties {
       return hasJars(view, pending);
     }
     // The request for a relocation cannot be undone, so the job must fit on the other agents.
-    return !(change instanceof PendingDrain) || hasRoomElsewhere(view, job);
+    return !(change instanceof PendingDrain) || hasRoomElsewhere(plan, job);
   }
 
   /**
@@ -109,13 +110,15 @@ final class ChangeDuties {
         || move.targets().stream().allMatch(agent -> view.fetched(agent, job.id()) == upgrade.id());
   }
 
-  private static boolean hasRoomElsewhere(LeaderView view, JobState job) {
+  private static boolean hasRoomElsewhere(Plan.Builder plan, JobState job) {
+    LeaderView view = plan.view();
     Map<AgentId, Integer> taken = view.takenExcept(job.id());
     long free = 0;
     for (AgentState agent : view.available()) {
       free += Math.max(0, agent.slots() - taken.getOrDefault(agent.id(), 0));
     }
-    return free >= Slots.needed(view.state(), job.spec().graph());
+    return Math.min(free, plan.shares().availableTo(job))
+        >= Slots.needed(view.state(), job.spec().graph());
   }
 
   /** Returns when the RELOCATION checkpoint is due. An aborted one is retried after a pause. */

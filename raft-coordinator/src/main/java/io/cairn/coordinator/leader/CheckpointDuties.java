@@ -64,11 +64,14 @@ final class CheckpointDuties {
    * checkpoint's remaining uploads.
    */
   private static void endSalvage(Plan.Builder plan, JobState job, CheckpointState open) {
-    if (plan.isDue(job.budget().notBeforeElapsedMillis())) {
+    String why = SalvageDuties.whyToGiveUp(plan, job, open);
+    if (why != null) {
       int missing = firstMissing(open);
       String detail =
           open.salvage()
-              + "; it was not salvaged in time: "
+              + "; "
+              + why
+              + ": "
               + detail(plan, job, open)
               + ", "
               + job.spec().graph().taskName(missing)

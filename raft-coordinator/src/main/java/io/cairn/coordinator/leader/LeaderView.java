@@ -1,6 +1,6 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.rules.SlotShares;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,12 +96,12 @@ record LeaderView(
   }
 
   /**
-   * Returns the number of occupied slots per agent, excluding the slots of the given job. A slot
+   * Returns the number of slots per agent that other jobs than the given one use or keep. A slot
    * also counts as occupied if the user code of a stopped task is stuck in it, even if that task
    * belongs to the given job.
    */
   Map<AgentId, Integer> takenExcept(JobId job) {
-    SortedMap<AgentId, Integer> taken = new TreeMap<>(Slots.usedExcept(state, job));
+    SortedMap<AgentId, Integer> taken = SlotShares.of(state).takenExcept(job);
     agents.forEach(
         (agent, seen) -> {
           if (seen.reported().stuckTasks() > 0) {

@@ -1,7 +1,9 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.rules.SlotShares;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The actions that the leader should begin now, and the time at which to plan again.
@@ -23,6 +25,7 @@ record Plan(List<Action> actions, long wakeInMillis) {
     private final LeaderMemory memory;
     private final List<Action> actions = new ArrayList<>();
     private long wakeInMillis = MAX_WAKE_MILLIS;
+    private @Nullable SlotShares shares;
 
     Builder(LeaderView view, LeaderMemory memory) {
       this.view = view;
@@ -31,6 +34,14 @@ record Plan(List<Action> actions, long wakeInMillis) {
 
     LeaderView view() {
       return view;
+    }
+
+    /** Returns the jobs' shares of the slots. They are computed only if a duty needs them. */
+    SlotShares shares() {
+      if (shares == null) {
+        shares = SlotShares.of(view.state());
+      }
+      return shares;
     }
 
     LeaderMemory memory() {

@@ -25,6 +25,7 @@ final class Reconciler {
       AttemptDuties.plan(plan, job);
       FileDuties.plan(plan, job);
     }
+    ShortageDuties.plan(plan);
     TickDuty.plan(plan);
     return plan.build();
   }

@@ -1,15 +1,19 @@
 package io.cairn.coordinator.scaling;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.rules.SlotShares;
 import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobLoad;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.ParallelismRange;
 import io.cairn.coordinator.checkpoint.state.Scaling;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.progress.Spans;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -64,7 +68,7 @@ final class ScalingRule {
   private final JobState job;
   private final JobGraph graph;
   private final List<Integer> now;
-  private final Sizes sizes;
+  private final ParallelismRange sizes;
   private final Scaling memory;
   private final List<Demand> demands;
   private final Demand newest;
@@ -74,7 +78,7 @@ final class ScalingRule {
     this.job = job;
     this.graph = job.spec().graph();
     this.now = graph.parallelism();
-    this.sizes = new Sizes(job);
+    this.sizes = new ParallelismRange(job);
     this.memory = remembered(load);
     this.demands = memory.recent().stream().map(each -> new Demand(graph, each)).toList();
     this.newest = demands.get(demands.size() - 1);
@@ -230,16 +234,36 @@ final class ScalingRule {
         continue;
       }
       JobGraph next = graph.withParallelism(step);
-      wantedSlots = wantedSlots == 0 ? Slots.needed(state, next) : wantedSlots;
+      wantedSlots = wantedSlots == 0 ? Slots.needed(state, next) + spareFor(next) : wantedSlots;
       boolean useful = part == FRACTIONS || step.get(bottleneck) > now.get(bottleneck);
-      if (useful && Slots.lack(state, job, next) == null) {
+      if (useful && fits(next)) {
         String reason = sizes.describe(step, bottleneck) + ": " + why;
         return base.with().wantedSlots(wantedSlots).step(step).reason(reason).done();
       }
     }
     return troubled(
         base.withWantedSlots(wantedSlots),
-        ScalingTexts.noSlots(sizes.describe(wanted, bottleneck), wantedSlots));
+        ScalingTexts.noSlots(sizes.describe(wanted, bottleneck), wantedSlots, spareSlots()));
+  }
+
+  private boolean fits(JobGraph next) {
+    return Slots.needed(state, next) + spareFor(next) <= SlotShares.of(state).availableTo(job);
+  }
+
+  /** Returns the slots that a step must leave free. A step down leaves more free than before. */
+  private int spareFor(JobGraph next) {
+    return Slots.needed(state, next) > Slots.needed(state, graph) ? spareSlots() : 0;
+  }
+
+  /** Returns the slots of the largest agents whose loss the cluster is to have room for. */
+  private int spareSlots() {
+    return state.agents().entries().values().stream()
+        .filter(AgentState::mayHostMore)
+        .map(AgentState::slots)
+        .sorted(Comparator.reverseOrder())
+        .limit(job.policy().get(Setting.SCALING_SPARE_AGENTS))
+        .mapToInt(Integer::intValue)
+        .sum();
   }
 
   private Scaling troubled(Scaling base, Scaling.Trouble trouble) {

@@ -75,8 +75,10 @@ final class ScalingTexts {
             : "change the job's code, which limits that parallelism");
   }
 
-  static Scaling.Trouble noSlots(String change, int slots) {
+  static Scaling.Trouble noSlots(String change, int slots, int spare) {
+    String ofWhich = spare == 0 ? "" : ", with " + spare + " that stay spare";
     return new Scaling.Trouble(
-        "waits for slots: " + change + " takes " + slots + " in all", "start another agent");
+        "waits for slots: " + change + " takes " + slots + " in all" + ofWhich,
+        "start another agent");
   }
 }

@@ -3,7 +3,6 @@ package io.cairn.coordinator.session;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -35,9 +34,10 @@ final class StoppingAgents {
   }
 
   private static boolean canMove(ClusterState state, JobState job) {
-    JobChange drain = JobChange.cutBy(state, job, CheckpointKind.RELOCATION);
+    JobChange move = JobChange.nextMove(state, job);
     // A move that has begun ends with a checkpoint, which saves work even if the slots are gone.
-    return (drain != null && drain.phase() == JobChange.Phase.CUTTING)
-        || Slots.lack(state, job, job.spec().graph()) == null;
+    return (move != null && move.phase() == JobChange.Phase.CUTTING)
+        || Slots.lack(state, job, job.spec().graph()) == null
+        || (move != null && Slots.lack(state, job, move.targetGraph()) == null);
   }
 }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,14 +41,21 @@ final class TaskRestores {
   private final JobGraph graph;
   private final List<Placement> placement;
   private final JobGraph graphThen;
-  private final CheckpointState cut;
+
+  /**
+   * Gives the snapshot of each task of {@link #graphThen}, or null if that is not known any more.
+   */
+  private final IntFunction<@Nullable SnapshotHandle> handles;
 
   private TaskRestores(
-      JobState job, AttemptState attempt, JobGraph graphThen, CheckpointState cut) {
+      JobState job,
+      AttemptState attempt,
+      JobGraph graphThen,
+      IntFunction<@Nullable SnapshotHandle> handles) {
     this.graph = job.spec().graph();
     this.placement = begun(job, attempt);
     this.graphThen = graphThen;
-    this.cut = cut;
+    this.handles = handles;
   }
 
   /** Adds the snapshots for one agent's tasks. Returns false if the checkpoint no longer exists. */
@@ -61,7 +69,7 @@ final class TaskRestores {
     }
     ForeignCheckpoint foreign = job.savepoints().foreign();
     if (from.isNone() && foreign != null) {
-      return addForeign(deploy, foreign, begun(job, attempt), to);
+      return addForeign(deploy, job, attempt, foreign, to);
     }
     deploy.setRestoreCheckpoint(from.value());
     if (from.isNone()) {
@@ -75,7 +83,7 @@ final class TaskRestores {
     if (info != null) {
       deploy.setRestoreRoot(StorePaths.checkpoint(job.id(), cut));
     }
-    return new TaskRestores(job, attempt, job.graphOf(cut), cut)
+    return new TaskRestores(job, attempt, job.graphOf(cut), task -> handle(cut, task))
         .addShare(deploy, to, addDropped(deploy, job, cut));
   }
 
@@ -138,7 +146,7 @@ final class TaskRestores {
         .addAllDroppedStates(origin.droppedStates())
         .setRestoreRoot(
             info == null ? StorePaths.job(source.id()) : StorePaths.checkpoint(source.id(), cut));
-    return new TaskRestores(job, attempt, source.graphOf(cut), cut)
+    return new TaskRestores(job, attempt, source.graphOf(cut), task -> handle(cut, task))
         .addShare(deploy, to, origin.dropped());
   }
 
@@ -171,7 +179,7 @@ final class TaskRestores {
     }
     for (int instance = 0; instance < places.size(); instance++) {
       if (places.get(instance).equals(to)) {
-        SnapshotHandle handle = handle(firstThen + instance);
+        SnapshotHandle handle = handles.apply(firstThen + instance);
         if (handle == null) {
           return false;
         }
@@ -185,12 +193,19 @@ final class TaskRestores {
   }
 
   /**
-   * Adds the snapshots of another cluster's checkpoint. The job has the same graph as that
-   * checkpoint, so the task numbers match.
+   * Adds the snapshots of another cluster's checkpoint. The job has the same operators as that
+   * checkpoint, but may have been made smaller.
    */
   private static boolean addForeign(
-      Deploy.Builder deploy, ForeignCheckpoint foreign, List<Placement> placement, Placement to) {
-    if (foreign.handles().size() != placement.size()) {
+      Deploy.Builder deploy,
+      JobState job,
+      AttemptState attempt,
+      ForeignCheckpoint foreign,
+      Placement to) {
+    List<Integer> parallelism = job.savepoints().foreignParallelism();
+    JobGraph now = job.spec().graph();
+    JobGraph then = parallelism.isEmpty() ? now : now.withParallelism(parallelism);
+    if (foreign.handles().size() != then.taskCount()) {
       return false;
     }
     deploy
@@ -198,13 +213,8 @@ final class TaskRestores {
         .setRestoreOtherJob(true)
         .setRestoreStore(foreign.store())
         .setRestoreRoot(foreign.directory());
-    for (int task = 0; task < placement.size(); task++) {
-      if (placement.get(task).equals(to)) {
-        deploy.addRestores(
-            TaskRestore.newBuilder().setTask(task).setHandle(message(foreign.handles().get(task))));
-      }
-    }
-    return true;
+    return new TaskRestores(job, attempt, then, foreign.handles()::get)
+        .addShare(deploy, to, new TreeSet<>());
   }
 
   /**
@@ -215,7 +225,7 @@ final class TaskRestores {
     OperatorRestore.Builder restore =
         OperatorRestore.newBuilder().setOperator(then.id()).setFirstTask(firstThen);
     for (int instance = 0; instance < then.parallelism(); instance++) {
-      SnapshotHandle handle = handle(firstThen + instance);
+      SnapshotHandle handle = handles.apply(firstThen + instance);
       if (handle == null) {
         return false;
       }
@@ -225,7 +235,7 @@ final class TaskRestores {
     return true;
   }
 
-  private @Nullable SnapshotHandle handle(int taskThen) {
+  private static @Nullable SnapshotHandle handle(CheckpointState cut, int taskThen) {
     TaskProgress row = cut.tasks().get(taskThen);
     return row == null ? null : row.handle();
   }

@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
@@ -65,12 +66,12 @@ class BoundsTest {
   @Test
   void rememberedRequestsAreBounded() {
     Scenario scenario = Scenario.bootstrapped();
-    for (int i = 0; i < RequestLog.MAX_REQUESTS + 100; i++) {
+    for (int i = 0; i < ClusterLimits.USUAL.requests() + 100; i++) {
       scenario.then(new Event.StopJob("r" + i, new JobId(1), StopMode.CANCEL));
     }
     RequestLog requests = scenario.state().requests();
-    assertEquals(RequestLog.MAX_REQUESTS, requests.answers().size());
-    assertEquals(RequestLog.MAX_REQUESTS, requests.order().size());
+    assertEquals(ClusterLimits.USUAL.requests(), requests.answers().size());
+    assertEquals(ClusterLimits.USUAL.requests(), requests.order().size());
     assertNull(requests.answerOf("stop:r99"));
   }
 

@@ -10,7 +10,6 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.state.RequestLog;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +68,7 @@ final class Invariants {
       }
     }
     SavepointInvariants.checkOrigins(after);
-    require(after.requests().answers().size() <= RequestLog.MAX_REQUESTS, "too many requests");
+    require(after.requests().answers().size() <= after.limits().requests(), "too many requests");
     HistoryInvariants.check(before, after);
   }
 

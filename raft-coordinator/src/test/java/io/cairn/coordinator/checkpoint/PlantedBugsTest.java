@@ -180,7 +180,11 @@ class PlantedBugsTest {
           return batch.events().get(0) instanceof Event.AgentLost
               ? changed(
                   step,
-                  next.withJobs(new HashedMap<>(next.jobs().entries(), next.jobs().sum() + 1)))
+                  next.withJobs(
+                      new HashedMap<>(
+                          next.jobs().entries(),
+                          next.jobs().sum() + 1,
+                          next.jobs().sumWithoutTexts() + 1)))
               : step;
         },
         "");

@@ -168,23 +168,6 @@ class PlantedSavepointBugsTest {
   }
 
   private static CheckpointState based(CheckpointState made, CheckpointId base) {
-    return new CheckpointState(
-        made.id(),
-        made.kind(),
-        made.attempt(),
-        base,
-        made.requestedElapsedMillis(),
-        made.requestedWallMillis(),
-        made.taskCount(),
-        made.floors(),
-        made.status(),
-        made.endedElapsedMillis(),
-        made.cause(),
-        made.tally(),
-        made.tasks(),
-        made.segments(),
-        made.metadata(),
-        made.savepoint(),
-        "");
+    return made.withBase(base);
   }
 }

@@ -4,7 +4,6 @@ import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.rules.SavepointRules;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
@@ -12,6 +11,7 @@ import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
@@ -99,7 +99,7 @@ final class SavepointInvariants {
         checkSegments(checkpoint);
       }
     }
-    require(withFiles <= SavepointRules.MAX_PER_JOB, "too many savepoints");
+    require(withFiles <= ClusterLimits.USUAL.savepoints(), "too many savepoints");
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     require(
         newest == null || newest.kind() != CheckpointKind.SAVEPOINT,

@@ -13,10 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.rules.SavepointRules;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -138,7 +138,7 @@ class SavepointTest {
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("has a savepoint nightly"));
     scenario.then(savepoint(1, "savepoint-9", "s3"));
     assertTrue(refusal(scenario, Outcome.Code.INVALID).contains("choose another"));
-    for (int i = 1; i < SavepointRules.MAX_PER_JOB; i++) {
+    for (int i = 1; i < ClusterLimits.USUAL.savepoints(); i++) {
       scenario.then(savepoint(1, "s-" + i, "n" + i)).allAcked(1, 2 + i).then(durable(1, 2 + i));
     }
     scenario.then(savepoint(1, "more", "s4"));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
+import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -52,6 +53,9 @@ import org.junit.jupiter.api.Test;
 
 class FormatLevelTest {
   private static ClusterState at(int level) {
+    if (level == 13) {
+      return SeveralJobs.withAllOfLevel13().state();
+    }
     List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("cluster-1")));
     if (level > FormatLevel.FIRST) {
       events.add(new MemberEvent.FormatRaised(level));
@@ -121,6 +125,21 @@ class FormatLevelTest {
     assertEquals(1_500, scaling.recent().get(0).operators().get(0).pressure());
     assertEquals("remedy", scaling.trouble().remedy());
     assertTrue(state.agent(new AgentId("a6")).stopping());
+  }
+
+  @Test
+  void aSnapshotOfLevel13HasTheHistoryOfNamesAndTheClaimsToSlots() throws Exception {
+    ClusterState state =
+        SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-level-13.txt")));
+
+    assertEquals(at(13), state);
+    assertEquals(7, state.limits().names());
+    assertEquals(1, state.names().get("forgotten").output().checkpoint().value());
+    JobState saved = state.existing(new JobId(2));
+    assertEquals(1, saved.savepoints().committedByOther().value());
+    assertEquals(1, saved.completed().get(0).settings().get(Setting.SCALING_SPARE_AGENTS));
+    assertTrue(state.jobNamed("displaced").attempt().displaced());
+    assertEquals(List.of(3, 3, 3), state.jobNamed("restored").savepoints().foreignParallelism());
   }
 
   static JobSpec jobWithLibraries() {

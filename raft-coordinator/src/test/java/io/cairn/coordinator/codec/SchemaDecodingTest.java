@@ -9,6 +9,7 @@ import com.google.protobuf.TextFormat;
 import io.cairn.coordinator.checkpoint.GatedWalk;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
+import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -22,6 +23,8 @@ import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CommittedOutput;
+import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -73,6 +76,12 @@ class SchemaDecodingTest {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       SnapshotRecords.write(record, out);
       decoder.snapshotRecords(out.toByteArray());
+    }
+    GatedWalk ofLevel13 = new GatedWalk(0, FormatLevel.NEWEST);
+    for (Event event : SeveralJobs.withAllOfLevel13().applied()) {
+      read(event);
+      ofLevel13.apply(event);
+      decoder.snapshot(snapshot(ofLevel13.state()));
     }
     assertEquals(Set.of(), decoder.fieldsNeverMet(), "add them to rareEvents or rareRecords");
   }
@@ -141,6 +150,10 @@ class SchemaDecodingTest {
   private static List<Object> rareRecords(JobState job) {
     JobSavepoints.Stop postponed = new JobSavepoints.Stop("nightly", "ada", 10_000);
     return List.of(
+        new ForgottenName(
+            "ended",
+            job.id(),
+            new CommittedOutput("cluster-1", job.id(), new CheckpointId(1), true)),
         new RequestLog.Answer(1, "key", new Outcome.Ignored("late")),
         new SnapshotRecords.Segments(List.of(), List.of(Samples.segment(1, 1, "lost"))),
         job.withSavepoints(job.savepoints().withStop(postponed)));

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -192,14 +193,15 @@ final class MoveTest {
   }
 
   @Test
-  void aRescaleWhoseSlotsHaveGoneWaitsInsteadOfStoppingTheJob() {
+  void aRescaleWhoseSlotsHaveGoneIsCancelledInsteadOfStoppingTheJob() {
     var operators = new TreeMap<>(Map.of("out", 10));
     assertTrue(
         s.apply(new Event.RescaleJob("wide", Scenario.JOB, 0, operators, "ada")).isAccepted());
     s.lose("a3");
     s.elapse(Move.STALLED_MILLIS);
     assertEquals(List.of(CheckpointKind.PERIODIC), requested());
-    assertFalse(s.published().move().fits());
+    assertEquals(JobScale.NONE, s.job().scale());
+    assertTrue(s.job().reason().startsWith("not rescaled: 12 slots are needed"), s.job().reason());
   }
 
   @Test

@@ -1,78 +1,79 @@
 package io.cairn.coordinator.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.checkpoint.Samples;
+import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every snapshot of checkpoint 1 is on disk, three are uploaded, and a1 is lost. */
+/** When a job gives up a checkpoint whose snapshots are on the disk of a lost agent. */
 class SalvageDutiesTest {
-  private static Scenario salvaging() {
-    Scenario scenario = Scenario.running(Scenario.policy(1_000, 60_000));
-    scenario.request(CheckpointKind.PERIODIC);
+  /** Returns a job that has lost a1 while all snapshots of its second checkpoint were local. */
+  private static SeveralJobs salvaging(SeveralJobs cluster, long millisBetweenCheckpoints) {
+    cluster.run(Samples.pipeline("shop", 1), "a1").checkpoint("shop");
+    cluster.passing(millisBetweenCheckpoints).begin("shop", CheckpointKind.PERIODIC);
+    cluster.eachTask("shop", task -> cluster.report("shop", task, TaskPhase.LOCAL, 2)).lose("a1");
+    assertEquals(JobStatus.SALVAGING, cluster.job("shop").status());
+    return cluster;
+  }
+
+  private static List<Event> aborts(SeveralJobs cluster) {
+    return ShortageDutiesTest.proposals(cluster).stream()
+        .filter(Event.AbortCheckpoint.class::isInstance)
+        .toList();
+  }
+
+  @Test
+  void aJobWithLittleStateRestartsElsewhereAtOnce() {
+    SeveralJobs cluster = salvaging(SeveralJobs.withAgents(2, 2), 10_000);
+
+    cluster.then(aborts(cluster).get(0)).accepted().run("shop", "a2");
+  }
+
+  @Test
+  void itWaitsIfItCouldNotRunElsewhere() {
+    assertEquals(List.of(), aborts(salvaging(SeveralJobs.withAgents(2, 1), 10_000)));
+  }
+
+  @Test
+  void itWaitsIfItWouldRepeatMuchWork() {
+    assertEquals(
+        List.of(),
+        aborts(salvaging(SeveralJobs.withAgents(2, 2), SalvageDuties.CHEAP_REPLAY_MILLIS)));
+  }
+
+  @Test
+  void itWaitsIfTheAgentIsBack() {
+    assertEquals(List.of(), aborts(salvaging(SeveralJobs.withAgents(2, 2), 10_000).join("a1", 2)));
+  }
+
+  @Test
+  void itWaitsBelowLevel13() {
+    assertEquals(List.of(), aborts(salvaging(SeveralJobs.atLevel(12, 2, 2), 10_000)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void itWaitsIfItWouldDownloadMuchState(boolean large) {
+    Scenario leader = Scenario.withState(large ? RestartPause.WORTH_WAITING_BYTES : 100, "", "");
+    leader.request(CheckpointKind.PERIODIC);
     for (int task = 0; task < 4; task++) {
-      scenario.apply(
-          new Event.TaskStatusUpdate(
-              Scenario.JOB,
-              scenario.job().attemptNumber(),
-              task,
-              TaskPhase.LOCAL,
-              new CheckpointId(1),
-              ""));
+      leader.apply(Samples.status(1, 1, task, TaskPhase.LOCAL, 2));
     }
-    scenario.ack(1, 1, 2, 3);
-    scenario.apply(
-        new Event.AgentLost(
-            scenario.place("a1").agent(),
-            scenario.place("a1").incarnation(),
-            new SalvageWait(SalvageWait.MAX_MILLIS, 0),
-            false));
-    assertEquals(JobStatus.SALVAGING, scenario.job().status());
-    return scenario;
-  }
+    leader.die("a2");
+    Placement lost = leader.place("a2");
+    leader.apply(new Event.AgentLost(lost.agent(), lost.incarnation(), SalvageWait.OFFERED, false));
 
-  @Test
-  void noAttemptIsStartedAndNothingIsAbortedMeanwhile() {
-    Scenario scenario = salvaging();
-    scenario.elapse(SalvageWait.MAX_MILLIS - 1);
-    assertEquals(List.of(), scenario.proposals());
-  }
-
-  @Test
-  void whatIsNotSalvagedInTimeIsAbortedAndSaysWhoseUploadIsMissing() {
-    Scenario scenario = salvaging();
-    scenario.elapse(SalvageWait.MAX_MILLIS);
-    List<Event> events = scenario.proposals();
-    assertEquals(1, events.size(), events.toString());
-    Event.AbortCheckpoint abort = (Event.AbortCheckpoint) events.get(0);
-    assertEquals(AbortReason.TASK_LOST, abort.reason());
-    assertTrue(abort.detail().contains("not salvaged in time: 3 of 4 tasks"), abort.detail());
-    assertTrue(abort.detail().contains("in/0 has not"), abort.detail());
-    assertTrue(scenario.apply(abort).isAccepted());
-    assertEquals(JobStatus.RESTARTING, scenario.job().status());
-  }
-
-  @Test
-  void withTheLastUploadTheMetadataIsWrittenAndTheNextAttemptRestoresIt() {
-    Scenario scenario = salvaging();
-    scenario.ack(1, 0);
-    assertTrue(scenario.plan().actions().stream().anyMatch(Action.WritePending.class::isInstance));
-    scenario.complete(1);
-    assertEquals(JobStatus.RESTARTING, scenario.job().status());
-    Event.StartAttempt start =
-        (Event.StartAttempt)
-            scenario.proposals().stream()
-                .filter(Event.StartAttempt.class::isInstance)
-                .findFirst()
-                .orElseThrow();
-    assertEquals(new CheckpointId(1), start.expectedCompleted());
+    assertEquals(
+        !large, leader.proposals().stream().anyMatch(Event.AbortCheckpoint.class::isInstance));
   }
 }

@@ -204,7 +204,9 @@ final class JobJson {
     if (job.status() == JobStatus.HELD) {
       return HoldRules.remedy(job);
     }
-    return state != null && waits(job) ? Slots.lack(state, job, job.spec().graph()) : null;
+    return state != null && Slots.isWaitingForThem(state, job)
+        ? Slots.lack(state, job, job.spec().graph())
+        : null;
   }
 
   private static boolean waits(JobState job) {

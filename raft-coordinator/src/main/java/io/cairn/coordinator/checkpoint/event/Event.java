@@ -26,6 +26,7 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Reserved;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.Collections;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * that holds snapshot data of tasks. To salvage a checkpoint is to let its uploads finish after the
  * job has failed, so that the job can restart from it.
  */
-@Reserved("19, 21, 24 to 27, 29, 39 to 44")
+@Reserved("19, 21, 24 to 27, 29, 40 to 44")
 public sealed interface Event
     permits Event.OfJob,
         MemberEvent,
@@ -140,10 +141,18 @@ public sealed interface Event
   /** A user continues a job from a checkpoint of another cluster. */
   @Field(28)
   record RestoreJob(
-      @Field(1) String requestId, @Field(2) JobSpec spec, @Field(3) ForeignCheckpoint from)
+      @Field(1) String requestId,
+      @Field(2) JobSpec spec,
+      @Field(3) ForeignCheckpoint from,
+      @Field(value = 4, level = RuleLevel.NAME_HISTORY) boolean mismatchAccepted)
       implements Event, Asked {
     public RestoreJob {
       Text.name("request id", requestId);
+    }
+
+    /** Restores a checkpoint only if it matches the output that the job's name has committed. */
+    public RestoreJob(String requestId, JobSpec spec, ForeignCheckpoint from) {
+      this(requestId, spec, from, false);
     }
   }
 

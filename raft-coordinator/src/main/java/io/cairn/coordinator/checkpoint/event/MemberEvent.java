@@ -1,11 +1,13 @@
 package io.cairn.coordinator.checkpoint.event;
 
 import io.cairn.coordinator.checkpoint.member.MemberState;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.List;
 
-/** An event about the coordinators themselves: their members, their leader and their formats. */
+/** An event about the coordinators themselves: their members, their leader, formats and limits. */
 public sealed interface MemberEvent extends Event {
   /**
    * Records a coordinator's addresses before it is added to Raft's configuration. {@code who} is
@@ -69,6 +71,10 @@ public sealed interface MemberEvent extends Event {
 
   /** The index of an entry in the Raft log, and the position of an event in that entry, from 0. */
   record EventPosition(@Field(1) long index, @Field(2) int position) {}
+
+  /** The cluster gets other limits. Only tests propose this event; see {@link ClusterLimits}. */
+  @Field(value = 39, level = RuleLevel.LIMITS)
+  record LimitsChanged(@Field(1) ClusterLimits limits) implements MemberEvent {}
 
   /** The cluster switches to a newer version (level) of its formats, which all processes know. */
   @Field(value = 31, level = 2)

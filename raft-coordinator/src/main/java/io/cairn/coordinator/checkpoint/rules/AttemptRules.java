@@ -17,6 +17,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,7 +41,7 @@ public final class AttemptRules {
     // during the new attempt.
     AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "");
     Predicate<CheckpointState> over = old -> old.kind().isProgress() || old.status().wantsAcks();
-    ClusterState cleared = Ending.abortAll(state, job, over, cause);
+    ClusterState cleared = Ending.abortAll(SlotRules.beforeStart(state), job, over, cause);
     JobState now = cleared.existing(job.id());
     boolean replacesLive = now.status().hasLiveAttempt();
     Attempt number = now.counters().lastAttempt().next();
@@ -143,11 +144,17 @@ public final class AttemptRules {
             + place.incarnation();
       }
     }
+    return withoutSlots(state, job, placement);
+  }
+
+  private static @Nullable String withoutSlots(
+      ClusterState state, JobState job, List<Placement> placement) {
     Map<AgentId, Integer> wanted = new TreeMap<>();
     for (Placement slot : Slots.taken(Slots.chains(state, job.spec().graph()), placement)) {
       wanted.merge(slot.agent(), 1, Integer::sum);
     }
-    Map<AgentId, Integer> used = Slots.usedExcept(state, job.id());
+    SlotShares shares = SlotShares.of(state);
+    Map<AgentId, Integer> used = shares.takenExcept(job.id());
     for (Map.Entry<AgentId, Integer> entry : wanted.entrySet()) {
       AgentState agent = state.agent(entry.getKey());
       int free = agent == null ? 0 : agent.slots() - used.getOrDefault(entry.getKey(), 0);
@@ -161,6 +168,8 @@ public final class AttemptRules {
             + " are wanted";
       }
     }
-    return null;
+    return state.hasLevel(RuleLevel.KEPT_SLOTS) && shares.missingToStart(job) > 0
+        ? "the free slots are reserved for other jobs"
+        : null;
   }
 }

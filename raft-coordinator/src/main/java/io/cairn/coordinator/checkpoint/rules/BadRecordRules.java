@@ -4,8 +4,10 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,9 +55,16 @@ final class BadRecordRules {
    */
   static JobState inheriting(ClusterState before, JobState submitted) {
     JobState former = before.jobNamed(submitted.spec().name());
-    return former != null && endedBadly(former) && former.spec().equals(submitted.spec())
-        ? submitted.withBadRecords(former.badRecords())
-        : submitted;
+    if (former == null || !endedBadly(former)) {
+      return submitted;
+    }
+    // A restart of an ended job submits the settings that were in force, not the initial ones.
+    JobSpec spec = submitted.spec();
+    boolean same =
+        former.spec().equals(spec)
+            || (before.hasLevel(RuleLevel.NAME_HISTORY)
+                && former.spec().withPolicy(former.policy()).equals(spec));
+    return same ? submitted.withBadRecords(former.badRecords()) : submitted;
   }
 
   private static boolean endedBadly(JobState job) {

@@ -14,6 +14,7 @@ import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -22,8 +23,10 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +76,8 @@ public final class CheckpointRules {
             SegmentSet.EMPTY,
             MetadataStamp.NONE,
             SavepointRules.info(job, event, id),
-            "");
+            "",
+            changedSettings(state, job));
     JobState next =
         DrainRules.requested(job, event.kind())
             .withCounters(job.counters().withLastCheckpoint(id))
@@ -82,6 +86,25 @@ public final class CheckpointRules {
       next = next.withStatus(JobStatus.STOPPING);
     }
     return Verdict.accepted(state.with(next), id.value());
+  }
+
+  /**
+   * Returns the settings with which a job that is restored from the new checkpoint goes on, or null
+   * if they are those of the job's specification.
+   */
+  private static @Nullable CheckpointPolicy changedSettings(ClusterState state, JobState job) {
+    Upgrade upgrade = job.versions().starting();
+    CheckpointPolicy settings = job.policy();
+    if (upgrade != null) {
+      try {
+        settings = job.schedule().with(upgrade.request().settings()).policy();
+      } catch (IllegalArgumentException contradictory) {
+        settings = job.policy(); // the upgrade will not be able to change them either
+      }
+    }
+    return state.hasLevel(RuleLevel.NAME_HISTORY) && !settings.equals(job.spec().policy())
+        ? settings
+        : null;
   }
 
   /**

@@ -38,6 +38,9 @@ public final class Dispatch {
     on(MemberEvent.MemberRemoved.class, MemberRules::remove);
     on(MemberEvent.LeaderStarted.class, MemberRules::lead);
     on(MemberEvent.FormatRaised.class, MemberRules::raise);
+    on(
+        MemberEvent.LimitsChanged.class,
+        (state, event) -> Verdict.accepted(state.withLimits(event.limits())));
     on(MemberEvent.EventsRefused.class, (state, event) -> Verdict.accepted(state));
     on(BackupEnded.class, BackupRules::ended);
     on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
@@ -45,7 +48,7 @@ public final class Dispatch {
     once(Event.SubmitJob.class, "submit", SubmitRules::submit);
     once(Event.RestoreJob.class, "restore", ForeignRules::restore);
     once(Event.StopJob.class, "stop", ofJob(JobRules::stop));
-    once(Event.RescaleJob.class, "rescale", ofJob(RescaleRules::rescale));
+    once(Event.RescaleJob.class, Requests.RESCALE, ofJob(RescaleRules::rescale));
     once(Event.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));
     once(Event.RestartJob.class, "restart", ofJob(AttemptEnd::restart));
     once(Event.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
@@ -71,9 +74,11 @@ public final class Dispatch {
       throw new IllegalStateException("no rule for " + event.getClass());
     }
     Verdict verdict = rule.apply(state, event);
-    return verdict.outcome().isAccepted()
-        ? new Verdict(UpgradeSteps.after(verdict.next(), event), verdict.outcome())
-        : verdict;
+    if (!verdict.outcome().isAccepted()) {
+      return verdict;
+    }
+    ClusterState stepped = UpgradeSteps.after(verdict.next(), event);
+    return new Verdict(SlotRules.after(state, stepped, event), verdict.outcome());
   }
 
   private static <E extends Event> void on(Class<E> kind, Rule<E> rule) {

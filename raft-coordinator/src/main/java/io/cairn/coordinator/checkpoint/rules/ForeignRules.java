@@ -4,9 +4,9 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
-import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 
 /** The rules for continuing a job from a checkpoint of another cluster. */
 final class ForeignRules {
@@ -33,6 +33,11 @@ final class ForeignRules {
     if (refusal != null) {
       return refusal;
     }
+    return create(state, event);
+  }
+
+  private static Verdict create(ClusterState state, Event.RestoreJob event) {
+    ForeignCheckpoint from = event.from();
     for (JobState job : state.jobs().values()) {
       ForeignCheckpoint other = job.savepoints().foreign();
       if (other != null && isSameJob(other, from) && !job.status().isEnded()) {
@@ -44,8 +49,12 @@ final class ForeignRules {
                 + " of the same job and has not ended; two of them would do everything twice");
       }
     }
-    ClusterState room = SubmitRules.makeRoom(state);
-    if (room.jobs().size() >= SubmitRules.MAX_JOBS) {
+    String mismatch = Continuation.mismatch(NameHistory.of(state, event.spec().name()), from);
+    if (mismatch != null && !event.mismatchAccepted() && state.hasLevel(RuleLevel.NAME_HISTORY)) {
+      return Verdict.conflict(state, mismatch + "; to accept that, add --older");
+    }
+    ClusterState room = Forgetting.makeRoom(state, event.spec().name(), null);
+    if (room == null) {
       return SubmitRules.full(state);
     }
     ClusterState raised = room.withFloors(from.floors());
@@ -53,7 +62,7 @@ final class ForeignRules {
     JobState submitted = JobState.submitted(id, event.spec());
     JobState begun =
         submitted
-            .withSavepoints(new JobSavepoints(null, null, JobScale.NONE, from))
+            .withSavepoints(JobSavepoints.NONE.withForeign(from))
             .withCounters(
                 submitted
                     .counters()

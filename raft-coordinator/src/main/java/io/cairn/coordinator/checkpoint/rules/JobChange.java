@@ -140,4 +140,9 @@ public sealed interface JobChange
   default ClusterState attemptFailed(ClusterState state) {
     return state;
   }
+
+  /** Gives the change up if its slots are gone and it would keep the job from running or moving. */
+  default ClusterState slotsChanged(ClusterState state) {
+    return state;
+  }
 }

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,8 @@ public record PendingRescale(@Override JobState job, int formatLevel) implements
    * The leader uses that time to copy the state to the agents that will need it.
    */
   private static final int PREPARED_LEVEL = 9;
+
+  private static final int LEVEL_OF_RELEASE_0_3 = 6;
 
   @Override
   public CheckpointKind checkpointKind() {
@@ -73,7 +76,10 @@ public record PendingRescale(@Override JobState job, int formatLevel) implements
     if (wanted == CheckpointKind.FINAL_SAVEPOINT && phase() == Phase.SWITCHED) {
       return null;
     }
-    return "is being rescaled; wait until that is done";
+    // The text is hashed at this level, and the releases that have only this level word it so.
+    return wanted == CheckpointKind.FINAL_SAVEPOINT && formatLevel <= LEVEL_OF_RELEASE_0_3
+        ? "is being rescaled; wait until it is RUNNING"
+        : "is being rescaled; wait until that is done";
   }
 
   @Override
@@ -90,11 +96,16 @@ public record PendingRescale(@Override JobState job, int formatLevel) implements
     return phase() != Phase.SWITCHED && job.status() == JobStatus.RUNNING;
   }
 
-  /** Ends the attempt, and gives the job the new parallelism. */
+  /** Ends the attempt, and gives the job the new parallelism if the slots are still there. */
   @Override
   public ClusterState completed(ClusterState state, CheckpointState cut) {
     if (!waitsForCut()) {
       return state;
+    }
+    String lack =
+        state.hasLevel(RuleLevel.KEPT_SLOTS) ? RescaleRules.lack(state, job, targetGraph()) : null;
+    if (lack != null) {
+      return cancelAndRestart(state, lack);
     }
     ClusterState ended = AttemptEnd.replaced(state, job);
     return ended.with(RescaleRules.switched(ended.existing(job.id())));
@@ -106,9 +117,13 @@ public record PendingRescale(@Override JobState job, int formatLevel) implements
     if (!waitsForCut()) {
       return state;
     }
-    String reason = "not rescaled: checkpoint " + cut.id() + " was aborted, " + cause.shown();
+    return cancelAndRestart(state, "checkpoint " + cut.id() + " was aborted, " + cause.shown());
+  }
+
+  private ClusterState cancelAndRestart(ClusterState state, String why) {
     JobState kept = job.withScale(job.scale().withWish(null));
-    return AttemptEnd.withReason(state.with(kept), kept, reason, AttemptEnd.REPLACED);
+    return AttemptEnd.withReason(
+        state.with(kept), kept, "not rescaled: " + why, AttemptEnd.REPLACED);
   }
 
   /**
@@ -121,15 +136,38 @@ public record PendingRescale(@Override JobState job, int formatLevel) implements
   @Override
   public ClusterState attemptFailed(ClusterState state) {
     boolean takesOver = job.policy().hasStandbys() && job.budget().failuresInRow() == 1;
-    if (phase() == Phase.SWITCHED || RescaleRules.needsForeign(job) || takesOver) {
+    boolean later = RescaleRules.needsForeign(job) || takesOver;
+    if (phase() == Phase.SWITCHED || (later && !RescaleRules.isShortOfSlots(state, job))) {
       return state;
     }
-    String lack = Slots.lack(state, job, targetGraph());
+    String lack = RescaleRules.lack(state, job, targetGraph());
     return state.with(
         lack == null
             ? RescaleRules.switched(job)
             : job.withReasonAt(
                     Text.reason(job.reason() + "; not rescaled: " + lack), state.wallMillis())
                 .withScale(job.scale().withWish(null)));
+  }
+
+  @Override
+  public ClusterState slotsChanged(ClusterState state) {
+    if (RescaleRules.isShortOfSlots(state, job)) {
+      return phase() == Phase.SWITCHED ? takenBackIfLarger(state) : attemptFailed(state);
+    }
+    String lack = Slots.lack(state, job, targetGraph());
+    return lack != null && phase() == Phase.REQUESTED && job.status().hasLiveAttempt()
+        ? state.with(notRescaled(state, job.withScale(job.scale().withWish(null)), lack))
+        : state;
+  }
+
+  private ClusterState takenBackIfLarger(ClusterState state) {
+    String lack = Slots.lack(state, job, targetGraph());
+    return lack != null && Slots.isSmaller(state, job, fallbackGraph())
+        ? state.with(notRescaled(state, RescaleRules.takenBack(job), lack))
+        : state;
+  }
+
+  private static JobState notRescaled(ClusterState state, JobState job, String why) {
+    return job.withReasonAt(Text.reason("not rescaled: " + why), state.wallMillis());
   }
 }

@@ -9,13 +9,24 @@ import java.util.function.Supplier;
  * outcome of the first.
  */
 public final class Requests {
+  static final String RESCALE = "rescale";
+
   private Requests() {}
+
+  /** Returns whether the state remembers a request to rescale with this id. */
+  public static boolean isRescaleAnswered(ClusterState state, String requestId) {
+    return state.requests().answerOf(key(RESCALE, requestId)) != null;
+  }
+
+  private static String key(String kind, String requestId) {
+    return kind + ":" + requestId;
+  }
 
   static Verdict once(ClusterState state, String kind, String requestId, Supplier<Verdict> rule) {
     if (requestId.isEmpty()) {
       return Verdict.invalid(state, "the request id is empty");
     }
-    String key = kind + ":" + requestId;
+    String key = key(kind, requestId);
     Outcome known = state.requests().answerOf(key);
     if (known != null) {
       return new Verdict(state, known);
@@ -23,6 +34,7 @@ public final class Requests {
     Verdict verdict = rule.get();
     ClusterState next = verdict.next();
     return new Verdict(
-        next.withRequests(next.requests().plus(key, verdict.outcome())), verdict.outcome());
+        next.withRequests(next.requests().plus(key, verdict.outcome(), next.limits().requests())),
+        verdict.outcome());
   }
 }

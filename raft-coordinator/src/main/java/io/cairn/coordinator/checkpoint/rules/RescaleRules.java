@@ -10,6 +10,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +29,9 @@ final class RescaleRules {
 
   static Verdict rescale(ClusterState state, Event.RescaleJob event) {
     JobState job = state.existing(event.job());
-
+    if (isShortOfSlots(state, job)) {
+      return rescaleWaiting(state, job, event);
+    }
     String obstacle = obstacle(state, job);
     if (obstacle != null) {
       return Verdict.conflict(state, obstacle);
@@ -60,6 +64,61 @@ final class RescaleRules {
     return Verdict.accepted(state.with(later ? wishing : switched(wishing)), attempt);
   }
 
+  /** Returns whether the rules for a job that waits for slots apply to this job. */
+  static boolean isShortOfSlots(ClusterState state, JobState job) {
+    return state.hasLevel(RuleLevel.KEPT_SLOTS) && Slots.isWaitingForThem(state, job);
+  }
+
+  /**
+   * Returns why a job whose attempt ends cannot get this graph, or null if it can. A smaller graph
+   * is accepted even if it does not fit yet, because it will fit sooner than the present one.
+   */
+  static @Nullable String lack(ClusterState state, JobState job, JobGraph graph) {
+    return state.hasLevel(RuleLevel.KEPT_SLOTS) && Slots.isSmaller(state, job, graph)
+        ? null
+        : Slots.lack(state, job, graph);
+  }
+
+  /**
+   * Rescales a job that waits for slots. No pending change may prevent that, because the change
+   * cannot end before the job runs. An upgrade is rolled back, and another rescale is replaced. A
+   * stop stays in force.
+   */
+  private static Verdict rescaleWaiting(ClusterState state, JobState job, Event.RescaleJob event) {
+    Upgrade upgrade = job.versions().inProgress();
+    String why = "the job waited for slots, and was rescaled";
+    ClusterState next = upgrade == null ? state : UpgradeRules.rollBack(state, job, upgrade, why);
+    JobState present = next.existing(job.id());
+    JobGraph graph;
+    try {
+      graph = wanted(present.spec().graph(), event);
+    } catch (IllegalArgumentException e) {
+      return Verdict.invalid(state, String.valueOf(e.getMessage()));
+    }
+    long attempt = job.attemptNumber().value();
+    if (present.status().isEnded()) {
+      return Verdict.conflict(
+          state,
+          job.id()
+              + " has used up its restarts; cancel it, and submit it with another parallelism");
+    }
+    if (graph.equals(job.spec().graph()) && upgrade == null) {
+      return Verdict.accepted(state, attempt);
+    }
+    String lack = graph.equals(present.spec().graph()) ? null : lack(next, present, graph);
+    if (lack != null) {
+      return Verdict.conflict(state, lack);
+    }
+    JobState before = takenBack(present.withScale(present.scale().withWish(null)));
+    JobScale.Wish wish = new JobScale.Wish(graph.parallelism(), event.who());
+    return Verdict.accepted(
+        next.with(
+            graph.equals(before.spec().graph())
+                ? before
+                : switched(before.withScale(before.scale().withWish(wish)))),
+        attempt);
+  }
+
   /** Stores what automatic scaling remembers. A step that it has chosen is a separate event. */
   static Verdict measured(ClusterState state, Event.LoadMeasured event) {
     JobState job = state.existing(event.job());
@@ -69,8 +128,8 @@ final class RescaleRules {
   }
 
   /**
-   * Returns whether the job has yet to restore another cluster's checkpoint. Restoring it needs the
-   * original graph, so the rescale must wait.
+   * Returns whether the job has yet to restore another cluster's checkpoint. A rescale then waits
+   * for the job's first checkpoint, unless the job lacks the slots to take one.
    */
   static boolean needsForeign(JobState job) {
     return job.savepoints().foreign() != null && job.newestCompleted().isNone();
@@ -130,6 +189,9 @@ final class RescaleRules {
         attempt != null && attempt.isPartlyDown()
             ? job.withAttempt(attempt.withStatus(AttemptStatus.FAILED))
             : job;
+    if (needsForeign(job) && job.savepoints().foreignParallelism().isEmpty()) {
+      still = still.withSavepoints(job.savepoints().withForeignParallelism(before.parallelism()));
+    }
     return still
         .withSpec(job.spec().withGraph(before.withParallelism(wish.parallelism())))
         .withScale(

@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -37,6 +38,16 @@ final class RestoreRules {
       return new Resolved(null, code, why);
     }
 
+    /** Returns a copy whose origin leaves the transactions in its state to another job. */
+    Resolved leavingTransactions(boolean leaves) {
+      return origin == null || !leaves
+          ? this
+          : new Resolved(
+              new RestoreOrigin(origin.job(), origin.savepoint(), origin.dropped(), true),
+              code,
+              why);
+    }
+
     boolean isRefused() {
       return !why.isEmpty();
     }
@@ -45,7 +56,9 @@ final class RestoreRules {
   static Resolved resolve(ClusterState state, JobSpec spec, RestoreWish wish) {
     JobId of = wish.job();
     if (of == null) {
-      return continued(state, spec, wish);
+      return state.hasLevel(RuleLevel.NAME_HISTORY)
+          ? Continuation.resolve(state, spec, wish)
+          : continued(state, spec, wish);
     }
     JobState source = state.job(of);
     if (source == null) {
@@ -65,8 +78,9 @@ final class RestoreRules {
   }
 
   /**
-   * Finds the newest checkpoint of the last job with the same name. If that job has completed no
-   * checkpoint, the result is the origin from which that job started.
+   * Finds the newest checkpoint of the last job with the same name, by the rule that applies below
+   * format level {@value RuleLevel#NAME_HISTORY}. If that job has completed no checkpoint, the
+   * result is the origin from which that job started.
    */
   private static Resolved continued(ClusterState state, JobSpec spec, RestoreWish wish) {
     JobState last = state.jobNamed(spec.name());
@@ -79,8 +93,7 @@ final class RestoreRules {
               last.id()
                   + " of this name came to the end of its input, so there is nothing to continue;"
                   + " begin afresh, or choose another name")
-          : from(
-              "checkpoint " + newest.id() + " of " + last.id(), last, newest, spec.graph(), wish);
+          : from(new NameHistory.Stored(last, newest), spec.graph(), wish);
     }
     if (last != null && last.savepoints().foreign() != null) {
       return Resolved.refused(
@@ -93,6 +106,10 @@ final class RestoreRules {
     if (last != null && origin != null) {
       return asBefore(state, last, origin, spec, wish);
     }
+    return withoutState(wish);
+  }
+
+  static Resolved withoutState(RestoreWish wish) {
     return wish.dropped().isEmpty()
         ? Resolved.EMPTY
         : Resolved.refused(
@@ -117,10 +134,25 @@ final class RestoreRules {
               + origin.job()
               + ", is gone; begin afresh, or from a savepoint");
     }
+    return asBefore(new NameHistory.Stored(source, cut), origin, spec, wish);
+  }
+
+  /** Starts from the origin of an earlier job, without the state that this job has dropped. */
+  static Resolved asBefore(
+      NameHistory.Stored cut, RestoreOrigin origin, JobSpec spec, RestoreWish wish) {
     TreeSet<String> dropped = new TreeSet<>(origin.dropped());
     dropped.addAll(wish.dropped());
-    RestoreWish same = RestoreWish.continuing(List.copyOf(dropped));
-    return from("checkpoint " + cut.id() + " of " + source.id(), source, cut, spec.graph(), same);
+    if (dropped.size() > JobGraph.MAX_OPERATORS) {
+      return Resolved.refused(
+          Outcome.Code.INVALID,
+          "at most " + JobGraph.MAX_OPERATORS + " operators and states can be dropped");
+    }
+    return from(cut, spec.graph(), RestoreWish.continuing(List.copyOf(dropped)));
+  }
+
+  static Resolved from(NameHistory.Stored cut, JobGraph graph, RestoreWish wish) {
+    String what = "checkpoint " + cut.checkpoint().id() + " of " + cut.job().id();
+    return from(what, cut.job(), cut.checkpoint(), graph, wish);
   }
 
   private static Resolved from(

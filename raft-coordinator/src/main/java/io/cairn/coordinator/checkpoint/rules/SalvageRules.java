@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -95,11 +96,15 @@ final class SalvageRules {
     return job.spec().graph().taskName(first) + others + " had no local snapshot yet";
   }
 
-  /** Returns whether the time to wait for this checkpoint's uploads has run out. */
+  /**
+   * Returns whether the leader may give up waiting for this checkpoint's uploads. Below format
+   * level {@value RuleLevel#SHORT_SALVAGE}, the time to wait must have run out.
+   */
   static boolean isOver(ClusterState state, JobState job, CheckpointState open) {
     return job.status() == JobStatus.SALVAGING
         && open.status().wantsAcks()
-        && state.elapsedMillis() >= job.budget().notBeforeElapsedMillis();
+        && (state.hasLevel(RuleLevel.SHORT_SALVAGE)
+            || state.elapsedMillis() >= job.budget().notBeforeElapsedMillis());
   }
 
   /**

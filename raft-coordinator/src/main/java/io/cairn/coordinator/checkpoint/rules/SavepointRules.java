@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * cover stopping a job with a savepoint, completing a savepoint, and deleting one.
  */
 public final class SavepointRules {
-  /** The maximum number of savepoints per job. Only savepoints that still have files count. */
-  public static final int MAX_PER_JOB = 50;
 
   /**
    * The maximum total number of task snapshots in all savepoints that still have files. The
@@ -67,7 +65,7 @@ public final class SavepointRules {
     for (CheckpointState checkpoint : job.checkpoints().live().values()) {
       ofJob += hasFiles(checkpoint) ? 1 : 0;
     }
-    if (ofJob >= MAX_PER_JOB) {
+    if (ofJob >= state.limits().savepoints()) {
       return Verdict.rejected(
           state,
           Outcome.Code.LIMIT,

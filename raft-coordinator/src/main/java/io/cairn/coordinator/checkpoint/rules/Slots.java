@@ -8,9 +8,9 @@ import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Counts the slots that jobs need and take. The count depends on the format level, which is the
  * version of the stored formats that the cluster uses. From level 8 on, each of the {@link
  * OperatorChains} of a job takes one slot. Below that level, each task takes one. The counts are
- * derived from the state, in time proportional to the number of placed tasks.
+ * derived from the state, in time proportional to the number of placed tasks. {@link SlotShares}
+ * says which job may have which slots.
  */
 public final class Slots {
   private Slots() {}
@@ -34,6 +35,17 @@ public final class Slots {
   /** Returns how many slots a job with this graph needs. */
   public static int needed(ClusterState state, JobGraph graph) {
     return chains(state, graph).count();
+  }
+
+  /** Returns whether a job's next attempt is due or soon will be, but does not fit. */
+  public static boolean isWaitingForThem(ClusterState state, JobState job) {
+    return (job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING)
+        && SlotShares.of(state).missingToStart(job) > 0;
+  }
+
+  /** Returns whether a job needs fewer slots with this graph than with its own. */
+  static boolean isSmaller(ClusterState state, JobState job, JobGraph graph) {
+    return needed(state, graph) < needed(state, job.spec().graph());
   }
 
   /** Returns how many slots a job would take if the cluster had them, or 0 if it has ended. */
@@ -62,14 +74,19 @@ public final class Slots {
     return slots;
   }
 
-  /** Returns the number of taken slots per agent. Agents with no taken slot are absent. */
-  public static SortedMap<AgentId, Integer> used(ClusterState state) {
-    return count(state, null);
+  /** Returns one element for each slot in which a task of the job is running or being deployed. */
+  public static List<Placement> inUse(ClusterState state, JobState job) {
+    List<Placement> places = of(job);
+    return places.isEmpty() ? places : taken(chains(state, job.spec().graph()), places);
   }
 
-  /** Returns the number of taken slots per agent, without the slots of one job. */
-  public static SortedMap<AgentId, Integer> usedExcept(ClusterState state, JobId except) {
-    return count(state, except);
+  /** Returns the number of slots in use per agent. Agents with no such slot are absent. */
+  public static SortedMap<AgentId, Integer> used(ClusterState state) {
+    SortedMap<AgentId, Integer> used = new TreeMap<>();
+    for (JobState job : state.jobs().values()) {
+      inUse(state, job).forEach(slot -> used.merge(slot.agent(), 1, Integer::sum));
+    }
+    return used;
   }
 
   /**
@@ -78,36 +95,10 @@ public final class Slots {
    */
   public static @Nullable String lack(ClusterState state, JobState job, JobGraph graph) {
     int needed = needed(state, graph);
-    long free = free(state, usedExcept(state, job.id()));
+    long free = SlotShares.of(state).availableTo(job);
     return needed <= free
         ? null
         : needed + " slots are needed, " + free + " are there for it; start another agent first";
-  }
-
-  /** Returns the number of free slots on the agents that may get new tasks. */
-  public static long free(ClusterState state, SortedMap<AgentId, Integer> used) {
-    long free = 0;
-    for (AgentState agent : state.agents().values()) {
-      if (agent.mayHostMore()) {
-        free += Math.max(0, agent.slots() - used.getOrDefault(agent.id(), 0));
-      }
-    }
-    return free;
-  }
-
-  private static SortedMap<AgentId, Integer> count(ClusterState state, @Nullable JobId except) {
-    SortedMap<AgentId, Integer> used = new TreeMap<>();
-    for (JobState job : state.jobs().values()) {
-      if (!job.id().equals(except)) {
-        List<Placement> places = of(job);
-        if (!places.isEmpty()) {
-          for (Placement slot : taken(chains(state, job.spec().graph()), places)) {
-            used.merge(slot.agent(), 1, Integer::sum);
-          }
-        }
-      }
-    }
-    return used;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
@@ -11,12 +12,11 @@ import io.cairn.coordinator.checkpoint.state.LibraryUse;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for submitting a job. */
 public final class SubmitRules {
-  /** The maximum number of jobs in the state, including those that have ended. */
-  static final int MAX_JOBS = 1_000;
 
   private SubmitRules() {}
 
@@ -32,14 +32,49 @@ public final class SubmitRules {
     if (from.isRefused()) {
       return Verdict.rejected(state, from.code(), from.why());
     }
-    ClusterState room = makeRoom(state);
-    if (room.jobs().size() >= MAX_JOBS) {
+    RestoreOrigin origin = from.origin();
+    ClusterState room =
+        Forgetting.makeRoom(state, event.spec().name(), origin == null ? null : origin.job());
+    if (room == null) {
       return full(state);
     }
     JobId id = new JobId(room.lastJob() + 1);
     JobState submitted = BadRecordRules.inheriting(state, JobState.submitted(id, event.spec()));
-    JobState job = from.origin() == null ? submitted : begun(room, submitted, from.origin());
-    return Verdict.accepted(room.withLastJob(id.value()).with(job), id.value());
+    ClusterState next = room.withLastJob(id.value());
+    return Verdict.accepted(
+        origin == null
+            ? next.with(submitted)
+            : committingFor(next, origin).with(begun(room, submitted, origin)),
+        id.value());
+  }
+
+  /** Records that the new job commits the output in a SAVEPOINT, which its own job never did. */
+  private static ClusterState committingFor(ClusterState state, RestoreOrigin origin) {
+    JobState source = state.existing(origin.job());
+    CheckpointState from = source.existing(origin.savepoint());
+    boolean commits =
+        state.hasLevel(RuleLevel.NAME_HISTORY)
+            && from.kind() == CheckpointKind.SAVEPOINT
+            && !origin.leavesTransactions()
+            && NameHistory.continuesExactly(state, source, from);
+    return commits
+        ? state.with(source.withSavepoints(source.savepoints().withCommittedByOther(from.id())))
+        : state;
+  }
+
+  /**
+   * Returns whether a coordinator of release 0.4.0 or earlier would halt at this submission. Such a
+   * coordinator may forget the very job from which the new one starts.
+   */
+  public static boolean haltsOlderReleases(ClusterState state, Event.SubmitJob event) {
+    if (state.hasLevel(RuleLevel.NAME_HISTORY)
+        || event.restore() == null
+        || refusal(state, event.spec()) != null) {
+      return false;
+    }
+    RestoreOrigin origin = RestoreRules.resolve(state, event.spec(), event.restore()).origin();
+    ClusterState room = Forgetting.makeRoom(state, event.spec().name(), null);
+    return origin != null && room != null && room.job(origin.job()) == null;
   }
 
   /**
@@ -76,7 +111,7 @@ public final class SubmitRules {
         state,
         Outcome.Code.LIMIT,
         "the cluster has "
-            + MAX_JOBS
+            + state.limits().jobs()
             + " jobs that have not ended or have savepoints; end one of them, or delete its"
             + " savepoints, first");
   }
@@ -97,27 +132,5 @@ public final class SubmitRules {
                 .counters()
                 .withLastCheckpoint(savepoint.id())
                 .withLastAttempt(savepoint.attempt()));
-  }
-
-  /**
-   * Makes room if the state already holds {@link #MAX_JOBS} jobs, by forgetting the oldest ended
-   * job. A job is skipped if it has savepoints, if it has files that are waiting to be deleted, or
-   * if another job still restores from it.
-   */
-  static ClusterState makeRoom(ClusterState state) {
-    if (state.jobs().size() < MAX_JOBS) {
-      return state;
-    }
-    for (JobState job : state.jobs().values()) {
-      if (job.status().isEnded()
-          && job.files().condemned().size() == 0
-          && job.checkpoints().live().values().stream().noneMatch(SavepointRules::hasFiles)
-          && RestoreRules.user(state, job.id(), any -> true) == null) {
-        return state
-            .withJobs(state.jobs().minus(job.id()))
-            .withHistory(state.history().minusJob(job));
-      }
-    }
-    return state;
   }
 }

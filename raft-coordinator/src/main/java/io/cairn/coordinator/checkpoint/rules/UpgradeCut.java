@@ -50,7 +50,9 @@ final class UpgradeCut {
    */
   private static @Nullable String withoutCheckpoint(JobState job, UpgradeRequest request) {
     boolean foreign = job.savepoints().foreign() != null;
-    boolean sameTasks = request.spec().graph().operators().equals(job.spec().graph().operators());
+    boolean sameTasks =
+        job.savepoints().foreignParallelism().isEmpty()
+            && request.spec().graph().operators().equals(job.spec().graph().operators());
     boolean restores = foreign || job.savepoints().origin() != null;
     return (restores && !request.dropped().isEmpty()) || (foreign && !sameTasks)
         ? "the job has completed no checkpoint since it was restored; cancel it, and restore the"

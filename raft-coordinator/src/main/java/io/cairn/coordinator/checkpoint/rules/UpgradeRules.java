@@ -55,7 +55,8 @@ final class UpgradeRules {
             CheckpointId.NONE,
             state.elapsedMillis(),
             0,
-            "");
+            "",
+            false);
     return Verdict.accepted(with(state, job, upgrade), upgrade.id());
   }
 

@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,13 +180,19 @@ public final class UpgradeSteps {
         return Long.MAX_VALUE;
       }
       limit = UpgradeCut.obstacle(job, request) == null ? Math.min(limit, COMMIT_MILLIS) : limit;
-    } else if (upgrade.status() == UpgradeStatus.PREPARING
-        && job.status() == JobStatus.RUNNING
-        && Slots.lack(state, job, request.spec().graph()) == null) {
+    } else if (upgrade.status() == UpgradeStatus.PREPARING && !isWaiting(state, job, upgrade)) {
       return Long.MAX_VALUE;
     }
     long due = upgrade.sinceElapsedMillis() + limit;
     return due < 0 ? Long.MAX_VALUE : due;
+  }
+
+  /** Returns whether a PREPARING upgrade waits for slots, or for the job to run. */
+  private static boolean isWaiting(ClusterState state, JobState job, Upgrade upgrade) {
+    return state.hasLevel(RuleLevel.KEPT_SLOTS)
+        ? upgrade.waiting()
+        : job.status() != JobStatus.RUNNING
+            || Slots.lack(state, job, upgrade.request().spec().graph()) != null;
   }
 
   static Verdict overdue(ClusterState state, Event.UpgradeOverdue event) {

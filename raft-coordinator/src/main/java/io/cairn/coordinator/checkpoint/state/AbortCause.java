@@ -51,8 +51,7 @@ public record AbortCause(
 
   /**
    * Adds the fields that are set to a hash. The task is added only for a timeout. In the other
-   * cases the task need not be added, because its name is part of the detail, and the caller hashes
-   * the detail.
+   * cases it is only displayed.
    */
   void addTo(Hash64 hash) {
     if (reason == AbortReason.TIMEOUT && hasTask()) {

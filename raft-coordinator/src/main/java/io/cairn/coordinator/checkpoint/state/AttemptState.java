@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.NotStored;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,8 @@ import java.util.Set;
  * @param regions the attempt with which each failover region started
  * @param relocating whether its sources have been told to stop so that the job can take a
  *     checkpoint and move to other agents
+ * @param displaced whether another job has started while this attempt was over and its job had no
+ *     claim to its slots. The job does not get that claim back if its agents return
  */
 @Editable
 @Field(5)
@@ -54,7 +57,8 @@ public record AttemptState(
     @Field(8) int sinksDone,
     @Field(9) int checkpointFailures,
     @Field(10) boolean relocating,
-    @Field(level = 5) RegionAttempts regions)
+    @Field(level = 5) RegionAttempts regions,
+    @Field(value = 13, level = RuleLevel.KEPT_SLOTS) boolean displaced)
     implements Hashed, AttemptStateEdit.With {
 
   /** Creates a new attempt with the status DEPLOYING. */
@@ -74,7 +78,8 @@ public record AttemptState(
         0,
         0,
         false,
-        RegionAttempts.of(number));
+        RegionAttempts.of(number),
+        false);
   }
 
   /**
@@ -187,6 +192,9 @@ public record AttemptState(
     }
     if (relocating) {
       hash.add("relocating");
+    }
+    if (displaced) {
+      hash.add("displaced");
     }
     regions.addTo(hash);
     return hash.end();

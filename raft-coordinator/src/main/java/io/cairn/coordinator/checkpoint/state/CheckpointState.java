@@ -10,9 +10,10 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.Hashed;
+import io.cairn.coordinator.checkpoint.value.HashedWithTexts;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.Reserved;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * @param savepoint the name and the requesting user of a savepoint, or null for other checkpoints
  * @param salvage normally empty. If the job failed and then waited for this checkpoint's remaining
  *     uploads, it holds the reason for that failure
+ * @param settings the job's settings at the request, which go into the metadata; null if they were
+ *     those of the job's specification
  */
 @Editable
 @Field(7)
@@ -66,8 +69,9 @@ public record CheckpointState(
     @Field(19) SegmentSet segments,
     @Field({20, 21}) MetadataStamp metadata,
     @Field({24, 25, 26}) @Nullable SavepointInfo savepoint,
-    @Field(27) String salvage)
-    implements Hashed, CheckpointStateEdit.With {
+    @Field(27) String salvage,
+    @Field(value = 46, level = RuleLevel.NAME_HISTORY) @Nullable CheckpointPolicy settings)
+    implements HashedWithTexts, CheckpointStateEdit.With {
 
   /** Returns the cluster's elapsed time at which the checkpoint times out. */
   public long deadlineElapsedMillis(CheckpointPolicy policy) {
@@ -143,13 +147,13 @@ public record CheckpointState(
   }
 
   @Override
-  public long stateHash() {
+  public long hash(boolean withTexts) {
     Hash64 hash = Hash64.of("checkpoint").add(id.value()).add(kind.code()).add(attempt.value());
     hash.add(base.value()).add(requestedElapsedMillis).add(requestedWallMillis).add(taskCount);
     hash.add(floors.job()).add(floors.incarnation());
     hash.add(status.code()).add(endedElapsedMillis);
     hash.add(cause == null ? 0 : cause.reason().code());
-    hash.add(detail()).add(tasks.sum()).add(tasks.size()).add(segments.sum());
+    hash.addText(detail(), withTexts).add(tasks.sum()).add(tasks.size()).add(segments.sum());
     tally.addTo(hash);
     if (cause != null) {
       cause.addTo(hash);
@@ -158,7 +162,10 @@ public record CheckpointState(
       savepoint.addTo(hash);
     }
     if (!salvage.isEmpty()) {
-      hash.add("salvage").add(salvage);
+      hash.add("salvage").addText(salvage, withTexts);
+    }
+    if (settings != null) {
+      settings.addTo(hash.add("settings"));
     }
     return hash.add(metadata.length()).add(metadata.crc32c()).end();
   }

@@ -64,7 +64,7 @@ public record Checkpoints(
   }
 
   /** Returns the sum of the hashes of all checkpoints. */
-  public long sum() {
-    return all.sum();
+  public long sum(boolean withTexts) {
+    return all.sum(withTexts);
   }
 }

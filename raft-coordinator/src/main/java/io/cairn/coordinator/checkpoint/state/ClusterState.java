@@ -5,9 +5,10 @@ import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.checkpoint.value.HashedWithTexts;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param settings the most recent changes of job settings
  * @param members the coordinators that the log describes, and the version of the stored formats
  *     that the cluster uses
+ * @param names the names whose last job has been forgotten
+ * @param limits how many jobs, names, savepoints and requests the state holds
  */
 @Editable
 public record ClusterState(
@@ -43,8 +46,10 @@ public record ClusterState(
     RequestLog requests,
     History history,
     SettingsHistory settings,
-    MemberDirectory members)
-    implements Hashed, ClusterStateEdit.With {
+    MemberDirectory members,
+    HashedMap<String, ForgottenName> names,
+    ClusterLimits limits)
+    implements HashedWithTexts, ClusterStateEdit.With {
 
   /** Returns the state before the first event. */
   public static ClusterState empty() {
@@ -59,7 +64,9 @@ public record ClusterState(
         RequestLog.EMPTY,
         History.empty(MemberDirectory.EMPTY.format()),
         SettingsHistory.EMPTY,
-        MemberDirectory.EMPTY);
+        MemberDirectory.EMPTY,
+        HashedMap.empty(),
+        ClusterLimits.USUAL);
   }
 
   /** Returns the job with this id, or null if there is none. */
@@ -92,6 +99,11 @@ public record ClusterState(
   /** Returns the newest incarnation of the agent, or null if there is none. */
   public @Nullable AgentState agent(AgentId id) {
     return agents.get(id);
+  }
+
+  /** Returns whether the cluster has reached this format level. */
+  public boolean hasLevel(int level) {
+    return members.format() >= level;
   }
 
   /** Returns whether the event Bootstrap has been applied. */
@@ -141,13 +153,26 @@ public record ClusterState(
     return withJobs(jobs.plus(job.id(), job.withStatusSince(since)));
   }
 
+  /**
+   * Returns the hash by which replicas and snapshots are checked. From format level {@value
+   * RuleLevel#HASH_WITHOUT_TEXTS} on, it does not depend on how a release words its messages.
+   */
   @Override
   public long stateHash() {
+    return hash(!hasLevel(RuleLevel.HASH_WITHOUT_TEXTS));
+  }
+
+  @Override
+  public long hash(boolean withTexts) {
     Hash64 hash = Hash64.of("cluster").add(clusterId).add(elapsedMillis).add(wallMillis);
-    hash.add(lastJob).add(lastIncarnation).add(agents.sum()).add(jobs.sum());
-    hash.add(requests.sum());
+    hash.add(lastJob).add(lastIncarnation).add(agents.sum()).add(jobs.sum(withTexts));
+    hash.add(requests.sum(withTexts));
     settings.addTo(hash);
     members.addTo(hash);
+    if (names.size() > 0) {
+      hash.add("names").add(names.sum());
+    }
+    limits.addTo(hash);
     return hash.end();
   }
 }

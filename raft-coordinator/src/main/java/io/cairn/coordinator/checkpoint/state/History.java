@@ -14,9 +14,9 @@ import org.pcollections.TreePMap;
  *
  * <p>Each job keeps its newest {@link #EACH_JOB} ended checkpoints, whatever other jobs do. Of the
  * remaining ended checkpoints, the cluster keeps the newest {@link #MAX_OTHERS}. With {@code
- * SubmitRules.MAX_JOBS} jobs, there are at most 1,000 x 20 + 1,000 = 21,000 summaries. Depending on
- * the length of its abort reason, a summary takes 0.4 to 0.8 KB in memory and 0.05 to 0.55 KB in a
- * snapshot. The totals are 8 to 17 MB in memory and 1 to 12 MB in a snapshot.
+ * ClusterLimits.USUAL.jobs()} jobs, there are at most 1,000 x 20 + 1,000 = 21,000 summaries.
+ * Depending on the length of its abort reason, a summary takes 0.4 to 0.8 KB in memory and 0.05 to
+ * 0.55 KB in a snapshot. The totals are 8 to 17 MB in memory and 1 to 12 MB in a snapshot.
  *
  * @param ofEachJob how many checkpoints each job always keeps; 0 if the format level is below
  *     {@link #EACH_JOB_LEVEL}

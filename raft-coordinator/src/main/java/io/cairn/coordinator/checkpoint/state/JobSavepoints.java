@@ -1,8 +1,11 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,20 +18,31 @@ import org.jspecify.annotations.Nullable;
  * @param scale the parallelism that a user has requested but that is not in effect yet, and the
  *     parallelisms that the job had earlier
  * @param foreign the checkpoint of another cluster from which the job started, or null
+ * @param foreignParallelism the parallelism of each operator in that checkpoint, if the job was
+ *     rescaled before it had a checkpoint of its own; otherwise empty
+ * @param committedByOther the newest SAVEPOINT of this job from which another job has started after
+ *     this one had ended, or NONE. That job's sinks commit the savepoint's output
  */
 @Editable
 public record JobSavepoints(
     @Field(17) @Nullable Stop stop,
     @Field(18) @Nullable RestoreOrigin origin,
     @Field(value = 22, sparse = true) JobScale scale,
-    @Field(28) @Nullable ForeignCheckpoint foreign)
+    @Field(28) @Nullable ForeignCheckpoint foreign,
+    @Field(value = 56, level = RuleLevel.KEPT_SLOTS) List<Integer> foreignParallelism,
+    @Field(value = 57, level = RuleLevel.NAME_HISTORY) CheckpointId committedByOther)
     implements JobSavepointsEdit.With {
   /** The value of a job that started without state and has no pending request. */
-  public static final JobSavepoints NONE = new JobSavepoints(null, null, JobScale.NONE, null);
+  public static final JobSavepoints NONE = new JobSavepoints(null, null);
 
   /** Creates the value of a job that was never rescaled. */
   public JobSavepoints(@Nullable Stop stop, @Nullable RestoreOrigin origin) {
-    this(stop, origin, JobScale.NONE, null);
+    this(stop, origin, JobScale.NONE, null, List.of(), CheckpointId.NONE);
+  }
+
+  /** Copies the list. */
+  public JobSavepoints {
+    foreignParallelism = List.copyOf(foreignParallelism);
   }
 
   /**
@@ -67,7 +81,9 @@ public record JobSavepoints(
    * are not needed once the job has completed a checkpoint of its own.
    */
   public JobSavepoints withoutForeignHandles() {
-    return foreign == null ? this : withForeign(foreign.withoutHandles());
+    return foreign == null
+        ? this
+        : withForeign(foreign.withoutHandles()).withForeignParallelism(List.of());
   }
 
   /** Adds the fields that are set to a hash. */
@@ -82,8 +98,12 @@ public record JobSavepoints(
       origin.addTo(hash);
     }
     scale.addTo(hash);
+    if (!committedByOther.isNone()) {
+      hash.add("committed").add(committedByOther.value());
+    }
     if (foreign != null) {
       foreign.addTo(hash);
+      foreignParallelism.forEach(hash::add);
     }
   }
 }

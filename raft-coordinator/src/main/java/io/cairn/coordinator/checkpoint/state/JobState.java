@@ -6,7 +6,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.Hashed;
+import io.cairn.coordinator.checkpoint.value.HashedWithTexts;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.Reserved;
@@ -62,7 +62,7 @@ public record JobState(
     @Field(value = 50, level = 7) List<BadRecordOverride> badRecords,
     @Field(value = 52, level = 11, sparse = true) JobVersions versions,
     @Field(value = 53, level = 12, sparse = true) Scaling scaling)
-    implements Hashed, JobStateEdit.With {
+    implements HashedWithTexts, JobStateEdit.With {
 
   public static JobState submitted(JobId id, JobSpec spec) {
     return new JobState(
@@ -253,12 +253,17 @@ public record JobState(
   }
 
   @Override
-  public long stateHash() {
-    Hash64 hash = Hash64.of("job").add(id.value()).add(specHash).add(status.code()).add(reason);
+  public long hash(boolean withTexts) {
+    Hash64 hash =
+        Hash64.of("job")
+            .add(id.value())
+            .add(specHash)
+            .add(status.code())
+            .addText(reason, withTexts);
     hash.add(draining).add(attempt == null ? 0 : attempt.stateHash());
     hash.add(budget.failuresInRow()).add(budget.notBeforeElapsedMillis());
     counters.addTo(hash);
-    hash.add(newestCompleted.value()).add(checkpoints.sum()).add(files.condemned().sum());
+    hash.add(newestCompleted.value()).add(checkpoints.sum(withTexts)).add(files.condemned().sum());
     if (files.missing().size() > 0) {
       hash.add("missing").add(files.missing().sum());
     }
@@ -266,8 +271,8 @@ public record JobState(
       schedule.addTo(hash);
     }
     savepoints.addTo(hash);
-    versions.addTo(hash);
-    scaling.addTo(hash);
+    versions.addTo(hash, withTexts);
+    scaling.addTo(hash, withTexts);
     for (BadRecordOverride override : badRecords) {
       override.addTo(hash);
     }

@@ -21,16 +21,18 @@ import org.jspecify.annotations.Nullable;
  * @param done the number of upgrades that were done
  * @param rolledBack the number of upgrades that were rolled back
  * @param hash the hash of all this, which is computed once because specifications can be large
+ * @param hashWithoutTexts the same hash, without the reason for a rollback
  */
 public record JobVersions(
     @Field(1) @Nullable Upgrade upgrade,
     @Field(2) SortedMap<Attempt, FormerVersion> former,
     @Field(3) long done,
     @Field(4) long rolledBack,
-    @NotStored("computed from the other components") long hash) {
+    @NotStored("computed from the other components") long hash,
+    @NotStored("computed from the other components") long hashWithoutTexts) {
 
   /** The value of a job that was never upgraded. */
-  public static final JobVersions NONE = new JobVersions(null, new TreeMap<>(), 0, 0, 0);
+  public static final JobVersions NONE = new JobVersions(null, new TreeMap<>(), 0, 0);
 
   /**
    * The size of the former versions from which a further upgrade is refused. A job is one record of
@@ -41,12 +43,31 @@ public record JobVersions(
   /** Copies the map, and computes the hash. */
   public JobVersions {
     former = Collections.unmodifiableSortedMap(new TreeMap<>(former));
+    hash = hashOf(upgrade, former, done, rolledBack, true);
+    boolean hasText = upgrade != null && !upgrade.reason().isEmpty();
+    hashWithoutTexts = hasText ? hashOf(upgrade, former, done, rolledBack, false) : hash;
+  }
+
+  private JobVersions(
+      @Nullable Upgrade upgrade,
+      SortedMap<Attempt, FormerVersion> former,
+      long done,
+      long rolledBack) {
+    this(upgrade, former, done, rolledBack, 0, 0);
+  }
+
+  private static long hashOf(
+      @Nullable Upgrade upgrade,
+      SortedMap<Attempt, FormerVersion> former,
+      long done,
+      long rolledBack,
+      boolean withTexts) {
     Hash64 all = Hash64.of("versions").add(done).add(rolledBack);
     if (upgrade != null) {
-      upgrade.addTo(all);
+      upgrade.addTo(all, withTexts);
     }
     former.forEach((last, version) -> version.addTo(all.add(last.value())));
-    hash = all.add(former.size()).end();
+    return all.add(former.size()).end();
   }
 
   /** Returns the upgrade that is in progress, or null if there is none. */
@@ -95,7 +116,7 @@ public record JobVersions(
 
   /** Returns a copy in which the upgrade has come further, but is still in progress. */
   public JobVersions with(Upgrade now) {
-    return new JobVersions(now, former, done, rolledBack, 0);
+    return new JobVersions(now, former, done, rolledBack);
   }
 
   /**
@@ -111,14 +132,14 @@ public record JobVersions(
           job.attemptNumber(),
           last == null ? new FormerVersion(job.spec(), job.scale(), false, new TreeSet<>()) : last);
     }
-    return new JobVersions(upgrade, kept, done, rolledBack, 0);
+    return new JobVersions(upgrade, kept, done, rolledBack);
   }
 
   /** Returns a copy in which the upgrade is DONE. */
   public JobVersions asDone(Upgrade ended) {
     SortedMap<Attempt, FormerVersion> all = new TreeMap<>(former);
     all.replaceAll((last, version) -> version.replacedWithout(ended.request().dropped()));
-    return new JobVersions(ended.withStatus(UpgradeStatus.DONE), all, done + 1, rolledBack, 0);
+    return new JobVersions(ended.withStatus(UpgradeStatus.DONE), all, done + 1, rolledBack);
   }
 
   /** Returns a copy in which the upgrade is ROLLED_BACK. */
@@ -128,13 +149,13 @@ public record JobVersions(
             .withStatus(UpgradeStatus.ROLLED_BACK)
             .withReason(reason)
             .withSinceElapsedMillis(elapsedMillis);
-    return new JobVersions(now, former, done, rolledBack + 1, 0);
+    return new JobVersions(now, former, done, rolledBack + 1);
   }
 
   /** Adds the versions to a hash. It adds nothing for a job that was never upgraded. */
-  void addTo(Hash64 other) {
+  void addTo(Hash64 other, boolean withTexts) {
     if (upgrade != null) {
-      other.add("versions").add(hash);
+      other.add("versions").add(withTexts ? hash : hashWithoutTexts);
     }
   }
 }

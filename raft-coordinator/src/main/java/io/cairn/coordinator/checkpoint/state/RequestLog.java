@@ -2,14 +2,15 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
-import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.checkpoint.value.HashedWithTexts;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The last {@link #MAX_REQUESTS} requests of users, with their outcomes. A repeated request gets
- * the stored outcome.
+ * The most recent requests of users, with their outcomes. A repeated request gets the stored
+ * outcome.
  *
  * @param next the number of the next request
  * @param answers the outcomes, by the kind and id of the request
@@ -18,11 +19,6 @@ import org.pcollections.TreePMap;
  */
 public record RequestLog(
     long next, HashedMap<String, Answer> answers, TreePMap<Long, String> order) {
-  /**
-   * The number of remembered requests. Even if a script sends many requests, a retry is still
-   * recognised for several minutes.
-   */
-  public static final int MAX_REQUESTS = 1_000;
 
   /** The empty log. */
   public static final RequestLog EMPTY = new RequestLog(1, HashedMap.empty(), TreePMap.empty());
@@ -36,16 +32,16 @@ public record RequestLog(
    */
   @Field(3)
   public record Answer(@Field(1) long number, @Field(2) String key, @Field Outcome outcome)
-      implements Hashed {
+      implements HashedWithTexts {
     @Override
-    public long stateHash() {
+    public long hash(boolean withTexts) {
       Hash64 hash = Hash64.of("request").add(number).add(key);
       if (outcome instanceof Outcome.Accepted accepted) {
         return hash.add(1).add(accepted.id()).end();
       }
       Hash64 kind =
           outcome instanceof Outcome.Rejected no ? hash.add(3).add(no.code().code()) : hash.add(2);
-      return kind.add(outcome.reason()).end();
+      return kind.addText(outcome.reason(), withTexts).end();
     }
   }
 
@@ -55,16 +51,16 @@ public record RequestLog(
     return answer == null ? null : answer.outcome();
   }
 
-  public RequestLog plus(String key, Outcome outcome) {
-    RequestLog grown = plus(new Answer(next, key, outcome));
-    if (grown.answers.size() <= MAX_REQUESTS) {
-      return grown;
+  /** Adds an answer, and forgets the oldest ones beyond the limit. */
+  public RequestLog plus(String key, Outcome outcome, int limit) {
+    RequestLog log = plus(new Answer(next, key, outcome));
+    while (log.order.size() > limit) {
+      Map.Entry<Long, String> oldest = log.order.firstEntry();
+      log =
+          new RequestLog(
+              log.next, log.answers.minus(oldest.getValue()), log.order.minus(oldest.getKey()));
     }
-    Long oldest = grown.order.firstKey();
-    String oldestKey = grown.order.get(oldest);
-    return oldestKey == null
-        ? grown
-        : new RequestLog(grown.next, grown.answers.minus(oldestKey), grown.order.minus(oldest));
+    return log;
   }
 
   /** Adds an answer with its original number, when a Raft snapshot is read. */
@@ -75,7 +71,7 @@ public record RequestLog(
         order.plus(answer.number(), answer.key()));
   }
 
-  long sum() {
-    return answers.sum() + next;
+  long sum(boolean withTexts) {
+    return answers.sum(withTexts) + next;
   }
 }

@@ -5,6 +5,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Reserved;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.List;
 import java.util.TreeSet;
@@ -23,13 +24,16 @@ import org.jspecify.annotations.Nullable;
  *     level {@value RestoreOrigin#PROOF_LEVEL} or higher.
  * @param rescales whether operators may have a different parallelism than they had in the
  *     checkpoint
+ * @param older whether the user accepts an older state if the one that matches the name's committed
+ *     output has been deleted
  */
 @Reserved("4 to 21")
 public record RestoreWish(
     @Field(1) @Nullable JobId job,
     @Field(2) String savepoint,
     @Field(3) List<String> dropped,
-    @Field(22) boolean rescales) {
+    @Field(22) boolean rescales,
+    @Field(value = 23, level = RuleLevel.NAME_HISTORY) boolean older) {
   private static final Pattern STATE = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
   /**
@@ -38,6 +42,17 @@ public record RestoreWish(
    */
   public static RestoreWish continuing(List<String> dropped) {
     return new RestoreWish(null, "", dropped, true);
+  }
+
+  /** Creates a wish that accepts no older state. */
+  public RestoreWish(
+      @Nullable JobId job, String savepoint, List<String> dropped, boolean rescales) {
+    this(job, savepoint, dropped, rescales, false);
+  }
+
+  /** Returns a copy that accepts, or does not accept, an older state. */
+  public RestoreWish withOlder(boolean accepted) {
+    return new RestoreWish(job, savepoint, dropped, rescales, accepted);
   }
 
   /** Checks the bounds. */

@@ -67,11 +67,16 @@ public record Scaling(
   }
 
   /** Adds the fields to a hash. It adds nothing for a job whose load was never measured. */
-  void addTo(Hash64 hash) {
+  void addTo(Hash64 hash, boolean withTexts) {
     if (this.equals(NONE)) {
       return;
     }
-    hash.add("scaling").add(lowFor).add(pause).add(wantedSlots).add(reason).add(recent.size());
+    hash.add("scaling")
+        .add(lowFor)
+        .add(pause)
+        .add(wantedSlots)
+        .addText(reason, withTexts)
+        .add(recent.size());
     recent.forEach(load -> load.addTo(hash));
     for (List<Integer> numbers : List.of(parallelism, peak, step)) {
       numbers.forEach(hash::add);
@@ -82,7 +87,7 @@ public record Scaling(
       hash.add("trial").add(trial.inputRate());
     }
     if (trouble != null) {
-      hash.add("trouble").add(trouble.cause()).add(trouble.remedy());
+      hash.add("trouble").addText(trouble.cause(), withTexts).addText(trouble.remedy(), withTexts);
     }
   }
 }

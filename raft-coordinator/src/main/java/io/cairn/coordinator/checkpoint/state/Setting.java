@@ -85,7 +85,12 @@ public enum Setting implements Coded {
    * The number of the list of job files that the job belongs to, or 0 for none. The coordinators
    * only store it, so that {@code cairn job apply --prune} can tell which jobs are its own.
    */
-  JOB_LIST("jobList", 12, 0, Integer.MAX_VALUE, 0);
+  JOB_LIST("jobList", 12, 0, Integer.MAX_VALUE, 0),
+  /**
+   * For the loss of how many agents automatic scaling leaves slots free when it makes the job
+   * larger. The maximum is the number of agents that a cluster can have.
+   */
+  SCALING_SPARE_AGENTS("scalingSpareAgents", 13, 0, 1_000, 0);
 
   private final String shown;
   private final int level;

@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 
 /**
@@ -18,6 +19,8 @@ import io.cairn.coordinator.checkpoint.value.Text;
  *     rollback
  * @param runningElapsedMillis since when all tasks of the new version run, or 0 if they do not
  * @param reason why the upgrade was rolled back; empty in any other status
+ * @param waiting whether a PREPARING upgrade waits for slots or for the job to run. Its time limit
+ *     counts only then, and not while state is copied
  */
 @Editable
 public record Upgrade(
@@ -28,7 +31,8 @@ public record Upgrade(
     @Field(5) CheckpointId cut,
     @Field(6) long sinceElapsedMillis,
     @Field(7) long runningElapsedMillis,
-    @Field(8) String reason)
+    @Field(8) String reason,
+    @Field(value = 9, level = RuleLevel.KEPT_SLOTS) boolean waiting)
     implements UpgradeEdit.With {
 
   /**
@@ -48,9 +52,12 @@ public record Upgrade(
     return status == UpgradeStatus.PREPARING || status == UpgradeStatus.CUTTING;
   }
 
-  void addTo(Hash64 hash) {
+  void addTo(Hash64 hash, boolean withTexts) {
     request.addTo(hash.add(id).add(status.code()));
     hash.add(before.computeHash()).add(cut.value());
-    hash.add(sinceElapsedMillis).add(runningElapsedMillis).add(reason);
+    hash.add(sinceElapsedMillis).add(runningElapsedMillis).addText(reason, withTexts);
+    if (waiting) {
+      hash.add("waiting");
+    }
   }
 }

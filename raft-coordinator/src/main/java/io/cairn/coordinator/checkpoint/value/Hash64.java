@@ -42,6 +42,11 @@ public final class Hash64 {
     return add(textHash(text)).add(text.length());
   }
 
+  /** Adds a text for people if it is to count, and an empty text otherwise. */
+  public Hash64 addText(String text, boolean counts) {
+    return add(counts ? text : "");
+  }
+
   /** Returns the hash of a text's characters, which {@link #add(String)} adds before the length. */
   public static long textHash(String text) {
     long sum = 0xcbf29ce484222325L;

@@ -10,15 +10,17 @@ import org.pcollections.TreePMap;
  * its structure with the original. Keys are not hashed separately, so each value's hash must
  * include its key. This class is immutable, and a change takes O(log n).
  *
+ * @param sum the sum of the values' hashes
+ * @param sumWithoutTexts the same sum, with the {@linkplain HashedWithTexts texts} left out
  * @param <K> the type of keys, with a total order that agrees with equals
  * @param <V> the type of values
  */
 public record HashedMap<K extends Comparable<? super K>, V extends Hashed>(
-    TreePMap<K, V> entries, long sum) {
+    TreePMap<K, V> entries, long sum, long sumWithoutTexts) {
 
   /** Returns the empty map. */
   public static <K extends Comparable<? super K>, V extends Hashed> HashedMap<K, V> empty() {
-    return new HashedMap<>(TreePMap.<K, V>empty(), 0);
+    return new HashedMap<>(TreePMap.<K, V>empty(), 0, 0);
   }
 
   /** Returns the value of the key, or null if there is none. */
@@ -32,8 +34,22 @@ public record HashedMap<K extends Comparable<? super K>, V extends Hashed>(
     if (old == value) {
       return this;
     }
-    long less = old == null ? 0 : old.stateHash();
-    return new HashedMap<>(entries.plus(key, value), sum - less + value.stateHash());
+    HashedMap<K, V> without = old == null ? this : counting(entries, old, -1);
+    return without.counting(entries.plus(key, value), value, 1);
+  }
+
+  /**
+   * Returns a map with these entries, and with the value's hashes added to or taken off the sums.
+   */
+  private HashedMap<K, V> counting(TreePMap<K, V> now, V value, int sign) {
+    long hash = value.stateHash();
+    long withoutTexts = value instanceof HashedWithTexts worded ? worded.hash(false) : hash;
+    return new HashedMap<>(now, sum + sign * hash, sumWithoutTexts + sign * withoutTexts);
+  }
+
+  /** Returns the sum of the values' hashes, with or without their texts. */
+  public long sum(boolean withTexts) {
+    return withTexts ? sum : sumWithoutTexts;
   }
 
   /**
@@ -48,7 +64,7 @@ public record HashedMap<K extends Comparable<? super K>, V extends Hashed>(
   /** Returns a copy without the key. */
   public HashedMap<K, V> minus(K key) {
     V old = entries.get(key);
-    return old == null ? this : new HashedMap<>(entries.minus(key), sum - old.stateHash());
+    return old == null ? this : counting(entries.minus(key), old, -1);
   }
 
   /** Returns the number of entries. */

@@ -11,12 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
-import io.cairn.coordinator.checkpoint.rules.SavepointRules;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.state.RequestLog;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.SettingsHistory;
 import io.cairn.coordinator.http.Body;
@@ -92,7 +91,8 @@ class ManualFactsTest {
         .number(ARCHITECTURE, "refer to only # segments", SnapshotHandle.MAX_SEGMENTS)
         .number(CONFIGURATION, "keeps the last # changes", SettingsHistory.MAX_CHANGES)
         .number("docs/dead-letters.md", "more than # bad records", BadRecordOverride.DEFAULT_LIMIT)
-        .number("docs/internals/state-machines.md", "last # requests", RequestLog.MAX_REQUESTS)
+        .number(
+            "docs/internals/state-machines.md", "last # requests", ClusterLimits.USUAL.requests())
         .contradictions();
   }
 
@@ -108,15 +108,26 @@ class ManualFactsTest {
 
   private static Map<String, Long> limits() throws ReflectiveOperationException {
     return Map.of(
-        "coordinators in a cluster", (long) MemberDirectory.MAX_MEMBERS,
-        "agents in a cluster", hidden("rules.AgentRules", "MAX_AGENTS"),
-        "jobs in a cluster, including ended ones", hidden("rules.SubmitRules", "MAX_JOBS"),
-        "summaries of ended checkpoints in a cluster", (long) History.MAX_OTHERS,
-        "tasks in a job", (long) JobGraph.MAX_TASKS,
-        "operators in a job", (long) JobGraph.MAX_OPERATORS,
-        "key groups of a job", hidden("graph.GraphRules", "MAX_KEY_GROUPS"),
-        "retained checkpoints of a job", Setting.RETAINED.most(),
-        "savepoints of a job", (long) SavepointRules.MAX_PER_JOB);
+        "coordinators in a cluster",
+        (long) MemberDirectory.MAX_MEMBERS,
+        "agents in a cluster",
+        hidden("rules.AgentRules", "MAX_AGENTS"),
+        "jobs in a cluster, including ended ones",
+        (long) ClusterLimits.USUAL.jobs(),
+        "summaries of ended checkpoints in a cluster",
+        (long) History.MAX_OTHERS,
+        "tasks in a job",
+        (long) JobGraph.MAX_TASKS,
+        "operators in a job",
+        (long) JobGraph.MAX_OPERATORS,
+        "key groups of a job",
+        hidden("graph.GraphRules", "MAX_KEY_GROUPS"),
+        "retained checkpoints of a job",
+        Setting.RETAINED.most(),
+        "names that are remembered after their last job has been forgotten",
+        (long) ClusterLimits.USUAL.names(),
+        "savepoints of a job",
+        (long) ClusterLimits.USUAL.savepoints());
   }
 
   /** Reads a constant that the state machine keeps to itself. */

@@ -1,9 +1,7 @@
-package io.cairn.coordinator.scaling;
+package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,13 +14,13 @@ import java.util.stream.IntStream;
  * the same parallelism, fixed operators keep theirs, and the others stay in the job's range. This
  * class is immutable.
  */
-final class Sizes {
+public final class ParallelismRange {
   private final JobGraph graph;
   private final List<List<Integer>> groups = new ArrayList<>();
   private final int[] least;
   private final int[] most;
 
-  Sizes(JobState job) {
+  public ParallelismRange(JobState job) {
     graph = job.spec().graph();
     List<OperatorNode> operators = graph.operators();
     least = new int[operators.size()];
@@ -55,12 +53,12 @@ final class Sizes {
   }
 
   /** Returns the highest parallelism that the operator at this place in the graph may have. */
-  int most(int operator) {
+  public int most(int operator) {
     return most[operator];
   }
 
   /** Returns the parallelism that is allowed and gives each operator at least so many tasks. */
-  List<Integer> atLeast(IntToDoubleFunction tasks) {
+  public List<Integer> atLeast(IntToDoubleFunction tasks) {
     Integer[] parallelism = new Integer[most.length];
     for (List<Integer> group : groups) {
       double wanted = group.stream().mapToDouble(tasks::applyAsDouble).max().orElseThrow();
@@ -73,8 +71,28 @@ final class Sizes {
     return List.of(parallelism);
   }
 
+  /** Returns whether the leader may change the job's parallelism by itself. */
+  public static boolean isElastic(JobState job) {
+    return job.policy().isScaled() && job.policy().get(Setting.SCALING_ADVICE_ONLY) == 0;
+  }
+
+  /**
+   * Returns the job's graph with a share of each operator's tasks, as far as the range allows. No
+   * operator grows.
+   *
+   * @param share from 0, which gives the smallest graph, to 1
+   */
+  public JobGraph shrunkTo(double share) {
+    List<Integer> now = graph.parallelism();
+    List<Integer> allowed = atLeast(operator -> Math.floor(share * now.get(operator)));
+    return graph.withParallelism(
+        IntStream.range(0, now.size())
+            .mapToObj(operator -> Math.min(now.get(operator), allowed.get(operator)))
+            .toList());
+  }
+
   /** Returns the size of a job with this parallelism, counting only what can be changed. */
-  int total(List<Integer> parallelism) {
+  public int total(List<Integer> parallelism) {
     return groups.stream()
         .map(group -> group.get(0))
         .filter(first -> least[first] < most[first])
@@ -83,7 +101,7 @@ final class Sizes {
   }
 
   /** Describes a change, as in {@code count 2 → 6, write 1 → 2}. It names one of each group. */
-  String describe(List<Integer> wanted, int preferred) {
+  public String describe(List<Integer> wanted, int preferred) {
     List<String> changes = new ArrayList<>();
     for (List<Integer> group : groups) {
       int named = group.contains(preferred) ? preferred : group.get(0);

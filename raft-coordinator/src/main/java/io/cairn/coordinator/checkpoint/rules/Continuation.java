@@ -1,0 +1,106 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CommittedOutput;
+import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides from which state a job continues its name, according to the {@link NameHistory}. Where
+ * that would repeat or lose output, the request is refused, and the refusal names the option with
+ * which a user accepts that. The rules apply from format level {@value RuleLevel#NAME_HISTORY} on.
+ */
+public final class Continuation {
+  private Continuation() {}
+
+  /** Finds the origin of a job that is submitted without a savepoint. */
+  static RestoreRules.Resolved resolve(ClusterState state, JobSpec spec, RestoreWish wish) {
+    NameHistory history = NameHistory.of(state, spec.name());
+    String refusal = refusal(history, wish.older());
+    if (refusal != null) {
+      return RestoreRules.Resolved.refused(Outcome.Code.CONFLICT, refusal);
+    }
+    List<NameHistory.Stored> matching = history.matching();
+    NameHistory.Stored from = matching.isEmpty() ? history.newestOlder() : matching.get(0);
+    if (from == null) {
+      return RestoreRules.withoutState(wish);
+    }
+    JobState last = history.last();
+    RestoreOrigin before = last == null ? null : last.savepoints().origin();
+    return before != null && from.is(before.job(), before.savepoint())
+        ? RestoreRules.asBefore(from, before, spec, wish)
+            .leavingTransactions(before.leavesTransactions())
+        : RestoreRules.from(from, spec.graph(), wish);
+  }
+
+  /**
+   * Returns why a name cannot be continued without a savepoint, or null if it can.
+   *
+   * @param older whether the user accepts an older state
+   */
+  public static @Nullable String refusal(NameHistory history, boolean older) {
+    CommittedOutput output = history.output();
+    if (output == null) {
+      return null;
+    }
+    if (output.endOfInput()) {
+      return output.job()
+          + " of this name came to the end of its input, so there is nothing to continue; to"
+          + " repeat its output, begin afresh with --fresh, or choose another name";
+    }
+    if (!history.matching().isEmpty() || (older && history.newestOlder() != null)) {
+      return null;
+    }
+    String fresh = "--fresh starts without state, and repeats all output";
+    if (!output.clusterId().equals(history.state().clusterId())) {
+      return ("the last job of this name was restored from another cluster and has no completed"
+              + " checkpoint of its own; restore it again. %s")
+          .formatted(fresh);
+    }
+    if (history.source() == null) {
+      return ("the cluster has forgotten %s, up to whose checkpoint %s this name has committed"
+              + " output; continue with 'cairn job restore STORE/jobs/%d'. %s")
+          .formatted(output.job(), output.checkpoint(), output.job().value(), fresh);
+    }
+    String gone =
+        "this name has committed output up to savepoint %s of %s, which has been deleted"
+            .formatted(output.checkpoint(), output.job());
+    NameHistory.Stored left = history.newestOlder();
+    return left == null
+        ? gone + ", and no older state is left. " + fresh
+        : gone
+            + "; continuing from %s would repeat output, which --older accepts. %s"
+                .formatted(left.shown(), fresh);
+  }
+
+  /**
+   * Returns why a job that is restored from files would not continue its name exactly, or null if
+   * it would. A newer checkpoint of the same job is exact, because the restored job commits it.
+   */
+  public static @Nullable String mismatch(NameHistory history, ForeignCheckpoint from) {
+    CommittedOutput output = history.output();
+    if (output == null) {
+      return null;
+    }
+    int order = from.checkpoint().compareTo(output.checkpoint());
+    if (order >= 0 && output.isOf(from.clusterId(), from.job())) {
+      return null;
+    }
+    return ("this name has committed output up to checkpoint %s of %s,"
+            + " so restoring checkpoint %s of %s %s")
+        .formatted(
+            output.checkpoint(),
+            output.job(),
+            from.checkpoint(),
+            from.job(),
+            order < 0
+                ? "repeats output"
+                : "loses the output in between, unless another job has committed it");
+  }
+}

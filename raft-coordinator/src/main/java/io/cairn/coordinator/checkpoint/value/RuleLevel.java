@@ -1,0 +1,24 @@
+package io.cairn.coordinator.checkpoint.value;
+
+/**
+ * The format levels from which rules of the state machine apply. Entries that were logged below
+ * such a level are applied by the older rule, so that old logs replay as before.
+ */
+public final class RuleLevel {
+  /** A job keeps its slots while it restarts, and an accepted change has its slots reserved. */
+  public static final int KEPT_SLOTS = 13;
+
+  /** The leader may give up the salvage of a checkpoint before the wait is over. */
+  public static final int SHORT_SALVAGE = 13;
+
+  /** Whatever continues a job's name starts from the state that matches its committed output. */
+  public static final int NAME_HISTORY = 13;
+
+  /** The limits of the replicated state are part of that state. */
+  public static final int LIMITS = 13;
+
+  /** The hash of the state leaves out the texts that are meant for people. */
+  public static final int HASH_WITHOUT_TEXTS = 13;
+
+  private RuleLevel() {}
+}
