@@ -4,6 +4,8 @@ import static io.cairn.api.Aggregates.count;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.JobClient;
 import io.cairn.api.Aggregates;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.JobArguments;
@@ -36,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -240,5 +243,13 @@ final class ManualSnippets {
     Database warehouse = Database.at(arguments.text("warehouse"));
     job.source("orders", shop.changes(Order.class))
         .sink("copy", 4, warehouse.applyChanges(Order.class, "orders", "id"));
+  }
+
+  static void client(String token) throws InterruptedException {
+    AdminClient cluster = AdminClient.of(List.of("c1:7301", "c2:7301", "c3:7301"));
+    JobClient job = cluster.as(Optional.of(token)).job("flights");
+    if (job.info().state().equals("RUNNING")) {
+      job.createSavepoint("nightly");
+    }
   }
 }
