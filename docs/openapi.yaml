@@ -1511,6 +1511,13 @@ components:
             phase: {type: string}
             operators: {type: object, additionalProperties: {type: integer}}
             who: {type: string}
+        stop:
+          type: object
+          description: Present while the job is about to end. A stop stays in force during a restart, so the job may be in any state but an ended one
+          required: [cause, who]
+          properties:
+            cause: {type: string, enum: [SAVEPOINT, DRAIN, END_OF_INPUT]}
+            who: {type: string, description: "The user who asked for the savepoint; empty for the other causes"}
         standby: {$ref: "#/components/schemas/Standbys"}
         move: {$ref: "#/components/schemas/Move"}
         scaling:

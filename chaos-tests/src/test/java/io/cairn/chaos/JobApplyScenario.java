@@ -40,6 +40,10 @@ abstract class JobApplyScenario extends SharedClusterScenario {
       submitAndChange();
       refuseBadVersions();
       upgrade();
+      long stopped = job().info().id();
+      job().client().stopWithSavepoint("");
+      assertSays(apply(0, "Second", "", ""), "submit, continuing job-" + stopped);
+      job().awaitRunning();
       cairnLine(0, "job stop counts --yes");
       job().awaitFinished();
       assertSays(apply(0, "Second", "", ""), "nothing to do; it is FINISHED");

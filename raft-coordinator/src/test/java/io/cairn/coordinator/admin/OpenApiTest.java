@@ -200,6 +200,23 @@ class OpenApiTest {
   }
 
   @Test
+  void aStopIsShownUntilItIsTakenBackOrTheJobHasEnded() throws Exception {
+    admin.run(2);
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
+    assertEquals("{\"cause\":\"SAVEPOINT\",\"who\":\"ada\"}", stopShownAfter("savepoint"));
+    assertEquals("", stopShownAfter("continue"));
+    assertEquals("{\"cause\":\"DRAIN\",\"who\":\"\"}", stopShownAfter("drain"));
+    assertEquals("", stopShownAfter("cancel"));
+  }
+
+  private String stopShownAfter(String mode) throws Exception {
+    String request = "{\"requestId\":\"%s\",\"who\":\"ada\",\"mode\":\"%s\"}";
+    valid("post", "/jobs/{job}/stop", admin.post("jobs/1/stop", request.formatted(mode, mode)));
+    valid("get", "/jobs/{job}", admin.get("jobs/1"));
+    return admin.get("jobs/1").json().path("stop").toString();
+  }
+
+  @Test
   void answersWithStateAndRecordsAreAsDescribed() throws Exception {
     long job = admin.run(2);
     admin.post("jobs/1/checkpoints", "{\"requestId\":\"k1\"}");

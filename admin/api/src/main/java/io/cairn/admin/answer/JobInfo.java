@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     without state. If that checkpoint belongs to another cluster, the origin also names that
  *     cluster's blob store
  * @param rescale the pending rescale; absent if there is none
+ * @param stop why the job is about to end; absent if it is not, or if it has ended
  * @param scaling what automatic scaling makes of the job's load; absent if it is switched off
  * @param upgrade the newest upgrade; absent if there has been none
  * @param standby the job's standbys; only in the answer about a single job that wants standbys
@@ -69,6 +70,7 @@ public record JobInfo(
     @JsonInclude(NON_NULL) @Nullable Pace pace,
     @JsonInclude(NON_NULL) @Nullable Origin origin,
     @JsonInclude(NON_NULL) @Nullable Rescale rescale,
+    @JsonInclude(NON_NULL) @Nullable Stop stop,
     @JsonInclude(NON_NULL) @Nullable Scaling scaling,
     @JsonInclude(NON_NULL) @Nullable Upgrade upgrade,
     @JsonInclude(NON_NULL) @Nullable StandbyInfo standby,
@@ -80,6 +82,14 @@ public record JobInfo(
   /** Returns whether the job is FINISHED, CANCELLED or FAILED. */
   public boolean hasEnded() {
     return Set.of("FINISHED", "CANCELLED", "FAILED").contains(state);
+  }
+
+  /**
+   * Returns whether the job is on its way to its end. Coordinators before 0.5.0 show that only
+   * while the job is STOPPING.
+   */
+  public boolean aboutToEnd() {
+    return !hasEnded() && (stop != null || state.equals("STOPPING"));
   }
 
   /** Returns the parallelism of each operator, in graph order. */
@@ -126,6 +136,15 @@ public record JobInfo(
    * @param who the user who asked for the rescale; empty in the phase DEPLOYING
    */
   public record Rescale(String phase, SortedMap<String, Integer> operators, String who) {}
+
+  /**
+   * Why a job is about to end. The job may be in any state meanwhile: a stop stays in force during
+   * a restart, and the job runs between two tries to take its savepoint.
+   *
+   * @param cause SAVEPOINT or DRAIN if a user has stopped the job in that way, or END_OF_INPUT
+   * @param who the user who asked for the savepoint; empty for the other causes
+   */
+  public record Stop(String cause, String who) {}
 
   /**
    * The state of automatic scaling.

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Waits until a job's upgrade or rescale has ended. The cluster carries both through by itself, so
- * it does not matter to them whether anybody waits.
+ * Waits until a job's upgrade, rescale or stop has ended. The cluster carries them through by
+ * itself, so it does not matter to them whether anybody waits.
  *
  * @param timeoutSeconds how long to wait without progress
  * @param progress receives a line when the change enters another step
@@ -18,16 +18,16 @@ import java.util.function.Predicate;
 record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> progress) {
   private static final long POLL_MILLIS = 100;
 
-  /** Returns whether the job is being upgraded or rescaled. */
+  /** Returns whether the job is being upgraded or rescaled, or is about to end. */
   static boolean isChanging(JobInfo job) {
-    return isUpgrading(job) || job.rescale() != null;
+    return isUpgrading(job) || job.rescale() != null || job.aboutToEnd();
   }
 
   static boolean isUpgrading(JobInfo job) {
     return job.upgrade() != null && job.upgrade().inProgress();
   }
 
-  /** Waits until no upgrade or rescale is in progress, and returns the job. */
+  /** Waits until no upgrade, rescale or stop is in progress, and returns the job. */
   JobInfo settled(long id) throws InterruptedException {
     return until(id, job -> !isChanging(job));
   }
@@ -67,6 +67,9 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
   }
 
   private static String step(JobInfo job) {
+    if (job.aboutToEnd() && !isUpgrading(job)) {
+      return "the job is stopping; waiting for its end";
+    }
     if (job.upgrade() == null) {
       return "rescaling";
     }

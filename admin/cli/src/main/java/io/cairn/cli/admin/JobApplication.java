@@ -25,11 +25,18 @@ import picocli.CommandLine.Model.CommandSpec;
 /**
  * Makes the cluster run a wanted job: it plans the change, has it checked, requests it and waits
  * for its end. The command keeps no state of its own, so after an interruption it can simply be run
- * again. It then first waits for the change that is in progress.
+ * again. It then first waits for the change that is in progress. It also waits for a job that is
+ * about to end, and then treats it as any job that has ended.
  */
 final class JobApplication {
   /** The command waits this much longer than the cluster, which then has a reason to report. */
   private static final int GRACE_SECONDS = 30;
+
+  /**
+   * How often a change is planned. A job that is stopped meanwhile needs a second plan, and a third
+   * is needed only if that stop is taken back and then requested again.
+   */
+  private static final int MAX_PLANS = 3;
 
   private final AdminOptions admin;
   private final CommandSpec spec;
@@ -57,23 +64,51 @@ final class JobApplication {
   int run(String name, Function<@Nullable DeployedJob, WantedJob> wish)
       throws InterruptedException {
     try {
-      JobInfo found = find(AdminOptions.job(name));
-      boolean joins = found != null && ChangeWatch.isChanging(found);
-      JobInfo job = found != null && joins ? watch.settled(found.id()) : found;
-      DeployedJob old = job == null ? null : DeployedJob.read(client, job);
-      WantedJob wanted = wish.apply(old);
-      JobChange change =
-          new JobPlanning(client, wanted, old).change(!options.dropState().isEmpty());
-      if (found != null && job != null && isUpgradeTo(found, change) && !options.dryRun()) {
-        requireDone(job); // This is the outcome of the interrupted command.
+      for (int plans = 0; plans < MAX_PLANS; plans++) {
+        if (planAndApply(name, wish)) {
+          return ExitCode.OK;
+        }
       }
-      apply(wanted.name(), old, change);
-      return ExitCode.OK;
+      throw new CliException(
+          ExitCode.FAILED,
+          "somebody keeps stopping the job, so nothing was changed; see 'cairn job show'");
     } catch (AdminException e) {
       throw AdminOptions.failed(e);
     } catch (JobDefinitionException | IOException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** Returns false, and changes nothing, if the job was stopped while the change was planned. */
+  private boolean planAndApply(String name, Function<@Nullable DeployedJob, WantedJob> wish)
+      throws IOException, InterruptedException {
+    JobInfo found = find(AdminOptions.job(name));
+    JobInfo job = found == null ? null : settled(found);
+    DeployedJob old = job == null ? null : DeployedJob.read(client, job);
+    WantedJob wanted = wish.apply(old);
+    JobChange change = new JobPlanning(client, wanted, old).change(!options.dropState().isEmpty());
+    if (found != null && job != null && isUpgradeTo(found, change) && !options.dryRun()) {
+      requireDone(job); // This is the outcome of the interrupted command.
+    }
+    if (job != null && !job.hasEnded()) {
+      // Planning takes seconds, because an agent loads the job's code.
+      JobInfo now = client.job(job.id()).info();
+      if (now.hasEnded() || now.aboutToEnd()) {
+        return false;
+      }
+    }
+    apply(wanted.name(), old, change);
+    return true;
+  }
+
+  /** Waits for the job's pending change or for its end, and returns the job as it is then. */
+  private JobInfo settled(JobInfo job) throws InterruptedException {
+    if (!ChangeWatch.isChanging(job)) {
+      return job;
+    }
+    // The cluster never gives up a stop, so waiting beyond the timeout would bring no answer.
+    ChangeWatch end = new ChangeWatch(client, options.timeoutSeconds(), watch.progress());
+    return (job.aboutToEnd() ? end : watch).settled(job.id());
   }
 
   /** This first request is not repeated, so that a wrong address is reported at once. */
@@ -235,6 +270,11 @@ final class JobApplication {
       if (!job.parallelism().equals(wanted)) {
         throw new CliException(
             ExitCode.FAILED, "the job keeps its old parallelism: " + job.reason());
+      }
+      if (job.hasEnded() && !client.job(job.id()).definition().inputEnded()) {
+        throw new CliException(
+            ExitCode.FAILED,
+            "the job was rescaled, but is " + job.state() + "; apply it again to continue it");
       }
       say(List.of(JobShowCommand.summary(job)));
     }

@@ -123,7 +123,7 @@ final class JobList {
   /** Stops a job with a savepoint. If {@code waits} is set, this returns when the job has ended. */
   void stop(JobInfo job, boolean waits) throws InterruptedException {
 
-    if (!job.state().equals("STOPPING")) {
+    if (!job.aboutToEnd()) {
       client.job(job.id()).stopWithSavepoint("");
     }
     long deadline = System.nanoTime() + timeout.toNanos();

@@ -92,6 +92,9 @@ final class JobShowCommand implements Callable<Integer> {
     if (rescale != null) {
       lines.add(rescale(rescale, job.move() != null));
     }
+    if (job.stop() != null) {
+      lines.add(stop(job.stop()));
+    }
     lines.addAll(upgradeAndScaling(job));
     lines.addAll(CopyLines.of(job));
     CheckpointCounts counts = job.counts();
@@ -184,6 +187,17 @@ final class JobShowCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>(List.of("reason: " + failure));
     advice.ifPresent(cure -> lines.add(VisibleText.of(cure.purpose() + ": " + cure.command())));
     return lines;
+  }
+
+  private static String stop(JobInfo.Stop stop) {
+    String how =
+        switch (stop.cause()) {
+          case "SAVEPOINT" -> "it stops with a savepoint";
+          case "DRAIN" -> "it is being drained";
+          case "END_OF_INPUT" -> "its input has ended";
+          default -> stop.cause();
+        };
+    return "about to end: " + how + (stop.who().isEmpty() ? "" : ", as " + stop.who() + " asked");
   }
 
   private static String rescale(JobInfo.Rescale rescale, boolean prepares) {

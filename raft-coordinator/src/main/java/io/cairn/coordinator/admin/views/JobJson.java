@@ -182,6 +182,7 @@ final class JobJson {
         pace(job, state == null ? 0 : state.elapsedMillis()),
         origin(job),
         rescale(job),
+        StopJson.of(job),
         scaling(job),
         UpgradeJson.of(job),
         copies == null ? null : copies.standby(),

@@ -25,7 +25,7 @@ public final class StopRules {
   private StopRules() {}
 
   /** Returns whether the job is on its way to its end, or a user has asked it to stop. */
-  static boolean isStopping(JobState job) {
+  public static boolean isStopping(JobState job) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     return job.draining()
         || job.status() == JobStatus.STOPPING
