@@ -31,13 +31,6 @@ record Submission(
   private static final int DEFAULT_KEY_GROUPS = 128;
 
   /**
-   * The default policy. It takes a checkpoint every ten seconds, aborts a checkpoint after ten
-   * minutes, and retains three checkpoints. It allows ten restarts in a row without progress.
-   */
-  private static final CheckpointPolicy DEFAULT_POLICY =
-      new CheckpointPolicy(10_000, 600_000, 0, 3, 10, 1_000);
-
-  /**
    * An edge of the job graph, as it appears in a request. Clients of older releases send neither
    * {@code unchained} nor {@code side}.
    */
@@ -78,18 +71,9 @@ record Submission(
     }
   }
 
-  /**
-   * Returns the job's specification. If the request does not set the jitter of periodic
-   * checkpoints, the jitter equals the checkpoint interval. The libraries do not have their
-   * generations yet.
-   */
+  /** Returns the job's specification. The libraries do not have their generations yet. */
   JobSpec spec() {
-    Map<Setting, Long> values = DEFAULT_POLICY.all();
-    Map<Setting, Long> given = CheckpointingCommands.settings("policy", policy);
-    values.put(
-        Setting.JITTER_MILLIS,
-        given.getOrDefault(Setting.INTERVAL_MILLIS, values.get(Setting.INTERVAL_MILLIS)));
-    values.putAll(given);
+    Map<Setting, Long> values = Setting.ofNewJob(CheckpointingCommands.settings("policy", policy));
     return new JobSpec(
         name,
         graph.checked(),

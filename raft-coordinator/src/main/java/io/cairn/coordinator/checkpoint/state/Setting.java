@@ -2,6 +2,8 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.Coded;
+import java.util.EnumMap;
+import java.util.Map;
 
 /**
  * A setting for a job's checkpoints or restarts. Users choose it at the submission, and can change
@@ -111,9 +113,31 @@ public enum Setting implements Coded {
     return level;
   }
 
-  /** Returns the default, which applies if a log entry or a metadata file lacks the setting. */
+  /**
+   * Returns the value that applies if a log entry or a metadata file lacks the setting. It is part
+   * of those formats, and must never change. {@link #ofNewJob} has the defaults that users get.
+   */
   public long usual() {
     return usual;
+  }
+
+  /**
+   * Returns the value of every setting for a job that is submitted with the given ones. This is the
+   * only place for the defaults of a job: clients send only what the user has named.
+   */
+  public static Map<Setting, Long> ofNewJob(Map<Setting, Long> given) {
+    Map<Setting, Long> values = new EnumMap<>(Setting.class);
+    for (Setting setting : values()) {
+      values.put(setting, setting.usual);
+    }
+    values.put(INTERVAL_MILLIS, 10_000L);
+    values.put(TIMEOUT_MILLIS, 600_000L);
+    values.put(RETAINED, 3L);
+    values.put(MAX_RESTARTS, 10L);
+    values.put(RESTART_DELAY_MILLIS, 1_000L);
+    values.put(JITTER_MILLIS, given.getOrDefault(INTERVAL_MILLIS, values.get(INTERVAL_MILLIS)));
+    values.putAll(given);
+    return values;
   }
 
   /** Returns the lowest value that is allowed. */
