@@ -220,6 +220,24 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${maven.multiModuleProjectDirectory}/admin/api/pom.xml</source>
+      <outputDirectory>repository/io/cairn/cairn-admin-api/${project.version}</outputDirectory>
+      <destName>cairn-admin-api-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/admin/api/target/cairn-admin-api-${project.version}.jar</source>
+      <outputDirectory>repository/io/cairn/cairn-admin-api/${project.version}</outputDirectory>
+      <destName>cairn-admin-api-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/admin/api/target/cairn-admin-api-${project.version}-sources.jar</source>
+      <outputDirectory>repository/io/cairn/cairn-admin-api/${project.version}</outputDirectory>
+      <destName>cairn-admin-api-${project.version}-sources.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${maven.multiModuleProjectDirectory}/connectors/connect/pom.xml</source>
       <outputDirectory>repository/io/cairn/cairn-connect/${project.version}</outputDirectory>
       <destName>cairn-connect-${project.version}.pom</destName>
