@@ -31,17 +31,18 @@ final class StoreWatch {
   private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /**
-   * How long a leader whose store has vanished waits before it passes the leadership on. By then
-   * the others have looked too, so it does not pick one that has the same problem.
+   * How long another coordinator must have the right store before a leader whose own has vanished
+   * hands over. A shared store vanishes and returns for all, but they notice at different times.
    */
-  private static final long OTHERS_LOOK_NANOS = 3 * CALM_NANOS;
+  private static final long DIFFERENCE_NANOS = 3 * CALM_NANOS;
 
   private final JraftReplicatedState replica;
   private final SuspendableLeader leader;
   private final StoreClaim claim;
   private final PeerClient peers;
   private long lookedNanos = System.nanoTime() - CALM_NANOS;
-  private volatile long rightNanos = System.nanoTime() - OTHERS_LOOK_NANOS;
+  private volatile boolean wasRight;
+  private long noSuccessorNanos = System.nanoTime();
 
   StoreWatch(
       JraftReplicatedState replica, SuspendableLeader leader, StoreClaim claim, PeerClient peers) {
@@ -74,7 +75,7 @@ final class StoreWatch {
     StoreFit fit = claim.fit();
     leader.suspend(!fit.mayLead());
     if (fit.kind() == StoreFit.Kind.RIGHT) {
-      rightNanos = lookedNanos;
+      wasRight = true;
     }
     if (fit.problem() != null && !fit.equals(before)) {
       LOG.error("wrong blob store {}: {}; {}", fit.store(), fit.why(), fit.next());
@@ -84,21 +85,25 @@ final class StoreWatch {
   }
 
   private void passOn() {
+    Optional<ClusterMember> successor = successor();
+    if (successor.isEmpty()) {
+      noSuccessorNanos = System.nanoTime();
+    } else if (!wasRight || System.nanoTime() - noSuccessorNanos > DIFFERENCE_NANOS) {
+      // If the transfer fails, this replica still leads at the next run.
+      var unused = replica.group().transferLeadership(successor.map(ClusterMember::raft));
+    }
+  }
+
+  /** Returns a coordinator that should lead instead of this one, if there is one. */
+  private Optional<ClusterMember> successor() {
     StoreFit fit = claim.fit();
     // A changed store that was not judged yet is most likely a move, and is verified in a moment.
-    if (fit.mayLead()
-        || fit.problem() == null
-        || !replica.leadership().isReady()
-        || System.nanoTime() - rightNanos < OTHERS_LOOK_NANOS) {
-      return;
+    if (fit.mayLead() || fit.problem() == null || !replica.leadership().isReady()) {
+      return Optional.empty();
     }
-    for (ClusterMember member : replica.members().members()) {
-      if (!member.id().equals(replica.members().selfId()) && mayLead(member)) {
-        // If the transfer fails, this replica still leads at the next run.
-        var unused = replica.group().transferLeadership(Optional.of(member.raft()));
-        return;
-      }
-    }
+    return replica.members().members().stream()
+        .filter(member -> !member.id().equals(replica.members().selfId()) && mayLead(member))
+        .findFirst();
   }
 
   private boolean mayLead(ClusterMember member) {
