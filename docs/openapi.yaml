@@ -1389,6 +1389,18 @@ components:
             type: object
             required: [job, why]
             properties: {job: {type: string}, why: {type: string}}
+        deletionTrouble:
+          type: [object, "null"]
+          description: Null unless the blob store keeps denying the leader's deletions
+          required: [forMillis, why]
+          properties: {forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
+        unreadableFiles:
+          type: array
+          description: For each job whose checkpoints need a file that exists but cannot be read, the error. Only the leader reports them
+          items:
+            type: object
+            required: [job, why]
+            properties: {job: {type: string}, why: {type: string}}
         expiredPeers:
           type: array
           description: Peers that have presented an expired certificate in the last seconds

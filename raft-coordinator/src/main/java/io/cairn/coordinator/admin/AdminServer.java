@@ -164,7 +164,8 @@ public final class AdminServer implements AutoCloseable {
     HealthMeters.register(observation.metrics(), progressQueries);
     this.paces = paces(progressQueries, live, toLeader);
     this.self =
-        new ReplicaRoute(cluster, observations(entrance, live, progressQueries), routeThreads);
+        new ReplicaRoute(
+            cluster, observations(entrance, live, progressQueries, orphans), routeThreads);
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
     this.alarms = new AlarmWatch(health, cluster.replica()::leadership);
     LibraryCommands libraries =
@@ -330,7 +331,7 @@ public final class AdminServer implements AutoCloseable {
 
   /** Returns the source of the observations that only this coordinator can make. */
   private Supplier<ReplicaInfo.Observations> observations(
-      Entrance entrance, LiveProgress live, ProgressQueries progressQueries) {
+      Entrance entrance, LiveProgress live, ProgressQueries progressQueries, OrphanSweep orphans) {
     Links links = new Links(cluster.replica(), live.links());
     return () ->
         new ReplicaInfo.Observations(
@@ -342,6 +343,8 @@ public final class AdminServer implements AutoCloseable {
             links.failed(),
             live.refusals().of(cluster.replica().state()),
             UploadTroubles.of(live, cluster.replica().state()),
+            live.deletions().trouble(),
+            orphans.unreadableFiles(),
             Certificates.expired(entrance.tls()));
   }
 }

@@ -188,6 +188,7 @@ final class Coordinator implements AutoCloseable {
                     leaseMillis, config.longestAgentLease().toMillis(), shortestMillis),
                 System::nanoTime));
     loop.ask(components.progress());
+    loop.reportTo(components.progress().deletions());
     loop.publishOn(components.progress().copies());
     loop.start(faults);
     this.components.push(new Autoscaler(components.progress().tasks()).start(components.replica()));

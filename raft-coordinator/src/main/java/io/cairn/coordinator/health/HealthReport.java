@@ -74,7 +74,8 @@ final class HealthReport {
     // cause. An agent needs a valid certificate to attempt a registration at all.
     List<Alarm> explained = Certificates.explained(answers, disks.explained(answers, alarms));
     explained = Refusals.explained(answers, explained, now);
-    this.verdict = RankedAlarms.of(UploadTroubles.explained(answers, explained));
+    explained = UploadTroubles.explained(answers, explained);
+    this.verdict = RankedAlarms.of(StoreAlarms.explained(answers, explained, now));
   }
 
   /** Returns all alarms, ranked by severity. */

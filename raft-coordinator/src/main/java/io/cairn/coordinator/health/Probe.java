@@ -5,6 +5,7 @@ import io.cairn.coordinator.leader.BlobOwnership;
 import io.cairn.process.Repeated;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * a test that takes too long counts as a problem too. Any thread may read the result.
  */
 public final class Probe {
+  private static final String NO_ANSWER = "it does not answer";
   private static final long PAUSE_MILLIS = 2_000;
 
   /**
@@ -54,6 +57,10 @@ public final class Probe {
   private static final long LEAST_FREE_BYTES = 1 << 20;
 
   private final Question question;
+
+  /** Describes a test that takes too long. */
+  private final Supplier<String> silence;
+
   private final int tolerated;
   private final LongSupplier nanoClock;
   private final String name;
@@ -72,8 +79,14 @@ public final class Probe {
     String ask() throws IOException;
   }
 
-  private Probe(String name, Question question, int failures, LongSupplier nanoClock) {
+  private Probe(
+      String name,
+      Question question,
+      Supplier<String> silence,
+      int failures,
+      LongSupplier nanoClock) {
     this.question = question;
+    this.silence = silence;
     this.tolerated = failures - 1;
     this.nanoClock = nanoClock;
     this.wellAtNanos = nanoClock.getAsLong();
@@ -92,13 +105,15 @@ public final class Probe {
           wasThere[0] |= there;
           return gone ? "its file " + BlobOwnership.PATH + " is gone" : BlobStores.loginTrouble();
         };
-    return new Probe("store-probe", question, FAILURES_OF_STORE, nanoClock);
+    Supplier<String> silence =
+        () -> BlobStores.isThrottled() ? StoreTrouble.THROTTLED.cause() : NO_ANSWER;
+    return new Probe("store-probe", question, silence, FAILURES_OF_STORE, nanoClock);
   }
 
   /** Creates a probe that writes and deletes a file in this directory. */
   public static Probe ofDisk(Path directory, LongSupplier nanoClock) {
     Path file = directory.resolve("probe");
-    return new Probe("disk-probe", () -> write(file), 1, nanoClock);
+    return new Probe("disk-probe", () -> write(file), () -> NO_ANSWER, 1, nanoClock);
   }
 
   private static String write(Path file) throws IOException {
@@ -131,7 +146,7 @@ public final class Probe {
   public synchronized @Nullable Trouble trouble() {
     long now = nanoClock.getAsLong();
     if (waits && now - askedAtNanos >= SILENCE_NANOS) {
-      return trouble(now, failures > 0 ? wellAtNanos : askedAtNanos, "it does not answer");
+      return trouble(now, failures > 0 ? wellAtNanos : askedAtNanos, silence.get());
     }
     return failures > tolerated ? trouble(now, wellAtNanos, failure) : null;
   }

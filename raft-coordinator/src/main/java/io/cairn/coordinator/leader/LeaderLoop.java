@@ -37,6 +37,7 @@ public final class LeaderLoop implements AutoCloseable {
   private volatile long leaseMillis;
   private @Nullable LeaderTerm leading;
   private AgentTroubles troubles = AgentTroubles.NONE;
+  private RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private CopyBoard board = new CopyBoard();
 
   /** The newest applied state and when it was applied, by the monotonic clock. */
@@ -72,6 +73,14 @@ public final class LeaderLoop implements AutoCloseable {
    */
   public void ask(AgentTroubles known) {
     troubles = known;
+  }
+
+  /**
+   * Sets the object to which the loop reports the results of deletions. This method must be called
+   * before {@link #start}.
+   */
+  public void reportTo(RefusedDeletions refused) {
+    deletions = refused;
   }
 
   /**
@@ -205,7 +214,7 @@ public final class LeaderLoop implements AutoCloseable {
   private void begin(Term term) {
     LeaderViewBuilder views =
         new LeaderViewBuilder(liveness, replicated::lateness, troubles, nanoClock, settings);
-    LeaderTerm.Sources sources = new LeaderTerm.Sources(views, new Preparer(board));
+    LeaderTerm.Sources sources = new LeaderTerm.Sources(views, new Preparer(board), deletions);
     leading = new LeaderTerm(term, replicated, work, sources, transfers, mailbox);
   }
 

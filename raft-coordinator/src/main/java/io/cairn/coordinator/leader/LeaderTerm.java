@@ -30,6 +30,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   private final StoreWork work;
   private final LeaderViewBuilder views;
   private final Preparer preparer;
+  private final RefusedDeletions deletions;
   private final LeadershipTransfers transfers;
   private final Mailbox mailbox;
   private LeaderMemory memory = LeaderMemory.EMPTY;
@@ -38,8 +39,8 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   private long lastHousekeepingMillis;
   private volatile boolean stopped;
 
-  /** The two sources of what the leader knows besides the replicated state. */
-  record Sources(LeaderViewBuilder views, Preparer preparer) {}
+  /** The sources of what the leader knows besides the replicated state. */
+  record Sources(LeaderViewBuilder views, Preparer preparer, RefusedDeletions deletions) {}
 
   LeaderTerm(
       Term term,
@@ -53,6 +54,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
     this.work = work;
     this.views = sources.views();
     this.preparer = sources.preparer();
+    this.deletions = sources.deletions();
     this.transfers = transfers;
     this.mailbox = mailbox;
   }
@@ -168,6 +170,9 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   @Override
   public CompletableFuture<List<Outcome>> delete(Action.Delete action) {
     return work.delete(planned, action)
+        .whenComplete(
+            (done, error) ->
+                deletions.ended(action.job(), error == null ? null : Futures.unwrap(error)))
         .thenCompose(
             done ->
                 entries.proposeLater(

@@ -86,6 +86,7 @@ public final class LiveProgress implements AgentTroubles {
   private final JobLog log = new JobLog();
   private final FailedLinks links = new FailedLinks(System::nanoTime);
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
+  private final RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
   private final Taps taps = new Taps(System::nanoTime, System::currentTimeMillis);
@@ -106,6 +107,11 @@ public final class LiveProgress implements AgentTroubles {
   /** Returns the agents whose registration was refused. */
   public RefusedAgents refusals() {
     return refusals;
+  }
+
+  /** Returns the deletions that the blob store refuses. */
+  public RefusedDeletions deletions() {
+    return deletions;
   }
 
   /** Returns the rates and lags that tasks report. */

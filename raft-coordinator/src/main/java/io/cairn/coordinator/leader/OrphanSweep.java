@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.codec.RequiredLevel;
@@ -98,6 +99,11 @@ public final class OrphanSweep implements AutoCloseable {
             millis,
             millis,
             TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the errors with which the last run could not read files that checkpoints need. */
+  public List<ReplicaInfo.UnreadableFile> unreadableFiles() {
+    return missing.unreadable(replicated.state());
   }
 
   /** Returns the current plan, without deleting anything. */

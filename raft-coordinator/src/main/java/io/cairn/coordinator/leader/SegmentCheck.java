@@ -43,20 +43,36 @@ final class SegmentCheck {
    */
   static boolean isSound(BlobStore store, String path) throws IOException {
     try (BlobInput file = store.open(path)) {
-      byte[] end = new byte[END.length];
-      if (file.length() < MAGIC.length + END.length) {
+      if (!hasEnd(file)) {
         return false;
       }
-      file.readFully(file.length() - END.length, end, 0, end.length);
       try (DataInputStream in =
           new DataInputStream(new BufferedInputStream(file.stream(0), BUFFER_BYTES))) {
-        return Arrays.equals(end, END)
-            && Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)
-            && areSound(in);
+        return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC) && areSound(in);
       } catch (EOFException e) {
         return false;
       }
     }
+  }
+
+  /**
+   * Reads only the last bytes of the segment, and returns whether they are the end of a segment.
+   *
+   * @throws IOException if it cannot be read, which does not mean that it is damaged
+   */
+  static boolean isComplete(BlobStore store, String path) throws IOException {
+    try (BlobInput file = store.open(path)) {
+      return hasEnd(file);
+    }
+  }
+
+  private static boolean hasEnd(BlobInput file) throws IOException {
+    if (file.length() < MAGIC.length + END.length) {
+      return false;
+    }
+    byte[] end = new byte[END.length];
+    file.readFully(file.length() - END.length, end, 0, end.length);
+    return Arrays.equals(end, END);
   }
 
   private static boolean areSound(DataInputStream entries) throws IOException {

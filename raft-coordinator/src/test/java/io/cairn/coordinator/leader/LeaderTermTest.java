@@ -39,7 +39,8 @@ final class LeaderTermTest {
         new LeaderTerm.Sources(
             new LeaderViewBuilder(
                 liveness, log::lateness, AgentTroubles.NONE, this::nanos, settings),
-            new Preparer(new CopyBoard())),
+            new Preparer(new CopyBoard()),
+            new RefusedDeletions(this::nanos)),
         new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),
         new Mailbox());
   }

@@ -4,21 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,33 +81,36 @@ class MissingFilesTest {
   }
 
   @Test
-  void aDamagedFileIsFoundByChanceAndStaysFound() throws IOException {
+  void aDamagedFileStaysFoundUntilItIsSound() throws IOException {
     damageAll();
-    assertEquals(2, found().size());
-    assertEquals(4, found().size());
+    assertEquals(segments, found());
+    assertEquals(null, found());
+    write(segments.get(0), sound);
+    assertEquals(segments.subList(1, 4), found());
   }
 
   @Test
-  void noFileIsReadAgainBeforeAllOthers() throws IOException {
-    byte[] damaged = sound.clone();
-    damaged[damaged.length / 2] ^= 1;
-    write(segments.get(3), damaged);
-    for (int seed = 0; seed < 20; seed++) {
-      MissingFiles files = new MissingFiles(store, new Random(seed));
-      StoreListing listing = StoreListing.read(store);
-      List<Event> found = new ArrayList<>(files.find(s.state, listing, s.state));
-      found.addAll(files.find(s.state, listing, s.state));
-      assertTrue(!found.isEmpty(), "two of four files are read in each round");
-    }
+  void aFileThatIsListedButUnreadableIsMissingWithItsCause() throws IOException {
+    String archived = StoreTrouble.ARCHIVED.cause() + ": no";
+    WatchedReads reads = new WatchedReads(store);
+    reads.failures.put(path(segments.get(2)), new IOException(archived));
+    MissingFiles files = new MissingFiles(reads.store(), new Random(1));
+    files.find(s.state, StoreListing.read(store), s.state).forEach(s::apply);
+    assertEquals(Set.of(segments.get(2)), s.job().files().missing().all());
+    assertEquals(
+        List.of(new ReplicaInfo.UnreadableFile(s.job().spec().name(), archived)),
+        files.unreadable(s.state));
+    reads.failures.clear();
+    files.find(s.state, StoreListing.read(store), s.state).forEach(s::apply);
+    assertEquals(0, s.job().files().missing().size());
+    assertEquals(List.of(), files.unreadable(s.state));
   }
 
   @Test
   void aDamagedFileDoesNotHideOneThatIsGone() throws IOException {
     damageAll();
     store.delete(path(segments.get(0)));
-    List<SegmentPath> found = found();
-    assertEquals(3, found.size());
-    assertTrue(found.contains(segments.get(0)), found.toString());
+    assertEquals(segments, found());
   }
 
   private void damageAll() throws IOException {

@@ -56,6 +56,8 @@ public record ReplicaInfo(
       List<FailedLink> failedLinks,
       List<RefusedAgent> refusedAgents,
       List<UploadTrouble> uploadTroubles,
+      @Nullable Trouble deletionTrouble,
+      List<UnreadableFile> unreadableFiles,
       List<ExpiredPeer> expiredPeers) {}
 
   /**
@@ -102,6 +104,9 @@ public record ReplicaInfo(
 
   /** The upload error of one job. */
   public record UploadTrouble(String job, String why) {}
+
+  /** Why a file that a job's checkpoints need cannot be read, although it exists. */
+  public record UnreadableFile(String job, String why) {}
 
   /** A peer with an expired certificate. */
   public record ExpiredPeer(String kind, String id, String end) {}

@@ -1,0 +1,67 @@
+package io.cairn.coordinator.health;
+
+import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.alarm.Alarm;
+import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.health.ReplicaComparison.Answer;
+import io.cairn.storage.blob.StoreTrouble;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Adds what the coordinators know about refusals of the blob store to the alarms, and gives each
+ * alarm that names a {@link StoreTrouble} the advice for it. This class has no side effects.
+ */
+final class StoreAlarms {
+
+  /** The kinds of alarm that end by themselves when the store's trouble ends. */
+  private static final Set<AlarmKind> ADVISED =
+      Set.of(
+          AlarmKind.STORE,
+          AlarmKind.JOB_NOT_RUNNING,
+          AlarmKind.JOB_KEEPS_FAILING,
+          AlarmKind.OUTPUT_WAITS,
+          AlarmKind.FILES_MISSING,
+          AlarmKind.NO_CHECKPOINT,
+          AlarmKind.CHECKPOINT_ABORTED,
+          AlarmKind.CHECKPOINT_LATE,
+          AlarmKind.STANDBY_CANNOT_COPY);
+
+  private StoreAlarms() {}
+
+  /** Returns the alarms with causes and advice, plus an alarm about refused deletions. */
+  static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms, long now) {
+    Map<String, String> unreadable = new HashMap<>();
+    Answer.rows(answers, ReplicaInfo.Observations::unreadableFiles)
+        .forEach(file -> unreadable.put(file.job(), file.why()));
+    List<Alarm> all = new ArrayList<>();
+    for (Alarm alarm : alarms) {
+      String why = alarm.kind() == AlarmKind.FILES_MISSING ? unreadable.get(alarm.subject()) : null;
+      all.add(why == null ? alarm : alarm.because(why));
+    }
+    for (Answer answer : answers) {
+      ReplicaInfo status = answer.status();
+      // A store that cannot be used at all has its own alarm.
+      if (status != null && status.observations().storeTrouble() == null) {
+        ReplicaInfo.Trouble refusal = status.observations().deletionTrouble();
+        if (refusal != null) {
+          all.add(
+              Alarm.warning(
+                      AlarmKind.STORE, answer.member().id(), "cannot delete files; the store grows")
+                  .because(refusal.why())
+                  .since(now - refusal.forMillis()));
+        }
+      }
+    }
+    return all.stream().map(StoreAlarms::advised).toList();
+  }
+
+  private static Alarm advised(Alarm alarm) {
+    return ADVISED.contains(alarm.kind())
+        ? alarm.next(StoreTrouble.adviceFor(alarm.why() + "\n" + alarm.detail(), alarm.next()))
+        : alarm;
+  }
+}
