@@ -1263,6 +1263,7 @@ components:
         lastLogIndex: {$ref: "#/components/schemas/Count"}
         lag: {$ref: "#/components/schemas/Count"}
         stateHash: {type: string, pattern: "^([0-9a-f]{16})?$"}
+        hashWithoutTexts: {type: string, pattern: "^([0-9a-f]{16})?$", description: "The hash by which replicas are compared. It is empty if the member does not answer, or runs a release before 0.5.0"}
         detail: {type: string}
     Alarm:
       type: object
@@ -1337,6 +1338,7 @@ components:
         appliedIndex: {$ref: "#/components/schemas/Count"}
         lastLogIndex: {$ref: "#/components/schemas/Count"}
         stateHash: {$ref: "#/components/schemas/Hash"}
+        hashWithoutTexts: {$ref: "#/components/schemas/Hash"}
         formatLevel: {type: integer, minimum: 1, description: "The highest format level that this coordinator allows"}
         waitsLongerMillis: {type: integer, minimum: 0, description: "How much longer than usual an answer may currently take, because the processors are busy"}
         wallMillis: {type: integer, format: int64, description: "The clock of this coordinator", in milliseconds since 1970}
@@ -1412,6 +1414,7 @@ components:
         members: {type: array, items: {$ref: "#/components/schemas/Address"}}
         askedIndex: {$ref: "#/components/schemas/Id"}
         askedHash: {type: [string, "null"]}
+        askedHashWithoutTexts: {type: [string, "null"]}
     Event:
       type: object
       required: [index, term, leader, cluster, jobs]

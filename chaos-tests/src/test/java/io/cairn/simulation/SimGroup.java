@@ -49,7 +49,13 @@ final class SimGroup implements ReplicaGroup {
         raft.disk.last(),
         replica.appliedIndex(),
         0,
+        0,
         addresses(raft.disk.voters().now()));
+  }
+
+  @Override
+  public OptionalLong hashWithoutTextsAt(long index) {
+    return OptionalLong.empty();
   }
 
   @Override

@@ -99,7 +99,7 @@ final class Findings {
         members.stream().noneMatch(member -> member.verdict().equals("DIFFERS")),
         () -> "the replicas differ: " + members);
     return members.stream().allMatch(member -> member.verdict().equals("OK"))
-        && members.stream().map(MemberHealth::stateHash).distinct().count() == 1;
+        && members.stream().map(MemberHealth::hashWithoutTexts).distinct().count() == 1;
   }
 
   /** Checks the whole output of a name, given the versions that must have committed nothing. */

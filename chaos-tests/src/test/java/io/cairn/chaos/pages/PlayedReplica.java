@@ -116,7 +116,12 @@ final class PlayedReplica implements ReplicatedState, ReplicaGroup {
   public ReplicaStatus status() {
     long index = log.index();
     long hash = log.hashAt(index).orElse(0);
-    return new ReplicaStatus(log.term(), index, index, hash, voters);
+    return new ReplicaStatus(log.term(), index, index, hash, hash, voters);
+  }
+
+  @Override
+  public OptionalLong hashWithoutTextsAt(long index) {
+    return log.hashAt(index); // All replicas play one log, so they have the same texts.
   }
 
   @Override

@@ -131,13 +131,13 @@ final class HealthReport {
         alarm.next());
   }
 
-  private static String statusOf(List<MemberHealth> members) {
+  static String statusOf(List<MemberHealth> members) {
     boolean well = true;
     for (MemberHealth member : members) {
       if (Verdict.of(member) == Verdict.DIFFERS || Verdict.of(member) == Verdict.FOREIGN) {
         return "diverged";
       }
-      well &= Verdict.of(member) == Verdict.OK && !member.role().equals("NOT_VOTING");
+      well &= ReplicaComparison.isHealthy(member) && !member.role().equals("NOT_VOTING");
     }
     return well ? "ok" : "degraded";
   }

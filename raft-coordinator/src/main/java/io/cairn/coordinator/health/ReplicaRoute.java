@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers {@code GET /replica} with this replica's own status, without asking other coordinators.
@@ -95,6 +96,7 @@ public final class ReplicaRoute {
         status.appliedIndex(),
         status.lastLogIndex(),
         hex(status.stateHash()),
+        hex(status.hashWithoutTexts()),
         cluster.knownFormat(),
         Limits.longer(cluster.replica()).toMillis(),
         System.currentTimeMillis(),
@@ -105,8 +107,14 @@ public final class ReplicaRoute {
   }
 
   private ReplicaInfo.Asked stateAt(long index) {
-    OptionalLong hash = cluster.group().stateHashAt(index);
-    return new ReplicaInfo.Asked(index, hash.isPresent() ? hex(hash.getAsLong()) : null);
+    return new ReplicaInfo.Asked(
+        index,
+        hexOrNull(cluster.group().stateHashAt(index)),
+        hexOrNull(cluster.group().hashWithoutTextsAt(index)));
+  }
+
+  private static @Nullable String hexOrNull(OptionalLong hash) {
+    return hash.isPresent() ? hex(hash.getAsLong()) : null;
   }
 
   private List<HostPort> raftAddresses() {

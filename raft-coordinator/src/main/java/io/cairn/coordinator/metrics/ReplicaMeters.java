@@ -31,7 +31,7 @@ public final class ReplicaMeters {
   private final ReplicaGroup group;
   private final Path directory;
   private final Function<ClusterState, Ages> ages;
-  private ReplicaStatus status = new ReplicaStatus(0, 0, 0, 0, List.of());
+  private ReplicaStatus status = new ReplicaStatus(0, 0, 0, 0, 0, List.of());
   private Leadership leadership = Leadership.unknown(0);
   private ReplicaDisk disk = ReplicaDisk.EMPTY;
   private long lookedAtNanos = System.nanoTime() - LOOK_NANOS;

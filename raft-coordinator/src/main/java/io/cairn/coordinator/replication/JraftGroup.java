@@ -69,7 +69,7 @@ final class JraftGroup implements ReplicaGroup {
     long term = leadership.view().currentTerm();
     Node current = node.get();
     if (current == null) {
-      return new ReplicaStatus(term, 0, 0, 0, List.of());
+      return new ReplicaStatus(term, 0, 0, 0, 0, List.of());
     }
     try {
       // Read the applied index before looking up the hash. The hash for that index is then certain
@@ -77,8 +77,10 @@ final class JraftGroup implements ReplicaGroup {
       long passed = current.getLastAppliedLogIndex();
       long applied = heldEntry().map(held -> Math.min(passed, held.index() - 1)).orElse(passed);
       long hash = hashes.at(applied).orElse(0);
+      long withoutTexts = hashes.withoutTextsAt(applied).orElse(0);
       ReplicaStatus status =
-          new ReplicaStatus(term, current.getLastLogIndex(), applied, hash, voters(current));
+          new ReplicaStatus(
+              term, current.getLastLogIndex(), applied, hash, withoutTexts, voters(current));
       lastStatus = status;
       return status;
     } catch (IllegalStateException failed) {
@@ -123,6 +125,11 @@ final class JraftGroup implements ReplicaGroup {
   @Override
   public OptionalLong stateHashAt(long index) {
     return status().appliedIndex() < index ? OptionalLong.empty() : hashes.at(index);
+  }
+
+  @Override
+  public OptionalLong hashWithoutTextsAt(long index) {
+    return status().appliedIndex() < index ? OptionalLong.empty() : hashes.withoutTextsAt(index);
   }
 
   @Override

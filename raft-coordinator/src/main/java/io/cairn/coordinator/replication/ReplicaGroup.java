@@ -31,6 +31,12 @@ public interface ReplicaGroup {
   OptionalLong stateHashAt(long index);
 
   /**
+   * Works like {@link #stateHashAt}, but the hash leaves out the texts for people at every format
+   * level. It therefore does not depend on which release has applied an entry.
+   */
+  OptionalLong hashWithoutTextsAt(long index);
+
+  /**
    * Changes the voters in one step. A new voter first catches up with the log.
    *
    * @param removing the Raft address of a current voter to remove

@@ -10,10 +10,16 @@ import java.util.List;
  * @param lastLogIndex the index of its last log entry, committed or not, or 0 if the log is empty
  * @param appliedIndex the index up to which it has applied the log
  * @param stateHash the hash of the state at the applied index
+ * @param hashWithoutTexts the hash of the same state without its texts for people
  * @param voters the Raft addresses in the committed configuration, or empty if none is known
  */
 public record ReplicaStatus(
-    long term, long lastLogIndex, long appliedIndex, long stateHash, List<HostPort> voters) {
+    long term,
+    long lastLogIndex,
+    long appliedIndex,
+    long stateHash,
+    long hashWithoutTexts,
+    List<HostPort> voters) {
   /** Copies the list. */
   public ReplicaStatus {
     voters = List.copyOf(voters);

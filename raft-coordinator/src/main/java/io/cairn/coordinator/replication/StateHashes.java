@@ -8,28 +8,31 @@ import java.util.OptionalLong;
  * index that both have applied. The apply thread writes the hashes, and any thread may read them.
  */
 final class StateHashes implements AppliedListener {
-  /** The number of hashes to keep. They need 64 KiB and cover 0.2 s at 20,000 entries a second. */
+  /** The number of hashes to keep. They need 96 KiB and cover 0.2 s at 20,000 entries a second. */
   static final int CAPACITY = 4_096;
 
   private final long[] indexes = new long[CAPACITY];
   private final long[] hashes = new long[CAPACITY];
+  private final long[] hashesWithoutTexts = new long[CAPACITY];
   private long written;
 
   @Override
   public synchronized void onApplied(Applied applied) {
-    put(applied.index(), applied.after().stateHash());
+    put(applied.index(), applied.after());
   }
 
   @Override
   public synchronized void onReplaced(long index, ClusterState state) {
     written = 0; // The hashes of the entries that the snapshot skips are unknown.
-    put(index, state.stateHash());
+    put(index, state);
   }
 
-  private void put(long index, long hash) {
+  private void put(long index, ClusterState state) {
     int at = (int) (written % CAPACITY);
     indexes[at] = index;
-    hashes[at] = hash;
+    hashes[at] = state.stateHash();
+    // The state keeps running sums of both kinds, so this visits no job and no request.
+    hashesWithoutTexts[at] = state.hash(false);
     written++;
   }
 
@@ -41,11 +44,20 @@ final class StateHashes implements AppliedListener {
    * @return the hash, or empty if the index is too old
    */
   synchronized OptionalLong at(long index) {
+    return find(hashes, index);
+  }
+
+  /** Works like {@link #at}, for the hash that leaves out the texts for people. */
+  synchronized OptionalLong withoutTextsAt(long index) {
+    return find(hashesWithoutTexts, index);
+  }
+
+  private OptionalLong find(long[] recorded, long index) {
     long oldest = Math.max(0, written - CAPACITY);
     for (long i = written - 1; i >= oldest; i--) {
       int at = (int) (i % CAPACITY);
       if (indexes[at] <= index) {
-        return OptionalLong.of(hashes[at]);
+        return OptionalLong.of(recorded[at]);
       }
     }
     return OptionalLong.empty();

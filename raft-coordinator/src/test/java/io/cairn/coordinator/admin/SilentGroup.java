@@ -28,7 +28,15 @@ public class SilentGroup implements ReplicaGroup {
         index,
         index,
         hash,
+        replica.state().hash(false),
         List.of(new HostPort("127.0.0.1", 1)));
+  }
+
+  @Override
+  public OptionalLong hashWithoutTextsAt(long index) {
+    return index == replica.appliedIndex()
+        ? OptionalLong.of(replica.state().hash(false))
+        : OptionalLong.empty();
   }
 
   @Override

@@ -48,7 +48,7 @@ class ReplicaComparisonTest {
   }
 
   private String hash() {
-    return ReplicaRoute.hex(status.stateHash());
+    return ReplicaRoute.hex(status.hashWithoutTexts());
   }
 
   private void assertJudged(ReplicaComparison.Verdict verdict, String json) throws Exception {
@@ -57,14 +57,18 @@ class ReplicaComparisonTest {
 
   @Test
   void theAskedIndexIsComparedFirst() throws Exception {
-    String same = "{'id':'c1','clusterId':'k1','appliedIndex':99,'askedIndex':%d,'askedHash':'%s'}";
+    String same =
+        "{'id':'c1','clusterId':'k1','appliedIndex':99,'hashWithoutTexts':'later',"
+            + "'askedIndex':%d,'askedHash':'worded','askedHashWithoutTexts':'%s'}";
     assertJudged(ReplicaComparison.Verdict.OK, json(same));
     assertJudged(ReplicaComparison.Verdict.DIFFERS, json(same.replace("%s", "00%%s")));
   }
 
   @Test
   void withoutItTheReplicaSOwnIndexIsComparedIfItIsKnownHere() throws Exception {
-    String own = "{'id':'c1','clusterId':'k1','appliedIndex':%d,'stateHash':'%s'}";
+    String own =
+        "{'id':'c1','clusterId':'k1','appliedIndex':%d,'stateHash':'worded',"
+            + "'hashWithoutTexts':'%s'}";
     assertJudged(ReplicaComparison.Verdict.OK, json(own));
     assertJudged(ReplicaComparison.Verdict.DIFFERS, json(own.replace("%s", "00%%s")));
     assertJudged(ReplicaComparison.Verdict.NOT_COMPARED, json(own.replace("%d", "%d7")));

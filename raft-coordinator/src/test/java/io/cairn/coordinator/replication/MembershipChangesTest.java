@@ -45,7 +45,12 @@ class MembershipChangesTest {
 
     @Override
     public ReplicaStatus status() {
-      return new ReplicaStatus(1, 1, 1, 1, voters);
+      return new ReplicaStatus(1, 1, 1, 1, 1, voters);
+    }
+
+    @Override
+    public OptionalLong hashWithoutTextsAt(long index) {
+      return OptionalLong.empty();
     }
 
     @Override

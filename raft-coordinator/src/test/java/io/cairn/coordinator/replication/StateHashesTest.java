@@ -1,12 +1,16 @@
 package io.cairn.coordinator.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -42,6 +46,22 @@ class StateHashesTest {
     assertEquals(hashOf(3), hashes.at(6), "a change of the members has no batch");
     assertEquals(hashOf(7), hashes.at(9));
     assertTrue(hashes.at(2).isEmpty());
+  }
+
+  @Test
+  void theHashWithoutTextsIsKeptBesideTheOneWithTexts() {
+    Event refused = new Event.StopJob("r1", new JobId(7), StopMode.CANCEL);
+    Batch batch = new Batch(1, 0, List.of(new Event.Bootstrap("k1"), refused));
+    ClusterState state = StateMachine.apply(ClusterState.empty(), batch).next();
+    assertNotEquals(state.stateHash(), state.hash(false));
+
+    hashes.onReplaced(4, state);
+    apply(5);
+
+    assertEquals(OptionalLong.of(state.stateHash()), hashes.at(4));
+    assertEquals(OptionalLong.of(state.hash(false)), hashes.withoutTextsAt(4));
+    assertEquals(OptionalLong.of(stateAt(5).hash(false)), hashes.withoutTextsAt(5));
+    assertTrue(hashes.withoutTextsAt(3).isEmpty());
   }
 
   @Test

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the id of the coordinator that answers
  * @param leader the leader, or null if none is known
  * @param stateHash the hash of the replicated state, as 16 hexadecimal digits. All replicas have
- *     the same hash at the same log index
+ *     the same hash at the same log index, from format level 13 on
  * @param formatLevel the version of the data formats that the cluster uses. Every coordinator and
  *     agent can read this version
  * @param newestFormatLevel the highest such version that this coordinator can read

@@ -8,6 +8,9 @@ package io.cairn.admin.answer;
  * @param lag the number of entries that the replica has yet to apply, measured against the log of
  *     the coordinator that runs the comparison
  * @param stateHash the hash of the replica's state; empty if unknown
+ * @param hashWithoutTexts the hash of that state without its texts for people, by which replicas
+ *     are compared. It is empty if unknown, or if the replica or the coordinator that answers runs
+ *     a release before 0.5.0
  * @param detail a readable explanation; empty if the replica is healthy
  */
 public record MemberHealth(
@@ -22,4 +25,13 @@ public record MemberHealth(
     long lastLogIndex,
     long lag,
     String stateHash,
-    String detail) {}
+    String hashWithoutTexts,
+    String detail) {
+  /**
+   * Returns whether a coordinator of a release before 0.5.0 says that this replica differs. Such a
+   * coordinator also says so if the replicas differ only in the wording of their messages.
+   */
+  public boolean mayDifferOnlyInTexts() {
+    return verdict.equals("DIFFERS") && hashWithoutTexts.isEmpty();
+  }
+}

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param rebuilding whether the replica began with an empty disk, and may not vote yet
  * @param heldEntry the entry of the log at which the replica waits, because it may be refused
  * @param leader the leader's id; empty if none is known
+ * @param hashWithoutTexts the hash of the state at the applied index, without its texts for people;
+ *     empty if the coordinator runs a release before 0.5.0
  * @param formatLevel the highest format level that this coordinator can read
  * @param waitsLongerMillis by how much the coordinator has extended its timeouts because of
  *     overload
@@ -33,6 +35,7 @@ public record ReplicaInfo(
     long appliedIndex,
     long lastLogIndex,
     String stateHash,
+    String hashWithoutTexts,
     int formatLevel,
     long waitsLongerMillis,
     long wallMillis,
@@ -40,8 +43,9 @@ public record ReplicaInfo(
     List<String> voters,
     List<String> members,
     @JsonUnwrapped @Nullable Asked asked) {
-  /** The hash of the state at a log index. The hash is null if the replica does not know it. */
-  public record Asked(long askedIndex, @Nullable String askedHash) {}
+  /** The hashes of the state at a log index. A hash is null if the replica does not know it. */
+  public record Asked(
+      long askedIndex, @Nullable String askedHash, @Nullable String askedHashWithoutTexts) {}
 
   /**
    * The facts that only this coordinator can observe. Only the leader knows those about jobs and
