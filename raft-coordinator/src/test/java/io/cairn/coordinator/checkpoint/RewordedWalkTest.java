@@ -1,0 +1,65 @@
+package io.cairn.coordinator.checkpoint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Applies a random log twice, the second time with other texts in all events that carry one. */
+class RewordedWalkTest {
+  private static final int SEEDS = 12;
+  private static final int STEPS = 1_500;
+
+  @Test
+  void otherReasonsInTheEventsGiveTheSameHash() {
+    int otherTexts = 0;
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      RandomEvents events =
+          seed % 2 == 0 ? new RandomEvents(seed).withUpgrades() : new RandomEvents(seed);
+      ClusterState state = apply(ClusterState.empty(), 0, new Event.Bootstrap("cluster-1"));
+      state = apply(state, 0, new MemberEvent.FormatRaised(RuleLevel.HASH_WITHOUT_TEXTS));
+      ClusterState twin = state;
+      for (int step = 0; step < STEPS; step++) {
+        Event event = events.next(state);
+        long elapsed = events.elapsed();
+        state = apply(state, elapsed, event);
+        twin = apply(twin, elapsed, reworded(event, step));
+        assertEquals(state.stateHash(), twin.stateHash(), "seed " + seed + ", step " + step);
+        otherTexts += state.hash(true) == twin.hash(true) ? 0 : 1;
+      }
+    }
+    assertTrue(otherTexts > SEEDS * STEPS / 2, "the texts differed in " + otherTexts + " states");
+  }
+
+  private static ClusterState apply(ClusterState state, long elapsed, Event event) {
+    Batch batch = new Batch(elapsed, state.wallMillis() + 2, List.of(event));
+    return StateMachine.apply(state, batch).next();
+  }
+
+  /** Replaces the event's text with an empty one, a short one, or one that must be shortened. */
+  private static Event reworded(Event event, int step) {
+    String text = List.of("", "other words", "many words ".repeat(100)).get(step % 3);
+    if (event instanceof Event.TaskStatusUpdate e) {
+      return new Event.TaskStatusUpdate(
+          e.job(),
+          e.attempt(),
+          e.task(),
+          e.phase(),
+          e.checkpoint(),
+          text,
+          e.salvage(),
+          e.incurable());
+    }
+    if (event instanceof Event.AbortCheckpoint e) {
+      return new Event.AbortCheckpoint(
+          e.job(), e.checkpoint(), e.reason(), text, e.task(), e.requestId(), e.who());
+    }
+    return event;
+  }
+}
