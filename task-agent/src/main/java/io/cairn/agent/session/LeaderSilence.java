@@ -37,6 +37,15 @@ final class LeaderSilence {
     this.tickMillis = tickMillis;
   }
 
+  /**
+   * Begins to measure a new session. The time without a session is no delay of this leader. If it
+   * counted, the timeout could outgrow the lease, and the leader would declare this agent lost
+   * before the agent had replaced a connection that has fallen silent.
+   */
+  void sessionBegan(long nowMillis) {
+    receivedMillis = nowMillis;
+  }
+
   void received(long nowMillis) {
     if (receivedMillis > 0) {
       patience.waited(nanos(nowMillis - receivedMillis), nanos(nowMillis));

@@ -358,7 +358,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     welcome = message;
     highestTerm = message.getTerm();
     long now = now();
-    silence.received(now);
+    silence.sessionBegan(now);
     clusterId = message.getClusterId();
     search.members(CoordinatorMessages.sessionAddresses(message.getMembersList()));
     listener.welcomed(message, link.address);

@@ -40,6 +40,20 @@ class LeaderSilenceTest {
     assertTrue(silence.isTooLong(1_501, 500));
   }
 
+  @Test
+  void aLeaderThatOftenAnswersLateGetsMoreTime() {
+    silence.sessionBegan(now); for (int times = 0; times < 3; times++) { listen(5_000); silence.received(now); }
+
+    assertFalse(silence.isTooLong(listen(1_500), 100));
+  }
+
+  @Test
+  void theTimeWithoutALeaderDoesNotLengthenTheTimeoutOfTheNextSession() {
+    silence.sessionBegan(now); for (int times = 0; times < 3; times++) { listen(5_000); silence.sessionBegan(now); }
+
+    assertTrue(silence.isTooLong(listen(1_500), 100));
+  }
+
   private long listen(long millis) {
     long lasts = 0;
     for (long passed = 0; passed < millis; passed += TICK) {
