@@ -42,10 +42,10 @@ final class Cluster {
   private final Map<String, Uploads.Index> indexes = new HashMap<>();
   private int wiresMade;
 
-  Cluster(World world, int coordinatorCount, Drill.Plan drill) {
+  Cluster(World world, int coordinatorCount, Drill.Plan drill, Often often) {
     this.world = world;
     this.faults = new Faults(world, drill == null);
-    this.setup = Setup.draw(world, faults, drill);
+    this.setup = Setup.draw(world, faults, drill, often);
     this.copyFaults = new CopyFaults(world, faults, drill == null);
     this.ledger = new Ledger(world, files, faults);
     this.network = new Network(world);
@@ -58,7 +58,8 @@ final class Cluster {
           coordinators.put(id, new SimCoordinator(id, this, disk));
         });
     for (int i = 1; i <= setup.zones().size(); i++) {
-      agents.put("a" + i, new SimAgent("a" + i, setup.zones().get(i - 1), this));
+      agents.put(
+          "a" + i, new SimAgent("a" + i, setup.zones().get(i - 1), setup.slots().get(i - 1), this));
     }
   }
 
@@ -128,6 +129,13 @@ final class Cluster {
 
   private static ClusterMember member(String id) {
     return new ClusterMember(id, SimGroup.address(id), new HostPort(id, 1), new HostPort(id, 3));
+  }
+
+  /** Starts an agent that has room for all jobs. */
+  void addLargeAgent() {
+    SimAgent agent = new SimAgent("a" + (agents.size() + 1), "", Setup.PLENTY, this);
+    agents.put(agent.id, agent);
+    agent.start();
   }
 
   Collection<SimAgent> agents() {

@@ -3,6 +3,7 @@ package io.cairn.simulation;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
@@ -62,7 +63,9 @@ final class Jobs {
             .with(Setting.JITTER_MILLIS, world.chance(0.5) ? 0 : world.delay(1, 500))
             .with(
                 Setting.ALIGNMENT_TIMEOUT_MILLIS,
-                world.chance(0.5) ? CheckpointPolicy.NEVER : world.delay(0, 20));
+                world.chance(cluster.setup().hasScarceSlots() ? 0.75 : 0.4)
+                    ? CheckpointPolicy.NEVER
+                    : world.delay(0, 20));
     return world.chance(0.7)
         ? policy
         : policy
@@ -80,9 +83,11 @@ final class Jobs {
   }
 
   private void submit(Event.SubmitJob submission) {
-    if (named(submission.spec().name()) == null) {
+    if (!wasSubmitted(submission)) {
       if (allowsStandbys() || !submission.spec().policy().hasStandbys()) {
-        people.propose(submission);
+        // The cluster may have refused an earlier try, because it knew too many jobs.
+        people.propose(
+            new Event.SubmitJob(submission.requestId() + "-" + ++requests, submission.spec()));
       }
       world.after(200 * World.MILLI, cluster.eternal(), () -> submit(submission));
     }
@@ -101,7 +106,23 @@ final class Jobs {
   }
 
   boolean areAllKnown() {
-    return submissions.stream().allMatch(submission -> named(submission.spec().name()) != null);
+    return submissions.stream().allMatch(this::wasSubmitted);
+  }
+
+  private boolean wasSubmitted(Event.SubmitJob submission) {
+    return cluster.ledger().names().specs().containsKey(submission.spec().name());
+  }
+
+  /** Returns the last specification of any name. There must have been a job. */
+  JobSpec anyEverSubmitted() {
+    List<JobSpec> specs = List.copyOf(cluster.ledger().names().specs().values());
+    return specs.get(world.random.nextInt(specs.size()));
+  }
+
+  /** Returns a job that has not ended, or else any job, or null. */
+  JobState anyUnended() {
+    List<JobState> live = known().stream().filter(job -> !job.status().isEnded()).toList();
+    return live.isEmpty() ? any() : live.get(world.random.nextInt(live.size()));
   }
 
   /** One that is in the log, or null. */
@@ -118,10 +139,7 @@ final class Jobs {
 
   void stop(JobState job, StopMode mode) {
     if (!job.status().isEnded()) {
-      // A stop that was refused during an upgrade needs a new request afterwards.
-      long upgrades = job.versions().done() + job.versions().rolledBack();
-      people.propose(
-          new Event.StopJob("stop-" + mode + "-" + job.id() + "-" + upgrades, job.id(), mode));
+      people.propose(new Event.StopJob("stop-" + ++requests, job.id(), mode));
     }
   }
 

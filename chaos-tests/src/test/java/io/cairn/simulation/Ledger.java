@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
@@ -13,6 +14,7 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.replication.AppliedListener;
+import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.util.ArrayList;
@@ -33,6 +35,8 @@ final class Ledger {
   private final StoredFiles stored;
   private final Transitions transitions;
   private final List<ClusterState> states = new ArrayList<>();
+  private final NameCheck names;
+  private final KeptSlotsCheck slots;
   private final Outputs outputs;
   private final UpgradeCheck upgrades;
   private final Set<String> snapshots = new HashSet<>();
@@ -46,7 +50,9 @@ final class Ledger {
     this.faults = faults;
     this.stored = new StoredFiles(files);
     this.transitions = new Transitions(world, faults, stored);
-    this.outputs = new Outputs(world);
+    this.names = new NameCheck(world);
+    this.slots = new KeptSlotsCheck(world);
+    this.outputs = new Outputs(world, names);
     this.upgrades = new UpgradeCheck(world, faults, cuts, outputs);
     states.add(state);
   }
@@ -113,9 +119,11 @@ final class Ledger {
     ClusterState current = applied.before();
     long elapsed = batch.elapsedMillis();
     for (Event event : batch.events()) {
-      ClusterState next =
-          StateMachine.apply(current, new Batch(elapsed, batch.wallMillis(), List.of(event)))
-              .next();
+      Step step =
+          StateMachine.apply(current, new Batch(elapsed, batch.wallMillis(), List.of(event)));
+      ClusterState next = step.next();
+      names.observe(event, step.outcomes().get(0), current, next);
+      slots.observe(event, step.outcomes().get(0), current, next);
       elapsed = 0;
       transitions.observe(event, current, next);
       upgraded(event, current, next);
@@ -233,8 +241,9 @@ final class Ledger {
   /** Tasks of an attempt start on an agent. */
   void tasksStart(long job, long attempt, int region, String agent) {
     world.count("tasks start");
+    JobState known = state.job(new JobId(job));
     Violation.unless(
-        attempt <= state.job(new JobId(job)).attemptNumber().value(),
+        known == null ? job <= state.lastJob() : attempt <= known.attemptNumber().value(),
         "tasks of attempt %d of job %d start, which is not in the log",
         attempt,
         job);
@@ -252,11 +261,6 @@ final class Ledger {
         checkpoint);
   }
 
-  /** The cut, of another job, from which the job was submitted, or 0. */
-  private long begun(long job) {
-    return SavepointMoves.idsBegin(state.job(new JobId(job))).value();
-  }
-
   private void upgraded(Event event, ClusterState before, ClusterState after) {
     for (JobState job :
         before.jobs() == after.jobs() ? List.<JobState>of() : after.jobs().values()) {
@@ -264,6 +268,10 @@ final class Ledger {
         upgrades.observe(event, before.job(job.id()), job);
       }
     }
+  }
+
+  NameCheck names() {
+    return names;
   }
 
   UpgradeCheck upgrades() {
@@ -281,7 +289,7 @@ final class Ledger {
         long id = job.id().value();
         long cut = transitions.newestCompleted(id);
         List<Position> ends = new ArrayList<>();
-        int lanes = job.spec().graph().operators().get(2).parallelism();
+        int lanes = Graph.of(job.graphOf(job.existing(job.newestCompleted()))).lanes();
         for (int lane = 0; lane < lanes; lane++) {
           ends.add(cuts.at(id, cut, "write", lane));
         }
@@ -293,7 +301,7 @@ final class Ledger {
   /** A sink makes output visible. */
   void committed(long job, Position.Output output) {
     Violation.unless(
-        output.checkpoint() <= Math.max(transitions.newestCompleted(job), begun(job)),
+        output.checkpoint() <= Math.max(transitions.newestCompleted(job), names.beginOf(job)),
         "lane %d commits output of checkpoint %d, which is not completed",
         output.lane(),
         output.checkpoint());

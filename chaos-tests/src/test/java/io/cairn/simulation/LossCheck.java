@@ -72,7 +72,7 @@ final class LossCheck {
         leadsForMillis() < 2 * SimCoordinator.LEASE_MILLIS
             ? SimCoordinator.LEASE_MILLIS
             : cluster.setup().shortestLeaseMillis();
-    boolean alive = agent.isAlive() && agent.nonce().equals(known.nonce());
+    boolean alive = agent.isStaying() && agent.nonce().equals(known.nonce());
     Violation.unless(
         !alive || silent >= lease,
         "%s is declared lost though it lives, and was heard %d ms ago; its lease is %d ms",

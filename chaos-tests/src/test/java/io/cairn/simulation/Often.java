@@ -14,6 +14,8 @@ enum Often {
   MOMENTS,
   /** Every run is a {@link Drill}. */
   DRILLS,
+  /** Users give every kind of command, for a longer time, and slots are scarce. */
+  COMMANDS,
   /** Jobs are upgraded. Some runs are an {@link UpgradeDrill}. */
   UPGRADES
 }

@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,8 @@ import java.util.TreeMap;
 
 /** What people do with agents and whole jobs: drain, rescale, restart, continue, restore. */
 final class Operations {
-  /** So many jobs there are at most, ended ones too, by what is done here. */
-  private static final int MAX_JOBS = 7;
+
+  static final String RESTORED = "refugee";
 
   private static final int MAX_LANES = 3;
 
@@ -57,19 +58,22 @@ final class Operations {
       people.propose(new Event.RestartJob("restart-" + requests, job.id(), "ada"));
     } else if (dice < 16) {
       drain();
-    } else if (cluster.ledger().state().jobs().size() < MAX_JOBS) {
-      if (dice < 18) {
-        again(job);
-      } else {
-        restore();
-      }
+    } else if (dice < 18) {
+      again(job);
+    } else {
+      restore();
     }
   }
 
-  private void rescale(JobState job) {
-    if (job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) != CheckpointPolicy.NEVER
-        || Graph.isApart(job.spec().graph())) {
-      return; // who takes the in-flight records of older sinks is beyond what Outputs follows
+  /** Who takes the in-flight records of older sinks is beyond what {@link Outputs} follows. */
+  static boolean mayBeRescaled(JobState job) {
+    return job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) == CheckpointPolicy.NEVER
+        && !Graph.isApart(job.spec().graph());
+  }
+
+  void rescale(JobState job) {
+    if (job == null || !mayBeRescaled(job)) {
+      return;
     }
     requests++;
     world.count("person rescales a job");
@@ -91,7 +95,7 @@ final class Operations {
     return new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(MAX_LANES));
   }
 
-  /** Always the same agent, whatever is still under way: the others have room for its tasks. */
+  /** Always drains the same agent, whatever is still under way, so that another one is left. */
   private void drain() {
     List<AgentState> agents = agents();
     if (drained == null && !agents.isEmpty()) {
@@ -130,13 +134,11 @@ final class Operations {
 
   private void goOn(JobId id) {
     JobState job = cluster.ledger().state().job(id);
-    if (job.status().isEnded()) {
+    if (job != null && job.status().isEnded()) {
       requests++;
       world.count("person continues a job");
       JobSpec spec = job.spec();
-      boolean same =
-          job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) != CheckpointPolicy.NEVER
-              || Graph.isApart(spec.graph());
+      boolean same = !mayBeRescaled(job);
       JobSpec wanted = same || world.chance(0.5) ? spec : at(spec, anyGraph());
       people.propose(
           new Event.SubmitJob("again-" + requests, wanted, RestoreWish.continuing(List.of())));
@@ -148,9 +150,14 @@ final class Operations {
         spec.graph().withParallelism(List.of(graph.sources(), graph.lanes(), graph.lanes())));
   }
 
-  private void restore() {
+  void restore() {
     Graph graph = new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(2));
     CheckpointPolicy policy = jobs.policy(1);
-    people.propose(foreign.restore("restore-" + requests, graph.spec("refugee", policy), graph));
+    Event.RestoreJob restore =
+        foreign.restore("restore-" + requests, graph.spec(RESTORED, policy), graph);
+    boolean accepted =
+        cluster.ledger().state().hasLevel(RuleLevel.NAME_HISTORY) && world.chance(0.3);
+    people.propose(
+        new Event.RestoreJob(restore.requestId(), restore.spec(), restore.from(), accepted));
   }
 }

@@ -12,12 +12,20 @@ import java.util.Set;
  * <p>A lane is one of so many sinks, since a certain cut. When the job gets another parallelism,
  * other sinks commit what the older ones had prepared; so output is followed by lane and not by
  * task. New lanes make nothing visible before the older ones have come to their end.
+ *
+ * <p>Output is followed across all jobs of one {@linkplain NameCheck history} of a name.
  */
 final class Outputs {
   private final World world;
+  private final NameCheck names;
   private final Map<Lane, Position> visible = new HashMap<>();
   private final Map<Lane, Position> ends = new HashMap<>();
   private final Set<String> seen = new HashSet<>();
+
+  /** The attempt that has prepared each transaction which is not committed yet, by job. */
+  private final Map<Long, Map<Position.Output, Long>> prepared = new HashMap<>();
+
+  private final Set<String> rolledBack = new HashSet<>();
 
   /**
    * One of so many sinks of a job.
@@ -26,29 +34,63 @@ final class Outputs {
    */
   record Lane(long job, int number, int lanes, Position since) {}
 
-  Outputs(World world) {
+  Outputs(World world, NameCheck names) {
     this.world = world;
+    this.names = names;
+  }
+
+  private Lane inHistory(Lane lane) {
+    return new Lane(names.historyOf(lane.job()), lane.number(), lane.lanes(), lane.since());
+  }
+
+  /** A sink has made output durable, but not visible. */
+  void prepared(long job, long attempt, Position.Output output) {
+    prepared.computeIfAbsent(job, first -> new HashMap<>()).put(output, attempt);
+    // A later job may take the same checkpoint id at the same positions.
+    rolledBack.remove(names.historyOf(job) + ":" + output);
+  }
+
+  /** A sink restores a checkpoint, and rolls back what earlier attempts have prepared after it. */
+  void restored(long job, long attempt, long checkpoint, int lane) {
+    prepared
+        .getOrDefault(job, Map.of())
+        .forEach(
+            (output, by) -> {
+              if (by < attempt && output.checkpoint() > checkpoint && output.lane() == lane) {
+                rolledBack.add(names.historyOf(job) + ":" + output);
+              }
+            });
   }
 
   /** A job that begins from what another one left goes on with the other's lane there. */
   void begins(Lane lane, Position from) {
-    visible.putIfAbsent(lane, from);
+    if (names.beginOf(lane.job()) == names.beginOf(names.historyOf(lane.job()))) {
+      visible.putIfAbsent(inHistory(lane), from);
+    }
   }
 
   /** The job has other lanes from there on: this one has to make visible all up to there. */
   void ends(Lane lane, Position at) {
-    ends.put(lane, at);
+    ends.put(inHistory(lane), at);
   }
 
   /** A sink makes output visible. */
   void committed(long job, Position.Output output) {
-    if (!seen.add(job + ":" + output)) {
+    String transaction = names.historyOf(job) + ":" + output;
+    prepared.getOrDefault(job, new HashMap<>()).remove(output);
+    if (!seen.add(transaction)) {
       world.count("sink commits again");
       return;
     }
     world.count("sink commits");
-    Lane lane = new Lane(job, output.lane(), output.lanes(), output.since());
+    Violation.unless(
+        !rolledBack.contains(transaction),
+        "job %d commits %s, which a restart has rolled back",
+        job,
+        output);
+    Lane lane = inHistory(new Lane(job, output.lane(), output.lanes(), output.since()));
     if (!visible.containsKey(lane)) {
+      mustNotRepeatOthers(lane);
       olderMustBeAtTheirEnd(lane);
     }
     Position before = visible.getOrDefault(lane, lane.since());
@@ -59,6 +101,19 @@ final class Outputs {
         before,
         output);
     visible.put(lane, output.to());
+  }
+
+  private void mustNotRepeatOthers(Lane fresh) {
+    visible.forEach(
+        (lane, reached) -> {
+          boolean sibling = lane.lanes() == fresh.lanes() && lane.since().equals(fresh.since());
+          Violation.unless(
+              lane.job() != fresh.job() || sibling || reached.isWithin(fresh.since()),
+              "%s has made visible all up to %s, and now %s begins before that",
+              lane,
+              reached,
+              fresh);
+        });
   }
 
   private void olderMustBeAtTheirEnd(Lane fresh) {
@@ -95,7 +150,9 @@ final class Outputs {
   /** Returns whether one of so many sinks has made all visible up to there. */
   boolean hasReached(long job, int number, int lanes, Position at) {
     return visible.entrySet().stream()
-        .anyMatch(entry -> isOf(entry.getKey(), job, number, lanes, at, entry.getValue()));
+        .anyMatch(
+            entry ->
+                isOf(entry.getKey(), names.historyOf(job), number, lanes, at, entry.getValue()));
   }
 
   private static boolean isOf(

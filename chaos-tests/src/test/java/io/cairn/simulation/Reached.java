@@ -239,6 +239,7 @@ final class Reached {
 
   static {
     ALL.addAll(missedDeaths(Map.of()));
+    ALL.addAll(Commands.missed(Map.of()));
     add("agent lost by ", "proof of death", "the lease", "the short lease");
     add("probe of an agent ", "behind a firewall", "that is cut off");
     add("fault: a copy ", "hangs", "is slow");

@@ -1,9 +1,14 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.Collections;
@@ -38,6 +43,16 @@ final class Recovery {
     if (!cluster.hasAllDisks()) {
       return "a replica that has lost its disk is as the others";
     }
+    for (SimAgent agent : cluster.agents()) {
+      AgentState known = cluster.ledger().state().agent(new AgentId(agent.id));
+      boolean registered =
+          known != null
+              && known.status() == AgentStatus.REGISTERED
+              && known.nonce().equals(agent.nonce());
+      if (cluster.setup().drill() == null && !(agent.isStaying() && registered)) {
+        return agent.id + " is registered";
+      }
+    }
     if (!jobs.areAllKnown()) {
       return "all jobs are in the log";
     }
@@ -51,7 +66,47 @@ final class Recovery {
     return "";
   }
 
+  /** Returns whether a job cannot run, or cannot leave a draining agent, for lack of slots. */
+  boolean isShortOfSlots() {
+    boolean isShort = jobs.known().stream().anyMatch(job -> !job.status().isEnded() && !fits(job));
+    if (isShort) {
+      cluster.world().count("job waits in the end, because it does not fit");
+    }
+    return isShort;
+  }
+
+  /**
+   * Returns whether the living agents have room for a job beside the jobs that run. A job with a
+   * range of parallelism must give way to one that waits, and so must a job that runs only in part.
+   */
+  private boolean fits(JobState job) {
+    ClusterState state = cluster.ledger().state();
+    boolean waits = !job.status().hasLiveAttempt();
+    int free = KeptSlotsCheck.capacity(state);
+    for (JobState other : jobs.known()) {
+      if (!other.id().equals(job.id()) && (!waits || other.status().hasLiveAttempt())) {
+        int inUse = KeptSlotsCheck.inUse(state, other);
+        boolean givesWay = waits && !ScaleMoves.isOnDraining(state, other.attempt());
+        free -= givesWay ? Math.min(inUse, fewestSlots(other)) : inUse;
+      }
+    }
+    return fewestSlots(job) <= free;
+  }
+
+  private static int fewestSlots(JobState job) {
+    boolean mayShrink =
+        job.policy().isScaled()
+            && job.budget().failuresInRow()
+                <= Math.max(1, job.policy().get(Setting.MAX_RESTARTS) / 2);
+    return KeptSlotsCheck.slotsOf(
+        mayShrink ? job.spec().graph().withParallelism(List.of(1, 1, 1)) : job.spec().graph());
+  }
+
   private String missing(JobState job) {
+    boolean waits = job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
+    if (waits && job.unfinished().isEmpty() && !fits(job)) {
+      return "";
+    }
     if (job.draining() || job.savepoints().stop() != null) {
       return "the job that ends its input finishes";
     }
@@ -67,12 +122,14 @@ final class Recovery {
       return "the end of its upgrade";
     }
     if (job.status() == JobStatus.RUNNING
-        && ScaleMoves.isOnDraining(cluster.ledger().state(), job.attempt())) {
+        && ScaleMoves.isOnDraining(cluster.ledger().state(), job.attempt())
+        && fits(job)) {
       cluster.copyFaults().end();
       return "no task on an agent that is drained";
     }
     if (job.status() != JobStatus.RUNNING) {
-      return "RUNNING, it is " + job.status();
+      cluster.copyFaults().end();
+      return "RUNNING, since it fits; it is " + job.status();
     }
     if (!Jobs.isOn(job)) {
       return "periodic checkpoints, they are " + job.schedule().mode();

@@ -42,6 +42,9 @@ final class Restarts {
     if (event instanceof Event.RestartJob) {
       return "restarted by a person";
     }
+    if (event instanceof Event.StopJob) {
+      return "its stop is taken back";
+    }
     if (job.versions().of(old.attemptNumber()) != null) {
       return "with its version";
     }
@@ -96,7 +99,7 @@ final class Restarts {
     boolean byPeople =
         switch (aborted.abort()) {
           case JOB_ENDED -> true;
-          case PERSON -> event instanceof Event.RestartJob;
+          case PERSON -> event instanceof Event.RestartJob || event instanceof Event.StopJob;
           case NEWER_COMPLETION, NEWER_ATTEMPT ->
               newest != null && newest.kind() != CheckpointKind.PERIODIC;
           default -> false;

@@ -9,12 +9,18 @@ import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * What docs/internals/state-machines.md says of savepoints, counted and checked, event by event.
  */
 final class SavepointMoves {
   private final World world;
+
+  /** The names of the jobs that began from a savepoint of a job that was still running. */
+  private final Set<String> leaving = new HashSet<>();
+
   private Event event;
   private ClusterState after;
 
@@ -48,11 +54,19 @@ final class SavepointMoves {
       Violation.unless(
           cut.status() == CheckpointStatus.COMPLETED, "%s begins from %s", job.id(), cut.status());
       boolean taken = cut.kind() == CheckpointKind.SAVEPOINT && !source.status().isEnded();
+      // A job that continues its name from the same savepoint as its predecessor does as that did.
+      boolean inherited =
+          event instanceof Event.SubmitJob submit
+              && submit.restore().job() == null
+              && leaving.contains(job.spec().name());
       Violation.unless(
-          origin.leavesTransactions() == taken,
+          origin.leavesTransactions() == taken || (inherited && origin.leavesTransactions()),
           "%s leaves transactions: %s",
           job.id(),
           origin.leavesTransactions());
+      if (taken) {
+        leaving.add(job.spec().name());
+      }
       world.count("job begun from a " + cut.kind() + (taken ? " of a live job" : ""));
     }
   }

@@ -59,7 +59,8 @@ final class Savepoints {
 
   void stop(JobState job, String name) {
     people.propose(
-        new Event.StopJob("savepoint-stop-" + job.id(), job.id(), StopMode.SAVEPOINT, name, "ada"));
+        new Event.StopJob(
+            "savepoint-stop-" + ++requests, job.id(), StopMode.SAVEPOINT, name, "ada"));
   }
 
   /** Another job begins from it; sometimes somebody thinks that it is not needed any more. */

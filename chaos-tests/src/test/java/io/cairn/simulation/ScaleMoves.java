@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -10,6 +11,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.protocol.FormatLevel;
@@ -39,7 +41,7 @@ final class ScaleMoves {
     this.world = world;
   }
 
-  void observe(ClusterState before, ClusterState after, JobState old, JobState job) {
+  void observe(Event event, ClusterState before, ClusterState after, JobState old, JobState job) {
     if (old == null
         || old.savepoints() != job.savepoints()
         || old.versions() != job.versions()
@@ -52,7 +54,7 @@ final class ScaleMoves {
       placed(after, job, attempt);
     }
     if (old != null) {
-      phase(old, job);
+      phase(old, job, event instanceof Event.RescaleJob);
       requested(before, old, job);
     }
   }
@@ -83,7 +85,7 @@ final class ScaleMoves {
       AgentState agent = after.agent(attempt.placement().get(task).agent());
       boolean stays = !attempt.regions().attempt(regions.of(task)).equals(attempt.number());
       Violation.unless(
-          stays || agent.drain() == null, "attempt %s is placed on %s", attempt.number(), agent);
+          stays || !agent.isDraining(), "attempt %s is placed on %s", attempt.number(), agent);
     }
   }
 
@@ -93,14 +95,17 @@ final class ScaleMoves {
         : job.scale().unproven() ? Phase.UNPROVEN : Phase.NONE;
   }
 
-  private void phase(JobState old, JobState job) {
+  /** A request may replace the rescale or the upgrade of a job that waits for slots. */
+  private void phase(JobState old, JobState job, boolean replaced) {
     Phase from = phase(old);
     Phase to = phase(job);
     JobGraph graph = job.spec().graph();
     if (from == to) {
       boolean upgraded = !job.spec().jarSha256().equals(old.spec().jarSha256());
       Violation.unless(
-          upgraded || graph.equals(old.spec().graph()), "%s is another graph", job.id());
+          upgraded || (from == Phase.UNPROVEN && replaced) || graph.equals(old.spec().graph()),
+          "%s is another graph",
+          job.id());
       return;
     }
     boolean changed = !graph.equals(old.spec().graph());
@@ -110,7 +115,8 @@ final class ScaleMoves {
     Violation.unless(ALLOWED.get(from).contains(to), "rescale of %s: %s", job.id(), from);
     Violation.unless((to == Phase.UNPROVEN) == changed || back, "%s: %s to %s", job.id(), from, to);
     if (to == Phase.UNPROVEN) {
-      before.put(job.id(), old.spec().graph());
+      Upgrade rolledBack = old.versions().starting();
+      before.put(job.id(), rolledBack == null ? old.spec().graph() : rolledBack.before().graph());
     }
     Violation.unless(
         !back || graph.equals(before.get(job.id())),
@@ -147,7 +153,6 @@ final class ScaleMoves {
   }
 
   static boolean isOnDraining(ClusterState state, AttemptState attempt) {
-    return attempt.placement().stream()
-        .anyMatch(place -> state.agent(place.agent()).drain() != null);
+    return attempt.placement().stream().anyMatch(place -> state.agent(place.agent()).isDraining());
   }
 }

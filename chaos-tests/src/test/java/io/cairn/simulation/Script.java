@@ -5,8 +5,11 @@ import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +25,7 @@ final class Script {
   private final MemberMoves members;
   private final Operations operations;
   private final Upgrades upgrades;
+  private final Commands commands;
   private final long faultsUntil;
   private final Often often;
   private int requests;
@@ -38,6 +42,7 @@ final class Script {
     this.savepoints = new Savepoints(world, people, jobs);
     this.operations = new Operations(cluster, people, jobs);
     this.upgrades = new Upgrades(cluster, people);
+    this.commands = new Commands(cluster, people, jobs, savepoints, operations, upgrades);
   }
 
   void start() {
@@ -47,12 +52,43 @@ final class Script {
     world.after(world.delay(0, 900 * World.MILLI), cluster.eternal(), this::trouble);
     long raiseAt = cluster.setup().newestFormat() ? 0 : faultsUntil / 3;
     world.after(raiseAt, cluster.eternal(), this::raiseFormat);
+    if (often == Often.COMMANDS) {
+      world.after(500 * World.MILLI, cluster.eternal(), this::command);
+    }
+  }
+
+  private void command() {
+    if (world.micros() < faultsUntil) {
+      if (cluster.ledger().state().hasLevel(FormatLevel.NEWEST)) {
+        commands.give();
+      }
+      world.after(world.delay(World.MILLI, 500 * World.MILLI), cluster.eternal(), this::command);
+    }
+  }
+
+  /** Asks for other limits, and returns what is missing until the cluster has them. */
+  String limits(ClusterLimits wanted) {
+    ClusterState state = cluster.ledger().state();
+    if (state.limits().equals(wanted)) {
+      return "";
+    }
+    if (state.hasLevel(RuleLevel.LIMITS)) {
+      people.propose(new MemberEvent.LimitsChanged(wanted));
+    }
+    return "other limits";
+  }
+
+  private void lowerLimits() {
+    if (!faults.isOver() && !limits(cluster.setup().limits()).isEmpty()) {
+      world.after(100 * World.MILLI, cluster.eternal(), this::lowerLimits);
+    }
   }
 
   /** As the leader does when all know it: replicas that lag apply the older rules up to there. */
   private void raiseFormat() {
     if (cluster.ledger().state().members().format() == FormatLevel.NEWEST) {
       world.count("format level raised");
+      lowerLimits();
       return;
     }
     people.propose(new MemberEvent.FormatRaised(FormatLevel.NEWEST));
@@ -72,9 +108,11 @@ final class Script {
     if (world.micros() >= faultsUntil) {
       return;
     }
-    int dice = world.random.nextInt(faults.hasAgentTrouble() ? 42 : 32);
-    if (often != Often.NOTHING && world.chance(0.5)) {
+    int dice = world.random.nextInt(faults.hasAgentTrouble() ? 45 : 32);
+    if (often != Often.NOTHING && often != Often.COMMANDS && world.chance(0.5)) {
       more();
+    } else if (dice < 1) {
+      terminate(anyOf(coordinators()));
     } else if (dice < 3) {
       crashOneOf(coordinators());
     } else if (dice < 5) {
@@ -217,6 +255,20 @@ final class Script {
     }
   }
 
+  /** A coordinator that gets SIGTERM hands its leadership over before it exits. */
+  private void terminate(SimCoordinator one) {
+    world.count("fault: coordinator gets SIGTERM");
+    if (one.isReady()) {
+      one.replica().transferLeadership();
+    }
+    if (one.isAlive()) {
+      world.after(
+          world.delay(World.MILLI, 300 * World.MILLI),
+          one.life(),
+          () -> one.crash("after SIGTERM"));
+    }
+  }
+
   private void crashOneOf(List<SimCoordinator> candidates) {
     anyOf(candidates).crash("by the script");
   }
@@ -286,7 +338,9 @@ final class Script {
 
   private void agentTrouble(int dice) {
     JobState job = jobs.any();
-    if (dice < 3) {
+    if (dice >= 10) {
+      anyOf(agents()).terminate();
+    } else if (dice < 3) {
       anyOf(agents()).crash("by the script");
     } else if (dice < 4) {
       SimAgent agent = anyOf(agents());

@@ -1,8 +1,10 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.leader.PreparedMove;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * How the cluster of one run is configured. All of it is drawn from the seed.
@@ -15,6 +17,8 @@ import java.util.List;
  * @param copyBytesPerSecond the limit for each agent's copying, or 0 for no limit
  * @param newestFormat whether the cluster has the newest format level from the start. Only then do
  *     jobs begin with standby copies
+ * @param slots the slots of each agent, in the order of their ids
+ * @param limits the limits that the cluster gets as soon as its format level allows
  */
 record Setup(
     Drill.Plan drill,
@@ -23,13 +27,18 @@ record Setup(
     long shortestLeaseMillis,
     long stateBytes,
     long copyBytesPerSecond,
-    boolean newestFormat) {
+    boolean newestFormat,
+    List<Integer> slots,
+    ClusterLimits limits) {
   static final long SHORT_LEASE_MILLIS = 1_200;
 
   /** A snapshot of this size is copied by standbys, but is too small to prepare a move for. */
   private static final long SMALL_BYTES = 100_000;
 
-  static Setup draw(World world, Faults faults, Drill.Plan drill) {
+  /** So many slots are enough for all jobs of a run. */
+  static final int PLENTY = 100;
+
+  static Setup draw(World world, Faults faults, Drill.Plan drill, Often often) {
     int agents = (drill == null ? 2 : 3) + world.random.nextInt(2);
     int named = world.chance(0.4) ? 0 : 1 + world.random.nextInt(3);
     List<String> zones = new ArrayList<>();
@@ -42,6 +51,7 @@ record Setup(
             ? !faults.coordinatorsOnly && world.chance(0.1)
             : drill.kind() == Drill.Kind.SILENCE;
     long bytes = stateBytes(world, drill != null);
+    boolean scarce = drill == null && (often == Often.COMMANDS || world.chance(0.4));
     return new Setup(
         drill,
         zones,
@@ -49,7 +59,26 @@ record Setup(
         shortLease ? SHORT_LEASE_MILLIS : SimCoordinator.LEASE_MILLIS,
         bytes,
         drill == null && world.chance(0.2) ? 20 * bytes : 0,
-        drill != null || world.chance(0.4));
+        drill != null || scarce || world.chance(0.2),
+        IntStream.range(0, agents).mapToObj(agent -> slots(world, agent, scarce)).toList(),
+        drill == null ? smallLimits(world) : ClusterLimits.USUAL);
+  }
+
+  /** A job takes two to five slots. The third agent is often full even if the others are not. */
+  private static int slots(World world, int agent, boolean scarce) {
+    return scarce ? 2 + world.random.nextInt(4) : agent == 2 ? 3 : PLENTY;
+  }
+
+  private static ClusterLimits smallLimits(World world) {
+    return new ClusterLimits(
+        3 + world.random.nextInt(3),
+        1 + world.random.nextInt(2),
+        1 + world.random.nextInt(4),
+        4 + world.random.nextInt(40));
+  }
+
+  boolean hasScarceSlots() {
+    return !slots.contains(PLENTY);
   }
 
   private static long stateBytes(World world, boolean large) {

@@ -26,11 +26,12 @@ import java.util.TreeMap;
 
 /** An agent process: the shipped session and hosted jobs, around modelled tasks. */
 final class SimAgent {
-  /** The third agent, where there is one, has so few slots that chains often fill it. */
-  private static final String SMALL_AGENT = "a3";
+  /** The time in which the tasks of an agent that is told to stop may move away. */
+  private static final long MOVE_WITHIN = 4_000 * World.MILLI;
 
   final String id;
   private final String zone;
+  final int slots;
   private final Cluster cluster;
   private final World world;
   private final SimDisk disk = new SimDisk();
@@ -53,6 +54,8 @@ final class SimAgent {
 
     private final Set<CheckpointComplete> confirmed = new HashSet<>();
     private long term;
+    private boolean terminated;
+    private boolean leaving;
 
     Running() {
       World.Life ofThisRun = life;
@@ -64,7 +67,7 @@ final class SimAgent {
               .setDataHost(id)
               .setDataPort(1)
               .setZone(zone)
-              .setSlots(id.equals(SMALL_AGENT) ? 3 : 100)
+              .setSlots(slots)
               .setFormatLevel(FormatLevel.NEWEST)
               .build();
       this.store = cluster.store(id, life, () -> crash("in store"));
@@ -205,7 +208,8 @@ final class SimAgent {
     }
   }
 
-  SimAgent(String id, String zone, Cluster cluster) {
+  SimAgent(String id, String zone, int slots, Cluster cluster) {
+    this.slots = slots;
     this.id = id;
     this.zone = zone;
     this.cluster = cluster;
@@ -243,6 +247,42 @@ final class SimAgent {
       world.after(
           world.delay(100 * World.MILLI, 5_000 * World.MILLI), cluster.eternal(), this::start);
     }
+  }
+
+  /** The process gets SIGTERM, and takes the steps of {@code AgentShutdown}. */
+  void terminate() {
+    if (isAlive() && !running.terminated) {
+      world.count("fault: agent gets SIGTERM");
+      world.trace(id, "gets SIGTERM");
+      Running process = running;
+      process.terminated = true;
+      World.Life ofProcess = life;
+      var unused =
+          process
+              .session
+              .moveTasksAway()
+              .thenRun(() -> world.after(1, ofProcess, () -> leave(process)));
+      world.after(MOVE_WITHIN, life, () -> leave(process));
+    }
+  }
+
+  private void leave(Running process) {
+    if (!process.leaving) {
+      process.leaving = true;
+      World.Life ofProcess = life;
+      var unusedStop = process.jobs.stopAll();
+      var unused =
+          process
+              .session
+              .leave()
+              .thenRun(() -> world.after(1, ofProcess, () -> crash("after SIGTERM")));
+      world.after(1_000 * World.MILLI, life, () -> crash("after SIGTERM"));
+    }
+  }
+
+  /** Returns whether the process lives and has not been told to stop. */
+  boolean isStaying() {
+    return isAlive() && !running.terminated;
   }
 
   /** It stands still for a while. */

@@ -310,6 +310,14 @@ final class SimAttempt implements HostedJobs.Host {
                 .build()));
   }
 
+  void prepared(Position.Output output) {
+    cluster.ledger().outputs().prepared(jobId(), attempt(), output);
+  }
+
+  void sinkRestores(int lane) {
+    cluster.ledger().outputs().restored(jobId(), attempt(), deploy.getRestoreCheckpoint(), lane);
+  }
+
   void commit(Position.Output output) {
     if (!agent.life().isOver()) {
       cluster.ledger().committed(jobId(), output);

@@ -146,6 +146,7 @@ final class SimCoordinator {
       cluster.network().join(raft, life);
       raft.start();
       new SimRebuilding(disk, replica, world, life).watch();
+      new SimAutoscaler(cluster, replica, life).watch();
     }
 
     private void halt(String what, Throwable cause) {

@@ -2,6 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyDisk;
 import io.cairn.agent.snapshot.CopyId;
+import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.snapshot.SnapshotMirror;
@@ -68,7 +69,8 @@ final class SimCopyDisk implements CopyDisk {
   @Override
   public void delete(CopyId id) {
     copies.remove(id);
-    boolean ended = agent.cluster().ledger().state().job(new JobId(id.jobId())).status().isEnded();
+    JobState job = agent.cluster().ledger().state().job(new JobId(id.jobId()));
+    boolean ended = job == null || job.status().isEnded();
     agent.cluster().world().count(ended ? "copy of an ended job deleted" : "copy released");
   }
 

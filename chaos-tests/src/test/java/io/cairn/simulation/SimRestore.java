@@ -95,7 +95,8 @@ final class SimRestore {
 
   private void readOn(int source, Position from) {
     JobState job = ledger.state().job(new JobId(attempt.jobId()));
-    CheckpointState cut = job.checkpoint(new CheckpointId(deploy.getRestoreCheckpoint()));
+    CheckpointState cut =
+        job == null ? null : job.checkpoint(new CheckpointId(deploy.getRestoreCheckpoint()));
     if (cut != null
         && (cut.kind() == CheckpointKind.RELOCATION
             || cut.kind() == CheckpointKind.RESCALE
@@ -129,7 +130,8 @@ final class SimRestore {
       return false;
     }
     JobState job = ledger.state().job(new JobId(from()));
-    CheckpointState cut = job.checkpoint(new CheckpointId(deploy.getRestoreCheckpoint()));
+    CheckpointState cut =
+        job == null ? null : job.checkpoint(new CheckpointId(deploy.getRestoreCheckpoint()));
     return cut == null || cut.taskCount() == graph.tasks();
   }
 

@@ -251,6 +251,7 @@ final class SimTask implements TaskSnapshots {
 
     @Override
     public void restore(List<byte[]> named) {
+      attempt.sinkRestores(lane());
       named.forEach(this::commit);
     }
 
@@ -265,6 +266,7 @@ final class SimTask implements TaskSnapshots {
           new Position.Output(
               checkpointId, lane(), attempt.graph().lanes(), since, prepared, position);
       prepared = position;
+      attempt.prepared(output);
       return Optional.of(output.encode());
     }
 

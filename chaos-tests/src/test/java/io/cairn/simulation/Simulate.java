@@ -107,14 +107,16 @@ public final class Simulate {
     long begin = System.nanoTime();
     boolean drills = only.equals("drills");
     boolean upgrades = only.equals("upgrades");
-    if (!only.isEmpty() && !drills && !upgrades) {
+    boolean commands = only.equals("commands");
+    if (!only.isEmpty() && !drills && !upgrades && !commands) {
       String failed =
           switch (only) {
             case "windows" -> windowWalks(from, seeds);
             case "joins" -> JoinWalk.firstFailure(from, seeds);
             case "bare" -> BareWalk.firstFailure(from, seeds);
             case "mirrors" -> MirrorWalk.firstFailure(from, seeds, new TreeMap<>());
-            default -> "there are only drills, upgrades, mirrors, windows, joins and bare";
+            default ->
+                "there are only drills, upgrades, commands, mirrors, windows, joins and bare";
           };
       System.out.printf(
           "%d seeds of %s from %d: %s, %.1f s%n",
@@ -125,7 +127,7 @@ public final class Simulate {
           (System.nanoTime() - begin) / 1e9);
       System.exit(failed == null ? 0 : 1);
     }
-    Often often = upgrades ? Often.UPGRADES : Often.NOTHING;
+    Often often = upgrades ? Often.UPGRADES : commands ? Often.COMMANDS : Often.NOTHING;
     clusters(from, seeds, drills ? Often.DRILLS : often, only);
   }
 
@@ -141,6 +143,7 @@ public final class Simulate {
         switch (often) {
           case DRILLS -> Reached.missedDeaths(summary.counts());
           case UPGRADES -> UpgradeCheck.missed(summary.counts());
+          case COMMANDS -> Commands.missed(summary.counts());
           default -> Reached.missed(summary.counts());
         };
     if (summary.failed() == null && seeds >= Reached.SEEDS && !missed.isEmpty()) {

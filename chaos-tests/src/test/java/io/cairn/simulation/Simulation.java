@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +10,17 @@ import java.util.function.Supplier;
 /** One run of a whole cluster in virtual time, from a seed. */
 public final class Simulation {
   private static final long FAULTS_UNTIL = 4_000 * World.MILLI;
+
+  /** In a run with many commands, jobs need the time to end and to be continued several times. */
+  private static final long COMMANDS_UNTIL = 9_000 * World.MILLI;
+
+  /** One in so many seeds is such a run. */
+  private static final int COMMANDS_EVERY = 7;
+
   private static final long MILLIS_TO_RECOVER = 30_000;
 
   private final long seed;
+  private final long faultsUntil;
   private final World world;
   private final Cluster cluster;
   private final Script script;
@@ -36,8 +45,11 @@ public final class Simulation {
     if (often == Often.UPGRADES && seed % UpgradeDrill.EVERY == 0) {
       plan = new Drill.Plan(Drill.Kind.UPGRADE, null, null);
     }
-    this.cluster = new Cluster(world, 3, plan);
-    this.script = new Script(cluster, plan == null ? FAULTS_UNTIL : 0, often);
+    boolean commands = often == Often.NOTHING && plan == null && seed % COMMANDS_EVERY == 0;
+    Often kind = commands ? Often.COMMANDS : often;
+    this.faultsUntil = kind == Often.COMMANDS ? COMMANDS_UNTIL : FAULTS_UNTIL;
+    this.cluster = new Cluster(world, 3, plan, kind);
+    this.script = new Script(cluster, plan == null ? faultsUntil : 0, kind);
     this.progress = new OutputProgress(cluster);
   }
 
@@ -80,13 +92,18 @@ public final class Simulation {
     script.start();
     progress.watch();
     if (cluster.setup().drill() == null) {
-      advance(FAULTS_UNTIL);
+      advance(faultsUntil);
     } else {
       new Drill(this, cluster).run();
     }
     script.end();
     Recovery recovery = new Recovery(cluster, script.jobs(), progress);
+    until(() -> script.limits(ClusterLimits.USUAL));
     until(recovery::missing);
+    if (recovery.isShortOfSlots() || (cluster.setup().hasScarceSlots() && seed % 4 == 2)) {
+      cluster.addLargeAgent();
+      until(recovery::missing);
+    }
     cluster.copyFaults().end();
     Standbys standbys = new Standbys(cluster);
     until(standbys::missing);

@@ -5,28 +5,35 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.protocol.FormatLevel;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Checks the coordinators' count of slots against the threads that the simulated agents run. */
 final class SlotCheck {
-  private SlotCheck() {}
+  /** The jobs that were placed task by task, and may therefore have a chain on two agents. */
+  private final Set<JobId> placedByTask = new HashSet<>();
 
-  static void observe(World world, ClusterState state) {
+  void observe(World world, ClusterState state) {
     boolean byChain = state.members().format() >= FormatLevel.CHAIN_SLOTS;
     Map<AgentId, Integer> slots = new TreeMap<>();
     Map<AgentId, Integer> tasks = new TreeMap<>();
     for (JobState job : state.jobs().values()) {
+      if (!byChain) {
+        placedByTask.add(job.id());
+      }
       Graph graph = Graph.of(job.spec().graph());
       List<Placement> places = Slots.of(job);
       for (int task = 0; task < places.size(); task++) {
         Placement place = places.get(task);
-        boolean chained = byChain && graph.isSink(task);
-        // An agent with room for both is always there, so not even older levels spread a chain.
+        boolean chained =
+            byChain && graph.isSink(task) && place.equals(places.get(graph.inputs(task).get(0)));
         Violation.unless(
-            !chained || place.equals(places.get(graph.inputs(task).get(0))),
+            chained || !graph.isSink(task) || placedByTask.contains(job.id()),
             "the chain of task %d of %s is spread over two agents",
             task,
             job.id());

@@ -138,7 +138,8 @@ final class Standbys {
     SimCoordinator leader = cluster.leader();
     for (SimAgent agent : living()) {
       for (CopyId copy : agent.copies().copies()) {
-        if (cluster.ledger().state().job(new JobId(copy.jobId())).status().isEnded()) {
+        JobState job = cluster.ledger().state().job(new JobId(copy.jobId()));
+        if (job == null || job.status().isEnded()) {
           return agent.id + " deletes " + copy + ", whose job has ended";
         }
         boolean settled =

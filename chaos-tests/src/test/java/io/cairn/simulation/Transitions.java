@@ -46,6 +46,7 @@ final class Transitions {
   private final SavepointMoves moves;
   private final ScaleMoves scales;
   private final Goals goals;
+  private final SlotCheck slots = new SlotCheck();
   private BiConsumer<JobState, CheckpointState> watcher = (job, checkpoint) -> {};
 
   Transitions(World world, Faults faults, StoredFiles stored) {
@@ -80,12 +81,12 @@ final class Transitions {
         JobState old = before.job(job.id());
         if (old != job) {
           observe(event, old, job);
-          scales.observe(before, after, old, job);
+          scales.observe(event, before, after, old, job);
         }
       }
     }
     if (event instanceof Event.StartAttempt || event instanceof MemberEvent.FormatRaised) {
-      SlotCheck.observe(world, after);
+      slots.observe(world, after);
     }
   }
 

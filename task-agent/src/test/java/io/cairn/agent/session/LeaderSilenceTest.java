@@ -42,14 +42,22 @@ class LeaderSilenceTest {
 
   @Test
   void aLeaderThatOftenAnswersLateGetsMoreTime() {
-    silence.sessionBegan(now); for (int times = 0; times < 3; times++) { listen(5_000); silence.received(now); }
+    silence.sessionBegan(now);
+    for (int times = 0; times < 3; times++) {
+      listen(5_000);
+      silence.received(now);
+    }
 
     assertFalse(silence.isTooLong(listen(1_500), 100));
   }
 
   @Test
   void theTimeWithoutALeaderDoesNotLengthenTheTimeoutOfTheNextSession() {
-    silence.sessionBegan(now); for (int times = 0; times < 3; times++) { listen(5_000); silence.sessionBegan(now); }
+    silence.sessionBegan(now);
+    for (int times = 0; times < 3; times++) {
+      listen(5_000);
+      silence.sessionBegan(now);
+    }
 
     assertTrue(silence.isTooLong(listen(1_500), 100));
   }

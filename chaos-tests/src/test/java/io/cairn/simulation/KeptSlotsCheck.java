@@ -1,0 +1,157 @@
+package io.cairn.simulation;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobScale;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks that slots belong to a job. A job that has run is owed its slots until an agent is lost or
+ * drained: through restarts, for the rollback of a change, and for a change that has been accepted.
+ * This check counts slots by itself, without the product's shares.
+ */
+@SuppressWarnings("ReferenceEquality") // values never change: the same one is an equal one
+final class KeptSlotsCheck {
+  private final World world;
+
+  /** The slots that each job had when it last had no pending change. */
+  private final Map<JobId, Integer> owed = new TreeMap<>();
+
+  KeptSlotsCheck(World world) {
+    this.world = world;
+  }
+
+  static int slotsOf(JobGraph graph) {
+    Graph shape = Graph.of(graph);
+    return shape.sources() + shape.lanes();
+  }
+
+  /** Returns the slots of the agents that may get tasks. */
+  static int capacity(ClusterState state) {
+    return state.agents().entries().values().stream()
+        .filter(AgentState::mayHostMore)
+        .mapToInt(AgentState::slots)
+        .sum();
+  }
+
+  /** Returns the slots in which a job runs on the agents that may get tasks. */
+  static int inUse(ClusterState state, JobState job) {
+    List<Placement> places = Slots.of(job);
+    return (int)
+        places.stream()
+            .limit(slotsOf(job.spec().graph()))
+            .filter(place -> !place.equals(Placement.NOWHERE))
+            .filter(place -> state.agent(place.agent()).mayHostMore())
+            .count();
+  }
+
+  void observe(Event event, Outcome outcome, ClusterState before, ClusterState after) {
+    if (!before.hasLevel(RuleLevel.KEPT_SLOTS) || event instanceof Event.Acked) {
+      return;
+    }
+    if (event instanceof Event.RescaleJob rescale && before.requests() != after.requests()) {
+      rescaled(rescale, outcome, before);
+    }
+    if (capacity(after) < capacity(before) || event instanceof Event.RegisterAgent) {
+      owed.keySet().removeIf(id -> !keepsItsAgents(before, after, after.job(id)));
+    }
+    int claimed = 0;
+    boolean anyDown = false;
+    int growth = 0;
+    for (JobState job : after.jobs().values()) {
+      int present = slotsOf(job.spec().graph());
+      if (job.status().isEnded()) {
+        owed.remove(job.id());
+      } else if (!isChanging(job) && (owed.containsKey(job.id()) || runs(after, job))) {
+        owed.put(job.id(), present);
+      }
+      int slots = Math.max(inUse(after, job), owed.getOrDefault(job.id(), 0));
+      claimed += slots;
+      anyDown |= !job.status().isEnded() && job.attempt() != null && !owed.containsKey(job.id());
+      growth += owed.containsKey(job.id()) ? Math.max(0, targetOf(job) - slots) : 0;
+    }
+    int capacity = capacity(after);
+    if (claimed + growth == capacity) {
+      world.count("all slots are owed");
+    }
+    Violation.unless(
+        claimed <= capacity,
+        "a job has lost its slots: %s are owed of %d, after %s",
+        owed,
+        capacity,
+        event);
+    // A job that has lost an agent comes before the growth of another.
+    Violation.unless(
+        anyDown || claimed + growth <= capacity,
+        "an accepted change has no slots: %d are promised of %d, after %s",
+        claimed + growth,
+        capacity,
+        event);
+  }
+
+  /** A job with a pending change may have been promised slots on the agent that has gone. */
+  private static boolean keepsItsAgents(ClusterState before, ClusterState after, JobState job) {
+    boolean sameCapacity = capacity(after) >= capacity(before);
+    return job != null
+        && (sameCapacity
+            || (!isChanging(job) && !isChanging(before.existing(job.id())) && runs(after, job)));
+  }
+
+  private static boolean runs(ClusterState state, JobState job) {
+    return job.status() == JobStatus.RUNNING && inUse(state, job) == slotsOf(job.spec().graph());
+  }
+
+  private static boolean isChanging(JobState job) {
+    return job.scale().wish() != null
+        || job.scale().unproven()
+        || job.versions().inProgress() != null;
+  }
+
+  private static int targetOf(JobState job) {
+    Upgrade upgrade = job.versions().inProgress();
+    JobScale.Wish wish = job.scale().wish();
+    JobGraph graph = upgrade == null ? job.spec().graph() : upgrade.request().spec().graph();
+    return slotsOf(wish == null ? graph : graph.withParallelism(wish.parallelism()));
+  }
+
+  /** A job that surely does not fit can always be made smaller. */
+  private void rescaled(Event.RescaleJob event, Outcome outcome, ClusterState before) {
+    if (outcome.isAccepted()) {
+      world.count("rescale by " + event.who());
+    }
+    JobState job = before.job(event.job());
+    if (job == null
+        || event.operators().size() < 3
+        || job.versions().starting() != null
+        || !Slots.of(job).isEmpty()
+        || (job.status() != JobStatus.SUBMITTED && job.status() != JobStatus.RESTARTING)) {
+      return;
+    }
+    int free = capacity(before);
+    for (JobState other : before.jobs().values()) {
+      free -= inUse(before, other);
+    }
+    int present = slotsOf(job.spec().graph());
+    if (present > free
+        && event.operators().get("read") + event.operators().get("count") < present) {
+      world.count("job made smaller while it waits for slots");
+      Violation.unless(
+          outcome.isAccepted(),
+          "%s waits for slots, and cannot be made smaller: %s",
+          job.id(),
+          outcome);
+    }
+  }
+}

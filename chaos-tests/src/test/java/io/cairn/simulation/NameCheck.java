@@ -1,0 +1,156 @@
+package io.cairn.simulation;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Follows the history of each job name, so that {@link Outputs} can check the name's output across
+ * its jobs. A history goes on for as long as jobs continue the name. It begins anew where a user
+ * has accepted that output is repeated or lost.
+ */
+@SuppressWarnings("ReferenceEquality") // values never change: the same one is an equal one
+final class NameCheck {
+  private final World world;
+
+  /** The first job of each job's history. */
+  private final Map<Long, JobState> firstOf = new HashMap<>();
+
+  /** The checkpoint of another job from which each job began, or 0. */
+  private final Map<Long, Long> begins = new HashMap<>();
+
+  /** The first job of each name's present history. */
+  private final Map<String, JobState> present = new HashMap<>();
+
+  /** The specification with which each name was last seen, also after its jobs are forgotten. */
+  private final SortedMap<String, JobSpec> specs = new TreeMap<>();
+
+  /** The histories in which a checkpoint has completed. */
+  private final Set<JobId> advanced = new HashSet<>();
+
+  NameCheck(World world) {
+    this.world = world;
+  }
+
+  SortedMap<String, JobSpec> specs() {
+    return specs;
+  }
+
+  /** Returns the id of the first job of this job's history. */
+  long historyOf(long job) {
+    return firstOf.get(job).id().value();
+  }
+
+  /** Returns the checkpoint from which a job began, or 0. */
+  long beginOf(long job) {
+    return begins.get(job);
+  }
+
+  void observe(Event event, Outcome outcome, ClusterState before, ClusterState after) {
+    if (outcome instanceof Outcome.Rejected rejected) {
+      count(rejected);
+    }
+    if (after.requests().next() > before.requests().next()) {
+      int remembered = after.requests().answers().size();
+      Violation.unless(
+          remembered <= after.limits().requests(), "%d requests are remembered", remembered);
+      if (remembered <= before.requests().answers().size()) {
+        world.count("request forgotten");
+      }
+    }
+    if (after.lastJob() > before.lastJob()) {
+      submitted(event, before, after);
+    }
+    JobState job = event instanceof Event.OfJob of ? after.job(of.job()) : null;
+    if (job != null) {
+      if (!job.newestCompleted().isNone()) {
+        advanced.add(firstOf.get(job.id().value()).id());
+      }
+      if (job.status().isEnded() && after.jobNamed(job.spec().name()) == job) {
+        specs.put(job.spec().name(), job.spec());
+      }
+    }
+  }
+
+  private void count(Outcome.Rejected rejected) {
+    Map.of(
+            "which has been deleted", "name refused: its state was deleted",
+            "has forgotten", "name refused: its job was forgotten",
+            "so restoring checkpoint", "restore refused: it would repeat output",
+            "jobs that have not ended", "refused: too many jobs",
+            "the most there can be", "refused: too many savepoints")
+        .forEach(
+            (text, what) -> {
+              if (rejected.reason().contains(text)) {
+                world.count(what);
+              }
+            });
+  }
+
+  private void submitted(Event event, ClusterState before, ClusterState after) {
+    JobState job = after.existing(new JobId(after.lastJob()));
+    String name = job.spec().name();
+    JobState first = before.hasLevel(RuleLevel.NAME_HISTORY) ? present.get(name) : null;
+    if (event instanceof Event.RestoreJob restore && first != null && !restore.mismatchAccepted()) {
+      Violation.unless(
+          !advanced.contains(first.id()), "%s is restored from before its output", name);
+    }
+    RestoreWish wish = event instanceof Event.SubmitJob submit ? submit.restore() : null;
+    if (first == null || wish == null || wish.job() != null || wish.older()) {
+      first = job;
+    } else {
+      world.count("name continued");
+      JobState last = before.jobNamed(name);
+      CheckpointId from = SavepointMoves.idsBegin(job);
+      if (last != null
+          && last.completed().stream().anyMatch(each -> each.id().compareTo(from) > 0)) {
+        world.count("name continued past a savepoint");
+      }
+    }
+    firstOf.put(job.id().value(), first);
+    begins.put(job.id().value(), SavepointMoves.idsBegin(job).value());
+    present.put(name, first);
+    specs.put(name, job.spec());
+    forgotten(before, after, name);
+  }
+
+  /** A name may count as new again only if the cluster remembers as many names as it can. */
+  private void forgotten(ClusterState before, ClusterState after, String submitted) {
+    int jobs = after.jobs().size();
+    Violation.unless(jobs <= after.limits().jobs(), "the cluster knows %d jobs", jobs);
+    int names = after.names().size();
+    Violation.unless(
+        names <= after.limits().names() + jobs, "the cluster remembers %d names", names);
+    Set<String> known = new TreeSet<>(before.names().entries().keySet());
+    for (JobState job : before.jobs().values()) {
+      if (after.job(job.id()) == null) {
+        world.count("job forgotten");
+        Violation.unless(job.status().isEnded(), "%s is forgotten, and has not ended", job.id());
+        known.add(job.spec().name());
+      }
+    }
+    for (String name : known) {
+      if (after.names().contains(name)) {
+        world.count("name remembered");
+      } else if (!name.equals(submitted)
+          && after.jobNamed(name) == null
+          && names >= after.limits().names()) {
+        world.count("name dropped");
+        present.remove(name);
+      }
+    }
+  }
+}
