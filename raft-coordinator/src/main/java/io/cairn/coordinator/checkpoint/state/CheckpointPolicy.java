@@ -28,6 +28,7 @@ public final class CheckpointPolicy {
   private static final long MIN_RECOVERY_MILLIS = 1_000;
 
   private final long[] values;
+  private final long hash;
 
   private CheckpointPolicy(long[] values) {
     this.values = values;
@@ -47,6 +48,14 @@ public final class CheckpointPolicy {
           "policy.minParallelism must be at most maxParallelism, which is %d, is %d"
               .formatted(get(Setting.MAX_PARALLELISM), get(Setting.MIN_PARALLELISM)));
     }
+    Hash64 all = Hash64.of("settings");
+    addTo(all);
+    this.hash = all.end();
+  }
+
+  /** Returns the hash of the policy alone, which is computed once. */
+  long hash() {
+    return hash;
   }
 
   /** Creates a policy with these values, and with the default for every other setting. */

@@ -147,6 +147,11 @@ public record CheckpointState(
   }
 
   @Override
+  public boolean mayHaveTexts() {
+    return cause != null || !salvage.isEmpty();
+  }
+
+  @Override
   public long hash(boolean withTexts) {
     Hash64 hash = Hash64.of("checkpoint").add(id.value()).add(kind.code()).add(attempt.value());
     hash.add(base.value()).add(requestedElapsedMillis).add(requestedWallMillis).add(taskCount);
@@ -165,7 +170,7 @@ public record CheckpointState(
       hash.add("salvage").addText(salvage, withTexts);
     }
     if (settings != null) {
-      settings.addTo(hash.add("settings"));
+      hash.add(settings.hash());
     }
     return hash.add(metadata.length()).add(metadata.crc32c()).end();
   }

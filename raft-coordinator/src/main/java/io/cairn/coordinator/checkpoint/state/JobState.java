@@ -253,6 +253,14 @@ public record JobState(
   }
 
   @Override
+  public boolean mayHaveTexts() {
+    return !reason.isEmpty()
+        || checkpoints.sum(true) != checkpoints.sum(false)
+        || versions.upgrade() != null
+        || !scaling.equals(Scaling.NONE);
+  }
+
+  @Override
   public long hash(boolean withTexts) {
     Hash64 hash =
         Hash64.of("job")

@@ -43,7 +43,10 @@ public record HashedMap<K extends Comparable<? super K>, V extends Hashed>(
    */
   private HashedMap<K, V> counting(TreePMap<K, V> now, V value, int sign) {
     long hash = value.stateHash();
-    long withoutTexts = value instanceof HashedWithTexts worded ? worded.hash(false) : hash;
+    long withoutTexts =
+        value instanceof HashedWithTexts worded && worded.mayHaveTexts()
+            ? worded.hash(false)
+            : hash;
     return new HashedMap<>(now, sum + sign * hash, sumWithoutTexts + sign * withoutTexts);
   }
 

@@ -8,6 +8,11 @@ public interface HashedWithTexts extends Hashed {
   /** Returns the value's hash, which covers its texts only if that is asked for. */
   long hash(boolean withTexts);
 
+  /** Returns false only if both hashes are equal. That spares a collection the second one. */
+  default boolean mayHaveTexts() {
+    return true;
+  }
+
   @Override
   default long stateHash() {
     return hash(true);
