@@ -279,6 +279,7 @@ paths:
                         operator: {type: string}
                         result: {type: string, enum: [PASSED, SKIPPED, FAILED], description: "SKIPPED if the operator's code offers no check"}
                         detail: {type: string}
+                  warnings: {$ref: "#/components/schemas/Warnings"}
         default: {$ref: "#/components/responses/Problem"}
   /jobs:
     get:
@@ -303,7 +304,7 @@ paths:
       responses:
         "200":
           description: The job's number
-          content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}}}}}
+          content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -412,8 +413,10 @@ paths:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 who: {$ref: "#/components/schemas/Who"}
                 from: {type: integer, format: int64, minimum: 0, description: "For a HELD job, an older checkpoint to restore. All newer ones are given up. 0 or absent means the newest"}
+                older: {type: boolean, description: "For a FAILED or CANCELLED job, as `restore.older` of a submission"}
+                fresh: {type: boolean, description: "For a FAILED or CANCELLED job, as `restore.fresh` of a submission"}
       responses:
-        "200": {$ref: "#/components/responses/Done"}
+        "200": {$ref: "#/components/responses/Restarted"}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/bad-records:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -462,7 +465,7 @@ paths:
                 action: {type: string, enum: [FAIL, SKIP, DEAD_LETTER, DEFAULT], description: "DEFAULT returns to the policy in the job's code"}
                 limit: {type: integer, format: int64, minimum: 0, description: "How many bad records in a row are tolerated. 0 or absent means 100"}
       responses:
-        "200": {$ref: "#/components/responses/Done"}
+        "200": {$ref: "#/components/responses/Restarted"}
         default: {$ref: "#/components/responses/Problem"}
   /restores:
     post:
@@ -481,13 +484,13 @@ paths:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 from: {type: string, description: "URI of the directory of a job, a checkpoint or a savepoint"}
                 name: {type: string}
-                older: {type: boolean, description: "Whether the checkpoint may be older than the newest one"}
+                older: {type: boolean, description: "Whether the checkpoint may be older than the newest one, or may not match the output that the name has committed"}
       responses:
         "200":
           description: The job's number in this cluster
           content:
             application/json:
-              schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}}}
+              schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}}}
         default: {$ref: "#/components/responses/Problem"}
   /agents:
     get:
@@ -894,7 +897,10 @@ paths:
       x-role: viewer
       tags: [savepoints]
       summary: List a job's savepoints, newest first
-      parameters: [{$ref: "#/components/parameters/consistency"}]
+      description: If the job is given by its name, the list includes the savepoints of the earlier jobs with that name.
+      parameters:
+        - {$ref: "#/components/parameters/consistency"}
+        - {name: scope, in: query, description: "With `name`, a job that is given by its number stands for its name", schema: {type: string, enum: [name]}}
       responses:
         "200":
           description: The savepoints that are in progress or completed
@@ -1078,6 +1084,9 @@ components:
     Problem:
       description: An error, in the format of RFC 9457
       content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+    Restarted:
+      description: The command is committed to the log. A job that had ended runs again under the number `jobId`
+      content: {application/json: {schema: {type: object, properties: {jobId: {$ref: "#/components/schemas/Id"}, warnings: {$ref: "#/components/schemas/Warnings"}}}}}
     Done:
       description: The command is committed to the log
       content: {application/json: {schema: {type: object}}}
@@ -1731,7 +1740,8 @@ components:
           type: object
           description: The state from which the job starts. Without a savepoint, it continues from the last job with its name
           properties:
-            fresh: {type: boolean, description: "Start with empty state. It cannot be combined with the other two fields"}
+            fresh: {type: boolean, description: "Start with empty state. It cannot be combined with the other fields"}
+            older: {type: boolean, description: "Continue from an older state, and repeat output, if the state that matches the name's committed output has been deleted"}
             savepoint: {type: string, description: JOB/NAME or the path of a savepoint}
             dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids or as OPERATOR/STATE"}
     CheckpointState:
@@ -1854,6 +1864,10 @@ components:
         blockedChannels: {type: integer, minimum: 1, description: "The input channels whose barrier has arrived. They are not read until all barriers have arrived"}
         inputChannels: {$ref: "#/components/schemas/Count"}
         awaited: {type: string, description: "The first task that has not sent its barrier: OPERATOR/INSTANCE"}
+    Warnings:
+      type: array
+      description: Sentences about output that the job repeats or loses, and about settings that it lacks. Absent if there are none
+      items: {type: string}
     Savepoint:
       type: object
       required: [name, checkpointId, kind, state, requestedAt, durationMillis, acks, tasks, stateBytes, path, who]
@@ -1869,6 +1883,8 @@ components:
         stateBytes: {$ref: "#/components/schemas/Bytes"}
         path: {type: string, description: "The path relative to the root of the blob store"}
         who: {type: string}
+        jobId: {$ref: "#/components/schemas/Id"}
+        neededBy: {type: array, items: {type: string}, description: "The job names that cannot continue exactly from any other state. Absent if there are none"}
     SettingsAnswer:
       type: object
       required: [job, checkpointing, settings, submitted, history]

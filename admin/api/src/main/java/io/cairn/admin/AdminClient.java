@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.CheckInfo;
 import io.cairn.admin.answer.ClusterEvent;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.HealthInfo;
@@ -15,7 +16,6 @@ import io.cairn.admin.answer.LeaderHistory;
 import io.cairn.admin.answer.LibraryRef;
 import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.MembershipInfo;
-import io.cairn.admin.answer.OperatorCheck;
 import io.cairn.admin.answer.OrphanInfo;
 import io.cairn.admin.answer.PlanInfo;
 import io.cairn.admin.answer.ReplicaInfo;
@@ -328,10 +328,8 @@ public final class AdminClient {
   }
 
   /** Checks whether a job could be submitted, or upgraded if it runs. This changes nothing. */
-  public List<OperatorCheck> check(JobRequest job) throws InterruptedException {
-    return calls.only(
-        calls.postSlow("checks", job.into(calls.body()), Listing.Checks.class),
-        Listing.Checks::operators);
+  public CheckInfo check(JobRequest job) throws InterruptedException {
+    return calls.postSlow("checks", job.into(calls.body()), CheckInfo.class);
   }
 
   /** Submits a job whose jars are uploaded. */
@@ -340,10 +338,10 @@ public final class AdminClient {
   }
 
   /**
-   * Resumes a job from a directory in the blob store of another cluster.
+   * Resumes a job from a directory in a blob store, usually that of another cluster.
    *
    * @param name the job's name; empty for its old name
-   * @param older whether a checkpoint may be restored although a newer one exists
+   * @param older whether a checkpoint may be restored although output is then repeated or lost
    */
   public Accepted.Job restore(URI from, String name, boolean older) throws InterruptedException {
     ObjectNode body = Calls.putUnlessEmpty(calls.body().put("from", from.toString()), "name", name);

@@ -76,12 +76,15 @@ public final class JobClient {
     return get("/checkpoints/" + id, CheckpointInfo.class);
   }
 
-  /** Returns the savepoints, newest first. */
+  /**
+   * Returns the savepoints, newest first. For a job that is given by its name, they include those
+   * of the earlier jobs with that name.
+   */
   public List<SavepointInfo> savepoints() throws InterruptedException {
     return calls.only(get("/savepoints", Listing.Savepoints.class), Listing.Savepoints::savepoints);
   }
 
-  /** Returns the savepoint of this name, unless it was aborted or deleted. */
+  /** Returns the newest savepoint of this name, unless it was aborted or deleted. */
   public Optional<SavepointInfo> savepoint(String name) throws InterruptedException {
     return savepoints().stream().filter(each -> each.name().equals(name)).findFirst();
   }
@@ -160,6 +163,19 @@ public final class JobClient {
   /** Restarts the job from its newest checkpoint. A failed or cancelled job gets a new id. */
   public Accepted.Job restart() throws InterruptedException {
     return post("/restart", calls.signedBody(), Accepted.Job.class);
+  }
+
+  /**
+   * Restarts a failed or cancelled job. If the state that matches its name's committed output has
+   * been deleted, it continues from an older one, and repeats output.
+   */
+  public Accepted.Job restartAcceptingOlder() throws InterruptedException {
+    return post("/restart", calls.signedBody().put("older", true), Accepted.Job.class);
+  }
+
+  /** Restarts a failed or cancelled job without state. */
+  public Accepted.Job restartFresh() throws InterruptedException {
+    return post("/restart", calls.signedBody().put("fresh", true), Accepted.Job.class);
   }
 
   /** Restarts a HELD job from an older checkpoint, and gives up the newer ones. */

@@ -12,10 +12,12 @@ import java.util.List;
  *     new job starts from that job's newest checkpoint.
  * @param dropState the state that is not restored. Each element is either an operator's id, which
  *     drops all states of that operator, or {@code OPERATOR/STATE}, which drops one state.
+ * @param older whether the job may continue from an older state, and so repeat output, if the state
+ *     that matches its name's committed output has been deleted
  */
-public record Restore(boolean fresh, String savepoint, List<String> dropState) {
+public record Restore(boolean fresh, String savepoint, List<String> dropState, boolean older) {
   /** Starts the job without state. */
-  public static final Restore FRESH = new Restore(true, "", List.of());
+  public static final Restore FRESH = new Restore(true, "", List.of(), false);
 
   /**
    * Starts the job from the newest checkpoint of the last job with the same name, if there is one.
@@ -29,10 +31,18 @@ public record Restore(boolean fresh, String savepoint, List<String> dropState) {
 
   /** Starts the job with state. */
   public Restore(String savepoint, List<String> dropState) {
-    this(false, savepoint, dropState);
+    this(false, savepoint, dropState, false);
+  }
+
+  /** Returns a copy that accepts, or does not accept, an older state. */
+  public Restore withOlder(boolean accepted) {
+    return new Restore(fresh, savepoint, dropState, accepted);
   }
 
   void into(ObjectNode field) {
+    if (older) {
+      field.put("older", true);
+    }
     if (fresh) {
       field.put("fresh", true);
     } else {

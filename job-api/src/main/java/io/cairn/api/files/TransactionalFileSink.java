@@ -306,8 +306,9 @@ public final class TransactionalFileSink<T>
               "its file is lost: it is neither in "
                   + directory
                   + "/pending nor committed, but a completed checkpoint names it; if the job"
-                  + " wrote to another directory before, use that directory, or start without this"
-                  + " sink's state");
+                  + " wrote to another directory before, use that directory; if it started from a"
+                  + " savepoint, start from the checkpoint before it. A start without this sink's"
+                  + " state loses these records, unless a later checkpoint has committed them");
       lost.initCause(e);
       throw lost;
     }

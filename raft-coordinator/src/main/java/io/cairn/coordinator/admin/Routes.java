@@ -12,6 +12,7 @@ import io.cairn.coordinator.admin.commands.CheckpointingCommands;
 import io.cairn.coordinator.admin.commands.Command;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.JobCommands;
+import io.cairn.coordinator.admin.commands.JobStarts;
 import io.cairn.coordinator.admin.commands.LibraryCommands;
 import io.cairn.coordinator.admin.commands.MemberCommands;
 import io.cairn.coordinator.admin.commands.Orphans;
@@ -120,6 +121,7 @@ final class Routes {
     this.replica = replica;
     this.leader = leader;
     this.libraries = of.libraries;
+    JobStarts starts = new JobStarts(of.reads.blobStore());
     add(VIEWER, "GET whoami", Routes::whoAmI);
     add(VIEWER, "GET cluster", of.reads::cluster);
     add(VIEWER, "GET leaders", of.reads::leaders);
@@ -142,24 +144,28 @@ final class Routes {
     add(OPERATOR, "POST libraries/missing", of.libraries::missing);
     add(OPERATOR, "GET jobs/*/definition", of.reads::definition);
     add(OPERATOR, "POST plans", of.plans::plan);
-    add(OPERATOR, "POST checks", of.checks::check);
+    add(OPERATOR, "POST checks", call -> of.checks.check(call, starts));
     add(OPERATOR, "POST leader/transfer", of.members::transfer);
     add(ADMIN, "POST gc/run", of.orphans::run);
     add(ADMIN, "POST members", of.members::add);
     add(ADMIN, "POST members/*/remove", of.members::remove);
     add(ADMIN, "POST members/*/replace", of.members::replace);
-    add(ADMIN, "POST restores", of.restores::restore);
+    add(ADMIN, "POST restores", call -> of.restores.restore(call, starts));
     add(ADMIN, "POST jobs/*/state", of.state::lookUp);
     add(ADMIN, "POST jobs/*/taps", of.taps::open);
     add(ADMIN, "POST jobs/*/taps/*/read", of.taps::read);
     add(ADMIN, "POST jobs/*/taps/*/close", of.taps::close);
-    command("POST jobs", given -> JobCommands.submit(given, of.secrets, of.libraries));
+    addCommands(of, starts);
+  }
+
+  private void addCommands(Subjects of, JobStarts starts) {
+    command("POST jobs", given -> JobCommands.submit(given, of.secrets, of.libraries, starts));
     command(
         "POST jobs/*/upgrade", given -> UpgradeCommands.upgrade(given, of.secrets, of.libraries));
     command("POST jobs/*/stop", JobCommands::stop);
     command("POST jobs/*/rescale", JobCommands::rescale);
-    command("POST jobs/*/restart", JobCommands::restart);
-    command("POST jobs/*/bad-records", BadRecordCommands::override);
+    command("POST jobs/*/restart", given -> JobCommands.restart(given, starts));
+    command("POST jobs/*/bad-records", given -> BadRecordCommands.override(given, starts));
     command("POST jobs/*/checkpoints", CheckpointingCommands::trigger);
     command("POST jobs/*/checkpoints/*/abort", CheckpointingCommands::abort);
     command("POST jobs/*/checkpointing/pause", given -> CheckpointingCommands.pause(given, true));

@@ -2,10 +2,13 @@ package io.cairn.coordinator.http;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.rules.NameHistory;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +87,26 @@ public final class JobLookup {
       throw Body.wrong("operator", "the job has no operator called '" + id + "'");
     }
     return node -> node.id().equals(id);
+  }
+
+  /**
+   * Returns the job that has a savepoint. If the user typed a name, that is the newest job with
+   * both the name and the savepoint. If there is none, the result is that of {@link #find}.
+   */
+  public static JobState withSavepoint(ClusterState state, String typed, String savepoint) {
+    JobState found = find(state, typed);
+    return isName(typed, found)
+        ? NameHistory.jobs(state, found.spec().name()).stream()
+            .filter(job -> has(job, savepoint))
+            .findFirst()
+            .orElse(found)
+        : found;
+  }
+
+  private static boolean has(JobState job, String savepoint) {
+    return Stream.concat(job.completed().stream(), job.unfinished().stream())
+        .map(CheckpointState::savepoint)
+        .anyMatch(info -> info != null && info.name().equals(savepoint));
   }
 
   /** Returns whether the job was found by its name. */

@@ -83,6 +83,11 @@ public final class AdminFixture implements AutoCloseable {
 
   /** With people who have to say who they are. */
   public AdminFixture(AdminAccess access) throws IOException {
+    this(access, "");
+  }
+
+  /** With this root of the blob store, which is only shown to clients. */
+  AdminFixture(AdminAccess access, String store) throws IOException {
     HostPort any = new HostPort("127.0.0.1", 0);
     ClusterMember self = new ClusterMember("c1", port(1), port(2), port(3));
     Membership membership = new Membership("c1", List.of(self));
@@ -92,7 +97,7 @@ public final class AdminFixture implements AutoCloseable {
     server =
         new AdminServer(
             new AdminServer.Entrance(any, Optional.empty(), access),
-            cluster,
+            cluster.withBlobStore(URI.create(store)),
             new AdminServer.Stores(blobs, root -> blobs),
             orphans,
             progress,

@@ -3,12 +3,20 @@ package io.cairn.admin.answer;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 
 /** The answer to a command. The nested records are the answers that say more than yes. */
 @JsonInclude(NON_NULL)
 public record Accepted() {
-  /** The id of a new job. It is 0 if a restart has kept the job's id. */
-  public record Job(long jobId) {}
+  /**
+   * A job that was submitted, restored or restarted.
+   *
+   * @param jobId the new job's id, or 0 if a restart has kept the job's id
+   * @param warnings sentences for the user about output that the job repeats or loses, and about
+   *     settings that it lacks
+   */
+  public record Job(
+      long jobId, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
 
   /** The id of a checkpoint or savepoint. */
   public record Checkpoint(long checkpointId) {}

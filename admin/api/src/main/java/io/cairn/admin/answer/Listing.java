@@ -27,9 +27,6 @@ public final class Listing {
   /** The answer of {@code GET /jobs/{job}/bad-records}. */
   public record BadRecords(List<BadRecordRule> overrides) {}
 
-  /** The answer of {@code POST /checks}. */
-  public record Checks(List<OperatorCheck> operators) {}
-
   /** The answer of {@code POST /libraries/missing}. */
   public record MissingLibraries(List<String> missing) {}
 }

@@ -1,5 +1,8 @@
 package io.cairn.admin.answer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+
 /**
  * A savepoint that is in progress or completed, as the HTTP API shows it.
  *
@@ -8,6 +11,8 @@ package io.cairn.admin.answer;
  * @param requestedAt the time of the request, in milliseconds since 1970 by the leader's clock
  * @param path its directory below the blob store's root
  * @param who the user who asked for it
+ * @param jobId the job that took it, or 0 if the coordinator is older than 0.5.0
+ * @param neededBy the job names that cannot continue exactly from any other state
  */
 public record SavepointInfo(
     String name,
@@ -20,4 +25,6 @@ public record SavepointInfo(
     int tasks,
     long stateBytes,
     String path,
-    String who) {}
+    String who,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long jobId,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> neededBy) {}

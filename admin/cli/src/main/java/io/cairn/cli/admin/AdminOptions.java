@@ -9,7 +9,9 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.output.OutputOptions;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.ExitCode;
+import io.cairn.process.VisibleText;
 import io.cairn.process.config.HomeDirectory;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -144,6 +146,14 @@ public final class AdminOptions {
    */
   public JsonNode json(Object answer) {
     return answer instanceof JsonNode own ? own : originals.of(answer);
+  }
+
+  /** Prints warnings to standard error, whatever the output format is. */
+  public static void warn(CommandSpec spec, List<String> warnings) {
+    for (String warning : warnings) {
+      spec.commandLine().getErr().println("warning: " + VisibleText.of(warning));
+    }
+    spec.commandLine().getErr().flush();
   }
 
   /** Returns the current settings for rendering text, such as the terminal's width. */

@@ -1,5 +1,6 @@
 package io.cairn.cli.admin;
 
+import io.cairn.admin.Restore;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
@@ -20,6 +21,19 @@ final class ApplyOptions {
           "Let the new version start without the states of OPERATOR. With /STATE, drop only that"
               + " one state. May be repeated.")
   private List<String> dropState = new ArrayList<>();
+
+  @Option(
+      names = "--older",
+      description =
+          "For a job that does not run: if the state that matches the name's committed output has"
+              + " been deleted, continue from an older one, and repeat output.")
+  private boolean older;
+
+  @Option(
+      names = "--fresh",
+      description =
+          "If the job is submitted, start it without state. A running job keeps its state.")
+  private boolean fresh;
 
   @Option(
       names = "--no-check",
@@ -46,6 +60,15 @@ final class ApplyOptions {
 
   List<String> dropState() {
     return List.copyOf(dropState);
+  }
+
+  /** Returns the state from which a job starts if it is submitted, and not upgraded. */
+  Restore restore() {
+    if (fresh && (older || !dropState.isEmpty())) {
+      throw new CliException(
+          ExitCode.USAGE, "--fresh cannot be combined with --older or --drop-state");
+    }
+    return fresh ? Restore.FRESH : new Restore("", dropState).withOlder(older);
   }
 
   boolean checks() {

@@ -1,5 +1,6 @@
 package io.cairn.cli.admin;
 
+import io.cairn.admin.AdminException;
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
@@ -41,6 +42,33 @@ public record CheckpointName(String job, @Nullable String checkpoint) {
           "'" + checkpoint + "' is neither a checkpoint's id nor a savepoint's name");
     }
     return new CheckpointName(slash < 0 ? first : first.substring(0, slash), checkpoint);
+  }
+
+  /**
+   * Returns the same checkpoint under the id of its job, if it is a savepoint of an earlier job
+   * with the name that the user typed. Otherwise it returns this name.
+   */
+  public CheckpointName located(AdminOptions admin) throws InterruptedException {
+    String savepoint = checkpoint;
+    if (savepoint == null || savepoint.matches(ID)) {
+      return this;
+    }
+    long owner = admin.askJob(job, client -> ownerOf(client, savepoint));
+    return owner == 0 || owner == admin.askJob(job, JobClient::info).id()
+        ? this
+        : new CheckpointName("id:" + owner, savepoint);
+  }
+
+  /** Returns the job that has the savepoint, or 0 if the cluster does not list one. */
+  private static long ownerOf(JobClient job, String savepoint) throws InterruptedException {
+    try {
+      return job.savepoint(savepoint).map(SavepointInfo::jobId).orElse(0L);
+    } catch (AdminException e) {
+      if (e.isNotFound()) { // The caller's own request reports a job that does not exist.
+        return 0;
+      }
+      throw e;
+    }
   }
 
   /**

@@ -5,6 +5,8 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.JobRequest;
 import io.cairn.admin.Restore;
+import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.CheckInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.OperatorCheck;
 import io.cairn.api.JobDefinitionException;
@@ -43,11 +45,13 @@ final class JobApplication {
   private final ApplyOptions options;
   private final AdminClient client;
   private final ChangeWatch watch;
+  private final Restore restore;
 
   JobApplication(AdminOptions admin, CommandSpec spec, ApplyOptions options) {
     this.admin = admin;
     this.spec = spec;
     this.options = options;
+    this.restore = options.restore();
     this.client = admin.client().retryingFor(Deployments.PATIENCE);
     this.watch =
         new ChangeWatch(
@@ -162,7 +166,10 @@ final class JobApplication {
         switch (action) {
           case NONE -> "";
           case SETTINGS -> "change settings";
-          case SUBMIT -> old == null ? "submit" : "submit, continuing job-" + old.job().id();
+          case SUBMIT ->
+              old == null || restore.fresh()
+                  ? "submit"
+                  : "submit, continuing job-" + old.job().id();
           default -> action.word();
         };
     if (verb.isEmpty()) {
@@ -172,16 +179,19 @@ final class JobApplication {
   }
 
   private void check(String name, JobChange change, ObjectNode result) throws InterruptedException {
-    List<OperatorCheck> answer;
+    CheckInfo answer;
     try {
       answer = client.check(request(name, change));
     } catch (AdminException e) {
       throw Deployments.explained(e);
     }
-    answer.stream().map(admin::json).forEach(result.putArray("checks")::add);
+    if (options.dryRun()) { // Otherwise the submission itself gets these warnings.
+      warn(answer.warnings(), result);
+    }
+    answer.operators().stream().map(admin::json).forEach(result.putArray("checks")::add);
     List<String> lines = new ArrayList<>();
     List<String> failed = new ArrayList<>();
-    for (OperatorCheck operator : answer) {
+    for (OperatorCheck operator : answer.operators()) {
       String id = operator.operator();
       String outcome = operator.result();
       String word =
@@ -207,12 +217,14 @@ final class JobApplication {
         change.version().code(),
         change.graph(),
         change.settings(),
-        new Restore("", options.dropState()));
+        change.action() == Action.SUBMIT ? restore : new Restore("", options.dropState()));
   }
 
   private void submit(String name, JobChange change, ObjectNode result)
       throws InterruptedException {
-    long id = client.submit(request(name, change)).jobId();
+    Accepted.Job answer = client.submit(request(name, change));
+    warn(answer.warnings(), result);
+    long id = answer.jobId();
     result.put("jobId", id);
     if (options.waits()) {
       int unused = JobStart.follow(admin, spec, id, JobStart.LONGEST_RESTORE);
@@ -278,6 +290,11 @@ final class JobApplication {
       }
       say(List.of(JobShowCommand.summary(job)));
     }
+  }
+
+  private void warn(List<String> warnings, ObjectNode result) {
+    AdminOptions.warn(spec, warnings);
+    warnings.forEach(warning -> result.withArray("warnings").add(warning));
   }
 
   /** Prints lines for people. A program gets one JSON or YAML document at the end instead. */

@@ -98,6 +98,7 @@ final class JobBadRecordsCommand implements Callable<Integer> {
       admin.show(spec, answer, done -> List.of(change));
       return ExitCode.OK;
     }
+    AdminOptions.warn(spec, answer.warnings());
     String id = "job-" + answer.jobId();
     admin.show(spec, answer, begun -> List.of(change, job + " begins again as " + id));
     return JobStart.follow(admin, spec, answer.jobId(), JobStart.LONGEST_RESTORE);

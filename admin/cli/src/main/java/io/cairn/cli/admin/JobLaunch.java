@@ -43,6 +43,7 @@ public final class JobLaunch {
   /** Submits the job without waiting for its start, and returns it. */
   public JobInfo submit(JobSubmission submission) throws InterruptedException {
     Accepted.Job answer = admin.ask(client -> send(client, submission));
+    AdminOptions.warn(spec, answer.warnings());
     String id = "job-" + answer.jobId();
     JobInfo job = admin.ask(client -> client.job(answer.jobId()).info());
     admin.show(spec, answer, a -> List.of(id + " " + submission.name() + " submitted" + from(job)));

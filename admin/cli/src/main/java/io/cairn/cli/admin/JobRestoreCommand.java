@@ -25,7 +25,10 @@ import picocli.CommandLine.Spec;
       "",
       "The job starts from its newest checkpoint, with its old code and arguments. This"
           + " cluster needs a blob store root of its own. The old cluster's files are only read."
-          + " They must be kept until the restored job has completed its first checkpoint."
+          + " They must be kept until the restored job has completed its first checkpoint.",
+      "",
+      "The command also starts a job of this cluster from a backup, from a repaired savepoint, or"
+          + " after the cluster has forgotten it. The job keeps its settings."
     },
     footer = {
       "",
@@ -54,8 +57,8 @@ final class JobRestoreCommand implements Callable<Integer> {
   @Option(
       names = "--older",
       description =
-          "Restore the named checkpoint although a newer one exists. Output that was"
-              + " committed since then is committed again.")
+          "Restore the checkpoint although a newer one exists, or although it does not match"
+              + " the output that the job's name has committed. Output is then repeated or lost.")
   private boolean older;
 
   @Option(
@@ -69,6 +72,7 @@ final class JobRestoreCommand implements Callable<Integer> {
     // that path.
     URI from = TypedPlace.uri(directory);
     Accepted.Job answer = admin.ask(client -> client.restore(from, name, older));
+    AdminOptions.warn(spec, answer.warnings());
     String id = "job-" + answer.jobId();
     admin.show(spec, answer, a -> List.of(id + " restored from " + directory));
     return noWait

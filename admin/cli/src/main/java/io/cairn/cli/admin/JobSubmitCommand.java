@@ -27,8 +27,10 @@ import picocli.CommandLine.Spec;
     description = {
       "Submit a job: upload its jar and start it.",
       "",
-      "If a job with the same name has ended, the new job continues from that job's newest"
-          + " checkpoint, unless --fresh or --from-savepoint is given. The parallelism comes from"
+      "If a job with the same name has ended, the new job continues from the state that"
+          + " matches the output committed under that name. If that state is gone, the job is"
+          + " refused. With --fresh, --older or --from-savepoint, the command only warns of output"
+          + " that is repeated or lost. The parallelism comes from"
           + " the submitted code and arguments, not from an earlier 'job rescale'. The command"
           + " prints a note if the parallelism changes as a result.",
       "",
@@ -118,6 +120,13 @@ final class JobSubmitCommand implements Callable<Integer> {
   private boolean fresh;
 
   @Option(
+      names = "--older",
+      description =
+          "If the state that matches the name's committed output has been deleted, continue from"
+              + " an older one, and repeat output.")
+  private boolean older;
+
+  @Option(
       names = "--drop-state",
       paramLabel = "OPERATOR[/STATE]",
       description =
@@ -139,6 +148,10 @@ final class JobSubmitCommand implements Callable<Integer> {
     if (fresh && (savepoint != null || !dropState.isEmpty())) {
       throw new CliException(
           ExitCode.USAGE, "--fresh cannot be combined with --from-savepoint or --drop-state");
+    }
+    if (older && (fresh || savepoint != null)) {
+      throw new CliException(
+          ExitCode.USAGE, "--older cannot be combined with --fresh or --from-savepoint");
     }
     if (standbyCopies != null && (standbyCopies < 0 || standbyCopies > 1)) {
       throw new CliException(
@@ -172,6 +185,8 @@ final class JobSubmitCommand implements Callable<Integer> {
   }
 
   private Restore restore() {
-    return fresh ? Restore.FRESH : new Restore(savepoint == null ? "" : savepoint, dropState);
+    return fresh
+        ? Restore.FRESH
+        : new Restore(savepoint == null ? "" : savepoint, dropState).withOlder(older);
   }
 }

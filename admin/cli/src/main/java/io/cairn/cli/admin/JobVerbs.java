@@ -25,8 +25,9 @@ final class JobVerbs {
         "Restart a job at once from its newest completed checkpoint.",
         "",
         "The input since that checkpoint is processed again. A job that has FAILED or was"
-            + " cancelled runs again under a new id, with its old code and arguments. To continue"
-            + " a job that has ended in any other way, use 'job submit' with the same name.",
+            + " cancelled runs again under a new id, with its code, arguments and settings. To"
+            + " continue a job that has ended in any other way, use 'job submit' with the same"
+            + " name.",
         "",
         "A job is HELD if its newest checkpoint is damaged. Either repair the checkpoint"
             + " and restart the job, or use --from to give up the newer checkpoints. With --from,"
@@ -53,6 +54,18 @@ final class JobVerbs {
         description = "For a HELD job: the id of an older checkpoint to restart from.")
     private @Nullable Long from;
 
+    @Option(
+        names = "--older",
+        description =
+            "For a FAILED or CANCELLED job: if the state that matches the name's committed output"
+                + " has been deleted, continue from an older one, and repeat output.")
+    private boolean older;
+
+    @Option(
+        names = "--fresh",
+        description = "For a FAILED or CANCELLED job: start without state, and repeat all output.")
+    private boolean fresh;
+
     @Override
     public Integer call() throws InterruptedException {
       String target = AdminOptions.job(job);
@@ -61,7 +74,10 @@ final class JobVerbs {
             ExitCode.USAGE, "--from must be a checkpoint id of 1 or more, but is " + from);
       }
 
-      String where = "its newest completed checkpoint";
+      if ((older && fresh) || (from != null && (older || fresh))) {
+        throw new CliException(ExitCode.USAGE, "give only one of --from, --older and --fresh");
+      }
+      String where = fresh ? "an empty state" : "its newest completed checkpoint";
       String question = "restart " + job + " from " + where + "?";
       if (from != null) {
 
@@ -75,11 +91,8 @@ final class JobVerbs {
       }
       String message = "told " + job + " to begin again from " + where;
       confirmation.require(spec, question);
-      Long checkpoint = from;
-      Accepted.Job answer =
-          admin.askJob(
-              target,
-              client -> checkpoint == null ? client.restart() : client.restartFrom(checkpoint));
+      Accepted.Job answer = admin.askJob(target, this::restart);
+      AdminOptions.warn(spec, answer.warnings());
       if (answer.jobId() == 0) {
         admin.show(spec, answer, restarted -> List.of(message));
         return ExitCode.OK;
@@ -87,6 +100,16 @@ final class JobVerbs {
       String id = "job-" + answer.jobId();
       admin.show(spec, answer, begun -> List.of(job + " begins again as " + id));
       return JobStart.follow(admin, spec, answer.jobId(), JobStart.LONGEST_RESTORE);
+    }
+
+    private Accepted.Job restart(JobClient client) throws InterruptedException {
+      if (from != null) {
+        return client.restartFrom(from);
+      }
+      if (fresh) {
+        return client.restartFresh();
+      }
+      return older ? client.restartAcceptingOlder() : client.restart();
     }
   }
 

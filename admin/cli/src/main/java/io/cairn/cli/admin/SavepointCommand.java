@@ -8,6 +8,7 @@ import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +27,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class SavepointCommand implements Runnable {
+  private static final String ONLY_STATE =
+      "savepoint %s is the only state from which %s can continue. Without it, the job starts only"
+          + " with --older or --fresh, and repeats output";
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -70,7 +75,12 @@ public final class SavepointCommand implements Runnable {
 
   @Command(
       name = "list",
-      description = "List the savepoints of a running or ended job, newest first.",
+      description = {
+        "List the savepoints of a running or ended job, newest first.",
+        "",
+        "A name lists the savepoints of all jobs that have had it, and an id only those of that"
+            + " job. If several have a savepoint of the same name, commands take the newest."
+      },
       footer = {
         "",
         "Examples:",
@@ -107,12 +117,21 @@ public final class SavepointCommand implements Runnable {
           String name,
       @Mixin Confirmation confirmation)
       throws InterruptedException {
+    String savepoint = AdminOptions.segment("savepoint", name);
+    Optional<SavepointInfo> listed = admin.askJob(job, client -> client.savepoint(savepoint));
+    List<String> warnings =
+        listed.stream()
+            .flatMap(found -> found.neededBy().stream())
+            .map(needing -> ONLY_STATE.formatted(name, needing))
+            .toList();
+    AdminOptions.warn(spec, warnings);
     confirmation.require(
         spec, "Delete savepoint " + name + " of " + job + " and its files, for good?");
-    String savepoint = AdminOptions.segment("savepoint", name);
+    // Several jobs of the name may have such a savepoint. Only the one that was checked may go.
+    long owner = listed.map(SavepointInfo::jobId).orElse(0L);
     admin.show(
         spec,
-        admin.askJob(job, client -> client.deleteSavepoint(savepoint)),
+        admin.askJob(owner == 0 ? job : "id:" + owner, client -> client.deleteSavepoint(savepoint)),
         answer -> List.of("savepoint " + name + " of " + job + " is deleted"));
     return ExitCode.OK;
   }
@@ -127,6 +146,8 @@ public final class SavepointCommand implements Runnable {
             "TIME",
             "SIZE",
             "BY",
+            savepoints.get(0).jobId() == 0 ? "+JOB" : "JOB",
+            "+NEEDED BY",
             "+CHECKPOINT",
             "+KIND",
             "+PATH");
@@ -139,6 +160,8 @@ public final class SavepointCommand implements Runnable {
           Words.millis(savepoint.durationMillis()),
           Words.bytes(savepoint.stateBytes()),
           savepoint.who(),
+          savepoint.jobId() == 0 ? "" : "job-" + savepoint.jobId(),
+          String.join(",", savepoint.neededBy()),
           savepoint.checkpointId(),
           savepoint.kind(),
           savepoint.path());

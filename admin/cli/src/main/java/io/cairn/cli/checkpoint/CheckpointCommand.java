@@ -125,7 +125,7 @@ public final class CheckpointCommand implements Runnable {
           @Nullable String reason,
       @Mixin Confirmation confirmation)
       throws InterruptedException {
-    CheckpointName name = CheckpointName.parse(typedJob, typedId);
+    CheckpointName name = CheckpointName.parse(typedJob, typedId).located(admin);
     String job = name.job();
     String which = "which checkpoint? 'cairn checkpoint list " + job + "' shows their ids";
     long id = name.id(admin).orElseThrow(() -> new CliException(ExitCode.USAGE, which));

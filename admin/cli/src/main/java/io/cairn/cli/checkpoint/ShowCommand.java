@@ -63,7 +63,7 @@ final class ShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    CheckpointName name = CheckpointName.parse(typedJob, typedId);
+    CheckpointName name = CheckpointName.parse(typedJob, typedId).located(admin);
     String job = name.job();
     OptionalLong named = name.id(admin);
     long id = named.isPresent() ? named.getAsLong() : newest(job);

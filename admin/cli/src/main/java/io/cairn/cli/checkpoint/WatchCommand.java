@@ -59,7 +59,7 @@ final class WatchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    CheckpointName name = CheckpointName.parse(job, id);
+    CheckpointName name = CheckpointName.parse(job, id).located(admin);
     OptionalLong named = name.id(admin);
     CheckpointWatch watch = new CheckpointWatch(spec, admin, name.job());
     return watch.follow(named.isPresent() ? named.getAsLong() : watch.awaitOne(seconds));

@@ -49,6 +49,18 @@ final class JobOptions {
   private boolean continuing;
 
   @Option(
+      names = "--older",
+      description =
+          "Like --continue, but if the state that matches the name's committed output has been"
+              + " deleted, continue from an older one, and repeat output.")
+  private boolean older;
+
+  @Option(
+      names = "--fresh",
+      description = "Start without state, even with --continue. This is the default.")
+  private boolean fresh;
+
+  @Option(
       names = "--drop-state",
       paramLabel = "OPERATOR",
       description =
@@ -108,6 +120,9 @@ final class JobOptions {
     if (continuing && savepoint != null) {
       throw new CliException(ExitCode.USAGE, "give either --continue or -s, not both");
     }
+    if ((older && fresh) || (savepoint != null && (older || fresh))) {
+      throw new CliException(ExitCode.USAGE, "give only one of -s, --older and --fresh");
+    }
     var unused = admin.client();
   }
 
@@ -139,8 +154,8 @@ final class JobOptions {
    * @param savepointOfCairn the job's savepoint, or an empty string
    */
   Restore restore(String savepointOfCairn) {
-    if (continuing || !savepointOfCairn.isEmpty()) {
-      return new Restore(savepointOfCairn, dropState);
+    if ((continuing && !fresh) || older || !savepointOfCairn.isEmpty()) {
+      return new Restore(savepointOfCairn, dropState).withOlder(older);
     }
     if (!dropState.isEmpty()) {
       throw new CliException(

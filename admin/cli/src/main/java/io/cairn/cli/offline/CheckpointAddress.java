@@ -155,7 +155,7 @@ public final class CheckpointAddress {
     String job =
         number.matches() && hasRoot()
             ? number.group(1)
-            : Long.toString(admin.askJob(name.job(), JobClient::info).id());
+            : Long.toString(admin.askJob(name.located(admin).job(), JobClient::info).id());
     return name.checkpoint() == null
         ? CheckpointPlace.newest(storeRoot(), job)
         : CheckpointPlace.parse(job + "/" + name.checkpoint(), storeRoot());

@@ -1,8 +1,14 @@
 // Defines the dialog of each action that the pages offer, with the equivalent command line. The coordinator checks the
 // user's permissions. docs/cli.md describes the commands.
-import { ask, person } from './dialogs.js';
+import { ask, person, warn } from './dialogs.js';
+
+const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
 
 const job = (one) => one.name;
+
+/** The states from which a job can continue its name. The last two are the names of options and of fields in a request. */
+export const STARTS = ['exact', 'older', 'fresh'];
+export const START_LABEL = 'State to continue from (older and fresh repeat output)';
 
 export const checkpoint = (one) => ask({
   title: 'Take a checkpoint',
@@ -42,15 +48,22 @@ export const rescale = (one, operator) => ask({
 /** Restarts a job. A HELD job can restart from an older checkpoint, and a job that has ended runs again under a new id. */
 export const restart = (one) => {
   const held = one.state === 'HELD';
+  const ended = one.state === 'FAILED' || one.state === 'CANCELLED';
+  const accepts = (v) => v.start === 'older' || v.start === 'fresh';
   return ask({
     title: `Restart ${one.name}`,
     text: held ? `${one.waitsFor} All checkpoints above the one that you name are given up.` : 'Every task stops and begins again from the newest completed checkpoint.',
     button: 'Restart it',
     danger: true,
-    fields: [held ? { name: 'from', label: 'Checkpoint to restart from (0 for the newest)', type: 'number', value: 0, required: true } : null, person.field()],
+    fields: [
+      held ? { name: 'from', label: 'Checkpoint to restart from (0 for the newest)', type: 'number', value: 0, required: true } : null,
+      ended ? { name: 'start', label: START_LABEL, options: STARTS, value: STARTS[0] } : null,
+      person.field(),
+    ],
     path: () => `jobs/${one.id}/restart`,
-    body: (v) => ({ who: person.remember(v.who), ...(held ? { from: v.from } : {}) }),
-    line: (v) => ['job', 'restart', ...(v.from ? ['--from', String(v.from)] : []), job(one)],
+    body: (v) => ({ who: person.remember(v.who), ...(held ? { from: v.from } : {}), ...(accepts(v) ? { [v.start]: true } : {}) }),
+    line: (v) => ['job', 'restart', ...(v.from ? ['--from', String(v.from)] : []), ...(accepts(v) ? [`--${v.start}`] : []), job(one)],
+    done: warn,
   });
 };
 
@@ -86,15 +99,18 @@ export const savepoint = (one) => ask({
   line: (v) => ['savepoint', 'create', job(one), ...(v.name ? [v.name] : [])],
 });
 
-export const deleteSavepoint = (one, { name }) => ask({
+export const deleteSavepoint = (one, { name, jobId = one.id, neededBy = [] }) => ask({
   title: `Delete ${name}`,
-  text: 'Its files are deleted shortly afterwards. This cannot be undone.',
+  text: [
+    ...neededBy.map((needing) => `This is the only state from which ${needing} can continue. Without it, the job starts only with --older or --fresh, and repeats output.`),
+    'Its files are deleted shortly afterwards. This cannot be undone.',
+  ].join(' '),
   button: 'Delete it',
   danger: true,
   fields: [person.field()],
-  path: () => `jobs/${one.id}/savepoints/${name}/delete`,
+  path: () => `jobs/${jobId}/savepoints/${name}/delete`,
   body: (v) => ({ who: person.remember(v.who) }),
-  line: () => ['savepoint', 'delete', job(one), name],
+  line: () => ['savepoint', 'delete', jobId === one.id && !ENDED.includes(one.state) ? job(one) : `id:${jobId}`, name],
 });
 
 export const abort = (one, { id }) => ask({

@@ -38,6 +38,24 @@ export const lineView = (line) => html`
     <button type="button" @click=${() => navigator.clipboard?.writeText(line)} title="Copy this command line">Copy</button>
   </div>`;
 
+/** Shows the warnings in the answer to a command, if it has any, until the user closes them. */
+export const warn = ({ warnings = [] }) => {
+  if (warnings.length === 0) return;
+  const own = document.createElement('div');
+  document.body.append(own);
+  render(
+    html`<dialog aria-labelledby="warn-title" @close=${() => own.remove()}>
+      <form method="dialog">
+        <h2 id="warn-title">Accepted, with a warning</h2>
+        ${warnings.map((warning) => html`<p role="alert" class="refusal">${warning}</p>`)}
+        <div class="actions"><button class="primary">Close</button></div>
+      </form>
+    </dialog>`,
+    own,
+  );
+  own.querySelector('dialog').showModal();
+};
+
 /**
  * Shows a dialog, and sends its command if the user confirms.
  *

@@ -1,12 +1,14 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.admin.Answers;
+import io.cairn.admin.answer.Problem;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
+import io.cairn.coordinator.http.Problems;
 import io.cairn.coordinator.http.Reply;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,7 +27,7 @@ public final class BadRecordCommands {
    * for bad records only when they start. A cancelled job is not restarted. Both steps can safely
    * be repeated with the same request id.
    */
-  public static CompletableFuture<Reply> override(Command command) {
+  public static CompletableFuture<Reply> override(Command command, JobStarts starts) {
     Body body = command.body();
     Wanted wanted = body.as(Wanted.class);
     if (wanted.limit() < 0) {
@@ -41,6 +43,17 @@ public final class BadRecordCommands {
             reply ->
                 reply.status() != 200 || job.status() == JobStatus.CANCELLED
                     ? CompletableFuture.completedFuture(reply)
-                    : JobCommands.restart(command, CheckpointId.NONE));
+                    : JobCommands.restart(command, starts, JobCommands.Restart.PLAIN)
+                        .thenApply(BadRecordCommands::withAdvice));
+  }
+
+  /** The options that a refused restart names are those of another command. */
+  private static Reply withAdvice(Reply restart) {
+    if (restart.status() != 409) {
+      return restart;
+    }
+    Problem problem = Answers.read(restart.body(), Problem.class);
+    String advice = "the override is stored, but 'cairn job restart' is needed to apply it: ";
+    return Reply.of(Problems.of(409, problem.code(), advice + problem.detail()));
   }
 }

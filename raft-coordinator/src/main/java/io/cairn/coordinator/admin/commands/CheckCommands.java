@@ -1,7 +1,7 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.Accepted;
-import io.cairn.admin.answer.Listing;
+import io.cairn.admin.answer.CheckInfo;
 import io.cairn.admin.answer.OperatorCheck;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.cluster.LeaderRoute;
@@ -24,6 +25,7 @@ import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +60,7 @@ public final class CheckCommands {
   }
 
   /** Answers with the refusal that the real request would get, or with each operator's result. */
-  public CompletableFuture<Reply> check(Call call) {
+  public CompletableFuture<Reply> check(Call call, JobStarts starts) {
     Submission wanted = JobCommands.checked(() -> Body.of(call).as(Submission.class));
     JobSpec spec = JobCommands.checked(wanted::spec);
     return route.workOnLeader(
@@ -66,19 +68,18 @@ public final class CheckCommands {
         term ->
             libraries
                 .resolve(spec.libraries())
-                .thenCompose(found -> rehearse(wanted, spec.withLibraries(found))));
+                .thenCompose(found -> rehearse(wanted, spec.withLibraries(found), starts)));
   }
 
-  private CompletableFuture<Reply> rehearse(Submission wanted, JobSpec spec) {
+  private CompletableFuture<Reply> rehearse(Submission wanted, JobSpec spec, JobStarts starts) {
     ClusterState state = replica.state();
     JobState running = state.jobNamed(spec.name());
     RestoreRequest restore = wanted.restore();
     String requestId = UUID.randomUUID().toString();
     if (running == null || running.status().isEnded()) {
       RestoreWish wish = restore == null ? RestoreWish.continuing(List.of()) : restore.find(state);
-      Step step = apply(state, new Event.SubmitJob(requestId, spec, wish));
-      JobId id = new JobId(step.next().lastJob());
-      return ask(step, spec, () -> JobCheck.of(step.next(), id, spec.graph(), List.of()));
+      Set<Setting> named = CheckpointingCommands.settings("policy", wanted.policy()).keySet();
+      return submission(state, new JobStarts.Wanted(requestId, spec, wish, named), starts);
     }
     UpgradeRequest request =
         JobCommands.checked(
@@ -101,6 +102,23 @@ public final class CheckCommands {
                             replica.state(), running.id(), spec.graph(), request.dropped())));
   }
 
+  private CompletableFuture<Reply> submission(
+      ClusterState state, JobStarts.Wanted wanted, JobStarts starts) {
+    String refusal = JobStarts.refusal(state, wanted);
+    if (refusal != null) {
+      return CompletableFuture.completedFuture(starts.refuse(refusal));
+    }
+    Step step = apply(state, wanted.event(state));
+    if (!step.outcomes().get(0).isAccepted()) {
+      return CompletableFuture.completedFuture(starts.refuse(step.outcomes().get(0)));
+    }
+    JobId id = new JobId(step.next().lastJob());
+    JobSpec spec = wanted.spec();
+    List<String> warnings = wanted.warnings(state, step.next().existing(id));
+    return askAgent(spec, () -> JobCheck.of(step.next(), id, spec.graph(), List.of()), TRIES)
+        .thenApply(answer -> reply(answer, warnings));
+  }
+
   private static Step apply(ClusterState state, Event event) {
     return StateMachine.apply(state, new Batch(0, state.wallMillis(), List.of(event)));
   }
@@ -108,7 +126,7 @@ public final class CheckCommands {
   private CompletableFuture<Reply> ask(Step rehearsal, JobSpec spec, Supplier<JobCheck> check) {
     Outcome outcome = rehearsal.outcomes().get(0);
     return outcome instanceof Outcome.Accepted
-        ? askAgent(spec, check, TRIES).thenApply(CheckCommands::reply)
+        ? askAgent(spec, check, TRIES).thenApply(answer -> reply(answer, List.of()))
         : CompletableFuture.completedFuture(Command.reply(outcome, id -> new Accepted()));
   }
 
@@ -122,7 +140,7 @@ public final class CheckCommands {
                     : askAgent(spec, check, tries - 1));
   }
 
-  private static Reply reply(JobPlans.Answer answer) {
+  private static Reply reply(JobPlans.Answer answer, List<String> warnings) {
     if (!answer.refusal().isEmpty()) {
       throw ProblemException.of(400, "invalid-job", answer.refusal());
     }
@@ -138,7 +156,8 @@ public final class CheckCommands {
           "format-level",
           "an agent of an older release cannot check jobs; upgrade all agents");
     }
-    return Reply.ok(new Listing.Checks(answer.checks().stream().map(CheckCommands::json).toList()));
+    return Reply.ok(
+        new CheckInfo(answer.checks().stream().map(CheckCommands::json).toList(), warnings));
   }
 
   private static OperatorCheck json(JobCheck.Finding finding) {

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.http.Body;
@@ -130,8 +131,10 @@ public final class CheckpointingCommands {
   public static CompletableFuture<Reply> deleteSavepoint(Command command) {
     Body body = command.body().empty();
     String name = command.call().segment(3);
+    JobState job =
+        JobLookup.withSavepoint(command.replica().state(), command.call().segment(1), name);
     return command.propose(
-        new Event.SavepointDeleted(body.requestId(), command.job().id(), name, body.who()),
+        new Event.SavepointDeleted(body.requestId(), job.id(), name, body.who()),
         Accepted.Checkpoint::new);
   }
 

@@ -38,9 +38,14 @@ public record Command(Call call, Body body, Term term, ReplicatedState replica) 
    * answer} builds the reply from this id.
    */
   CompletableFuture<Reply> propose(Event event, LongFunction<Record> answer) {
+    return outcomeOf(event).thenApply(outcome -> reply(outcome, answer));
+  }
+
+  /** Proposes the event, and returns its outcome. */
+  CompletableFuture<Outcome> outcomeOf(Event event) {
     return FormatGate.open(replica, event)
         .thenCompose(level -> replica.propose(term, List.of(event)))
-        .thenApply(outcomes -> reply(outcomes.get(0), answer));
+        .thenApply(outcomes -> outcomes.get(0));
   }
 
   /** Translates the outcome of an event into a reply. */

@@ -1,13 +1,16 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.rules.Requests;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.ProblemException;
@@ -16,6 +19,7 @@ import io.cairn.coordinator.http.Reply;
 import io.cairn.process.security.Principal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -25,7 +29,7 @@ public final class JobCommands {
   private JobCommands() {}
 
   public static CompletableFuture<Reply> submit(
-      Command command, PlainSecretCheck secrets, LibraryCommands libraries) {
+      Command command, PlainSecretCheck secrets, LibraryCommands libraries, JobStarts starts) {
     String requestId = command.body().requestId();
     Submission wanted = checked(() -> command.body().as(Submission.class));
     JobSpec spec = checked(wanted::spec);
@@ -33,14 +37,16 @@ public final class JobCommands {
         wanted.restore() == null
             ? RestoreWish.continuing(List.of())
             : wanted.restore().find(command.replica().state());
+    Set<Setting> named = CheckpointingCommands.settings("policy", wanted.policy()).keySet();
     return secrets.unlessIn(
         spec,
         () ->
             libraries
                 .resolve(spec.libraries())
-                .thenApply(found -> new Event.SubmitJob(requestId, spec.withLibraries(found), wish))
-                .thenCompose(event -> FormatGate.fitted(command.replica(), event))
-                .thenCompose(event -> command.propose(event, Accepted.Job::new)));
+                .thenApply(
+                    found ->
+                        new JobStarts.Wanted(requestId, spec.withLibraries(found), wish, named))
+                .thenCompose(submission -> starts.submit(command, submission)));
   }
 
   /**
@@ -97,26 +103,59 @@ public final class JobCommands {
         .thenApply(reply -> reply.status() == 400 ? advice.orElse(reply) : reply);
   }
 
-  private record Restart(@OptionalField long from) {}
-
   /**
-   * Restarts a job. A job that has failed or was cancelled is submitted again unchanged, and
-   * continues from its last checkpoint.
+   * The body of a restart.
+   *
+   * @param from the checkpoint from which a HELD job restarts, or 0 for the newest one
+   * @param older as in {@link RestoreRequest}, for a job that is submitted again
+   * @param fresh as in {@link RestoreRequest}, for a job that is submitted again
    */
-  public static CompletableFuture<Reply> restart(Command command) {
-    return restart(command, new CheckpointId(command.body().as(Restart.class).from()));
+  record Restart(@OptionalField long from, boolean older, boolean fresh) {
+    static final Restart PLAIN = new Restart(0, false, false);
   }
 
-  /** Restarts a job from the given checkpoint, or from the newest one if {@code from} is NONE. */
-  public static CompletableFuture<Reply> restart(Command command, CheckpointId from) {
+  /**
+   * Restarts a job. A job that has failed or was cancelled is submitted again, with its code and
+   * with the settings that were in force, and continues its name.
+   */
+  public static CompletableFuture<Reply> restart(Command command, JobStarts starts) {
+    return restart(command, starts, command.body().as(Restart.class));
+  }
+
+  static CompletableFuture<Reply> restart(Command command, JobStarts starts, Restart how) {
     Body body = command.body();
+    ClusterState state = command.replica().state();
     JobState job = command.job();
+    CheckpointId from = new CheckpointId(how.from());
     Event restart = new Event.RestartJob(body.requestId(), job.id(), body.who(), from);
-    boolean failed = job.status() == JobStatus.FAILED || job.status() == JobStatus.CANCELLED;
-    RestoreWish same = RestoreWish.continuing(List.of());
-    return failed && from.isNone()
-        ? command.propose(
-            new Event.SubmitJob(body.requestId(), job.spec(), same), Accepted.Job::new)
-        : command.propose(restart);
+    if (how.older() && how.fresh()) {
+      throw Body.wrong("older", "cannot be combined with fresh");
+    }
+    // When a request is repeated, the job's name already leads to the job that it has created.
+    boolean submits =
+        job.status() == JobStatus.FAILED
+            || job.status() == JobStatus.CANCELLED
+            || Requests.isSubmissionAnswered(state, body.requestId());
+    if (submits && from.isNone()) {
+      RestoreWish wish =
+          how.fresh() ? null : RestoreWish.continuing(List.of()).withOlder(how.older());
+      return starts.submit(
+          command, new JobStarts.Wanted(body.requestId(), again(state, job), wish, Set.of()));
+    }
+    if (how.older() || how.fresh()) {
+      throw ProblemException.of(
+          409,
+          "conflict",
+          "--older and --fresh restart a FAILED or CANCELLED job without --from, and %s is %s"
+              .formatted(job.id(), job.status()));
+    }
+    return command.propose(restart);
+  }
+
+  /** Under the old rules, only an unchanged specification inherits overrides for bad records. */
+  private static JobSpec again(ClusterState state, JobState job) {
+    return state.hasLevel(RuleLevel.NAME_HISTORY) || job.badRecords().isEmpty()
+        ? job.spec().withPolicy(job.policy())
+        : job.spec();
   }
 }

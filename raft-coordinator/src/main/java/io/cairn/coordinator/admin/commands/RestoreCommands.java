@@ -1,6 +1,5 @@
 package io.cairn.coordinator.admin.commands;
 
-import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
@@ -30,10 +29,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * The HTTP command that continues a job from a checkpoint of another cluster. The coordinator that
- * receives the request reads the checkpoint's metadata and copies the job's jars. The leader then
- * proposes an event to the Raft log that creates the job. The other cluster's files are never
- * changed.
+ * The HTTP command that continues a job from the files of a checkpoint. That checkpoint is usually
+ * of another cluster, but may also be of a job that this cluster has forgotten, or a repaired
+ * savepoint. The coordinator that receives the request reads the checkpoint's metadata and copies
+ * the job's jars. The leader then proposes an event to the Raft log that creates the job. The other
+ * cluster's files are never changed.
  */
 public final class RestoreCommands {
   /**
@@ -73,7 +73,7 @@ public final class RestoreCommands {
   /** The body of the request. */
   private record Wish(String from, @OptionalField String name, boolean older) {}
 
-  public CompletableFuture<Reply> restore(Call call) {
+  public CompletableFuture<Reply> restore(Call call, JobStarts starts) {
     Body body = Body.of(call);
     String requestId = body.requestId();
     Wish wish = body.as(Wish.class);
@@ -82,9 +82,7 @@ public final class RestoreCommands {
         .thenCompose(
             event ->
                 route.onLeader(
-                    call,
-                    term ->
-                        new Command(call, body, term, replica).propose(event, Accepted.Job::new)));
+                    call, term -> starts.restore(new Command(call, body, term, replica), event)));
   }
 
   private Event.RestoreJob prepare(String requestId, Wish wish, ForeignLocation place) {
@@ -99,7 +97,11 @@ public final class RestoreCommands {
       JobSpec named = wish.name().isEmpty() ? stored : stored.withName(wish.name());
       fetchJar(foreign, place, named.jarSha256());
       JobSpec spec = named.withLibraries(fetchLibraries(foreign, place, named.libraries()));
-      Event.RestoreJob event = new Event.RestoreJob(requestId, spec, checkpoint(place, found));
+      boolean namesSavepoint =
+          !place.checkpoint().isEmpty() && !found.metadata().savepoint().isEmpty();
+      Event.RestoreJob event =
+          new Event.RestoreJob(
+              requestId, spec, checkpoint(place, found), wish.older() || namesSavepoint);
       int bytes = RecordCodec.encode(event).length;
       if (bytes > MAX_EVENT_BYTES) {
         throw ProblemException.of(

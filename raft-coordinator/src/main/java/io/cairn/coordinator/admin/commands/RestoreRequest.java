@@ -20,13 +20,18 @@ import org.jspecify.annotations.Nullable;
  * By default, the job continues from the last job with the same name.
  *
  * @param fresh whether the job starts without state
+ * @param older whether the job may continue from an older state, and so repeat output, if the state
+ *     that matches the name's committed output has been deleted
  * @param savepoint the savepoint to start from, or empty if none was given. It is given either as
  *     {@code JOB/NAME} or as the savepoint's directory below the blob store's root
  * @param dropState the state to discard. Each element names either a whole operator, or one of its
  *     states as {@code OPERATOR/STATE}
  */
 record RestoreRequest(
-    boolean fresh, @OptionalField String savepoint, @OptionalField List<String> dropState) {
+    boolean fresh,
+    boolean older,
+    @OptionalField String savepoint,
+    @OptionalField List<String> dropState) {
   private static final Pattern NAMED = Pattern.compile("([^/]+)/([a-z0-9][a-z0-9-]{0,63})");
   private static final Pattern PATH =
       Pattern.compile("/?jobs/([0-9]{1,18})/savepoints/([a-z0-9-]{1,64})-([0-9]{1,18})/?");
@@ -39,11 +44,15 @@ record RestoreRequest(
       throw Body.wrong(
           "restore.fresh", "cannot be combined with restore.savepoint or restore.dropState");
     }
+    if (older && (fresh || !savepoint.isEmpty())) {
+      throw Body.wrong(
+          "restore.older", "cannot be combined with restore.fresh or restore.savepoint");
+    }
     if (fresh) {
       return null;
     }
     if (savepoint.isEmpty()) {
-      return RestoreWish.continuing(dropState);
+      return RestoreWish.continuing(dropState).withOlder(older);
     }
     Matcher path = PATH.matcher(savepoint);
     Matcher named = NAMED.matcher(savepoint);
@@ -51,40 +60,13 @@ record RestoreRequest(
       JobState job = JobLookup.find(state, JobLookup.ID + path.group(1));
       return new RestoreWish(job.id(), nameAt(job, path), dropState, true);
     } else if (named.matches()) {
-      JobState job = withSavepoint(state, named.group(1), named.group(2));
+      JobState job = JobLookup.withSavepoint(state, named.group(1), named.group(2));
       return new RestoreWish(job.id(), named.group(2), dropState, true);
     }
     throw Body.wrong(
         "restore.savepoint",
         "should be JOB/NAME, or jobs/<id>/savepoints/<directory> below the blob store's root,"
             + " but the value is '%s'".formatted(savepoint));
-  }
-
-  /**
-   * Returns the job that has the savepoint. Several jobs may have had the same name one after
-   * another. If the user typed a name and the current job of that name lacks the savepoint, the
-   * result is the newest earlier job that has both that name and the savepoint.
-   */
-  private static JobState withSavepoint(ClusterState state, String typed, String savepoint) {
-    JobState found = JobLookup.find(state, typed);
-    if (has(found, savepoint) || !JobLookup.isName(typed, found)) {
-      return found;
-    }
-    JobState newest = null;
-    for (JobState job : state.jobs().values()) {
-      if (job.spec().name().equals(found.spec().name())
-          && has(job, savepoint)
-          && (newest == null || job.id().compareTo(newest.id()) > 0)) {
-        newest = job;
-      }
-    }
-    return newest == null ? found : newest;
-  }
-
-  private static boolean has(JobState job, String savepoint) {
-    return job.completed().stream()
-        .map(CheckpointState::savepoint)
-        .anyMatch(info -> info != null && info.name().equals(savepoint));
   }
 
   private String nameAt(JobState job, Matcher path) {

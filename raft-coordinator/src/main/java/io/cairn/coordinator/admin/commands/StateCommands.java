@@ -81,7 +81,7 @@ public final class StateCommands {
   }
 
   private CompletableFuture<Reply> ask(String typedJob, Asked asked, boolean mayRepeat) {
-    JobState job = JobLookup.find(replica.state(), typedJob);
+    JobState job = JobLookup.withSavepoint(replica.state(), typedJob, asked.savepoint());
     CheckpointState cut = choose(job, asked);
     String late = "no agent has answered in time; is an agent of this release registered?";
     return lookups

@@ -54,7 +54,7 @@ public final class UpgradeCommands {
 
   /** Returns the state that an upgrade drops, and refuses all other wishes about the state. */
   static List<String> dropped(@Nullable RestoreRequest restore) {
-    if (restore != null && (restore.fresh() || !restore.savepoint().isEmpty())) {
+    if (restore != null && (restore.fresh() || restore.older() || !restore.savepoint().isEmpty())) {
       throw Body.wrong(
           "restore", "may only have dropState, because an upgrade continues from the job's state");
     }

@@ -7,6 +7,7 @@ import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.JobCopyInfo;
 import io.cairn.admin.answer.Listing;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.rules.NameHistory;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -16,6 +17,7 @@ import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.health.ChurnCheck;
 import io.cairn.coordinator.health.CopyStatus;
+import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.http.JobLookup;
@@ -179,8 +181,26 @@ public final class Reads {
                 new Listing.Logs(live.log().newest(JobLookup.asked(state, call).id(), limit))));
   }
 
+  /** Returns the root of the blob store, or an empty string if it must not be shown. */
+  public String blobStore() {
+    return cluster.blobStore();
+  }
+
+  /** Lists the savepoints of one job, or those of all jobs with a name. */
   public CompletableFuture<Reply> savepoints(Call call) {
-    return read(call, state -> Reply.ok(SavepointJson.of(JobLookup.asked(state, call))));
+    String scope = call.query().get("scope");
+    if (scope != null && !scope.equals("name")) {
+      throw Body.wrong("scope", "should be 'name' or absent, but is '" + scope + "'");
+    }
+    return read(
+        call,
+        state -> {
+          JobState job = JobLookup.asked(state, call);
+          boolean all = scope != null || JobLookup.isName(call.segment(1), job);
+          return Reply.ok(
+              SavepointJson.of(
+                  state, all ? NameHistory.jobs(state, job.spec().name()) : List.of(job)));
+        });
   }
 
   public CompletableFuture<Reply> checkpoints(Call call) {

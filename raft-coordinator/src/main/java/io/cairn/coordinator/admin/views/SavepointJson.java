@@ -2,32 +2,45 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.SavepointInfo;
+import io.cairn.coordinator.checkpoint.rules.NameHistory;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.leader.StorePaths;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** Lists a job's savepoints for the HTTP API, newest first. They stay after the job has ended. */
+/** Lists savepoints for the HTTP API, newest first. They stay after their job has ended. */
 final class SavepointJson {
   private SavepointJson() {}
 
-  static Listing.Savepoints of(JobState job) {
+  /** Lists the savepoints of these jobs, of which the newest must come first. */
+  static Listing.Savepoints of(ClusterState state, List<JobState> jobs) {
+    List<NameHistory> histories =
+        NameHistory.around(state, jobs.stream().map(JobState::id).collect(Collectors.toSet()));
     List<SavepointInfo> views = new ArrayList<>();
-    for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
-      var info = checkpoint.savepoint();
-      boolean kept =
-          checkpoint.status().isUnfinished() || checkpoint.status() == CheckpointStatus.COMPLETED;
-      if (info != null && kept) {
-        views.add(view(job, checkpoint, info.name(), info.who()));
+    for (JobState job : jobs) {
+      for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
+        var info = checkpoint.savepoint();
+        boolean kept =
+            checkpoint.status().isUnfinished() || checkpoint.status() == CheckpointStatus.COMPLETED;
+        if (info != null && kept) {
+          List<String> neededBy =
+              histories.stream()
+                  .filter(history -> history.dependsOn(job.id(), checkpoint.id()))
+                  .map(NameHistory::name)
+                  .toList();
+          views.add(view(job, checkpoint, info.name(), info.who(), neededBy));
+        }
       }
     }
     return new Listing.Savepoints(views);
   }
 
   private static SavepointInfo view(
-      JobState job, CheckpointState checkpoint, String name, String who) {
+      JobState job, CheckpointState checkpoint, String name, String who, List<String> neededBy) {
     return new SavepointInfo(
         name,
         checkpoint.id().value(),
@@ -39,6 +52,8 @@ final class SavepointJson {
         checkpoint.taskCount(),
         checkpoint.tally().stateBytes(),
         StorePaths.checkpoint(job.id(), checkpoint),
-        who);
+        who,
+        job.id().value(),
+        neededBy);
   }
 }

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  * which a user accepts that. The rules apply from format level {@value RuleLevel#NAME_HISTORY} on.
  */
 public final class Continuation {
+  /**
+   * Stands for the root of the blob store in a refusal. The replicated state does not know that
+   * root, so the leader fills it in.
+   */
+  public static final String STORE = "STORE";
+
   private Continuation() {}
 
   /** Finds the origin of a job that is submitted without a savepoint. */
@@ -65,8 +71,14 @@ public final class Continuation {
     }
     if (history.source() == null) {
       return ("the cluster has forgotten %s, up to whose checkpoint %s this name has committed"
-              + " output; continue with 'cairn job restore STORE/jobs/%d'. %s")
-          .formatted(output.job(), output.checkpoint(), output.job().value(), fresh);
+              + " output; continue with 'cairn job restore %s/jobs/%d --name %s'. %s")
+          .formatted(
+              output.job(),
+              output.checkpoint(),
+              STORE,
+              output.job().value(),
+              history.name(),
+              fresh);
     }
     String gone =
         "this name has committed output up to savepoint %s of %s, which has been deleted"

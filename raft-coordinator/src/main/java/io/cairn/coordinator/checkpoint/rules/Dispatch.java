@@ -45,8 +45,8 @@ public final class Dispatch {
     on(BackupEnded.class, BackupRules::ended);
     on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
     on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
-    once(Event.SubmitJob.class, "submit", SubmitRules::submit);
-    once(Event.RestoreJob.class, "restore", ForeignRules::restore);
+    once(Event.SubmitJob.class, Requests.SUBMIT, SubmitRules::submit);
+    once(Event.RestoreJob.class, Requests.RESTORE, ForeignRules::restore);
     once(Event.StopJob.class, "stop", ofJob(JobRules::stop));
     once(Event.RescaleJob.class, Requests.RESCALE, ofJob(RescaleRules::rescale));
     once(Event.UpgradeJob.class, "upgrade", ofJob(UpgradeRules::upgrade));

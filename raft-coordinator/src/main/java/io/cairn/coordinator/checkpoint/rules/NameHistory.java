@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,35 @@ public record NameHistory(
     }
     JobState last = state.jobNamed(name);
     return new NameHistory(state, name, last, last == null ? null : outputOf(state, last));
+  }
+
+  /** Returns the known jobs with this name, the newest first. */
+  public static List<JobState> jobs(ClusterState state, String name) {
+    return state.jobs().entries().values().stream()
+        .filter(job -> job.spec().name().equals(name))
+        .sorted(Comparator.comparing(JobState::id).reversed())
+        .toList();
+  }
+
+  /**
+   * Returns the histories that may {@linkplain #dependsOn depend on} a savepoint of these jobs.
+   * Besides the jobs' own names, these are the names that started from one of the jobs.
+   */
+  public static List<NameHistory> around(ClusterState state, Set<JobId> jobs) {
+    Set<String> names = new TreeSet<>();
+    for (JobState job : state.jobs().values()) {
+      CommittedOutput output = outputOf(state, job);
+      if (output != null && jobs.contains(output.job())) {
+        names.add(job.spec().name());
+      }
+    }
+    for (ForgottenName forgotten : state.names().entries().values()) {
+      CommittedOutput output = forgotten.output();
+      if (output != null && jobs.contains(output.job())) {
+        names.add(forgotten.name());
+      }
+    }
+    return names.stream().map(name -> of(state, name)).toList();
   }
 
   /**

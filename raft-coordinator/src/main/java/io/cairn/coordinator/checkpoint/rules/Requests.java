@@ -11,7 +11,20 @@ import java.util.function.Supplier;
 public final class Requests {
   static final String RESCALE = "rescale";
 
+  static final String SUBMIT = "submit";
+  static final String RESTORE = "restore";
+
   private Requests() {}
+
+  /** Returns whether the state remembers a submission with this id. */
+  public static boolean isSubmissionAnswered(ClusterState state, String requestId) {
+    return state.requests().answerOf(key(SUBMIT, requestId)) != null;
+  }
+
+  /** Returns whether the state remembers a request to restore a job with this id. */
+  public static boolean isRestoreAnswered(ClusterState state, String requestId) {
+    return state.requests().answerOf(key(RESTORE, requestId)) != null;
+  }
 
   /** Returns whether the state remembers a request to rescale with this id. */
   public static boolean isRescaleAnswered(ClusterState state, String requestId) {

@@ -1,4 +1,4 @@
-// The page of a job's savepoints, which are kept until a user deletes them.
+// The page of the savepoints of all jobs with one name, which are kept until a user deletes them.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { offered } from '../session.js';
@@ -9,7 +9,8 @@ export const title = (data) => (data ? `Savepoints of ${data.job.name}` : 'Savep
 
 export const queries = ({ job }) => {
   const mine = ({ jobs }) => jobs.some(({ id }) => String(id) === job);
-  return { job: { path: `jobs/${job}?operator=-`, when: mine }, list: { path: `jobs/${job}/savepoints`, when: mine } };
+  // The list includes the savepoints of the other jobs with this name, so a change of any job may affect it.
+  return { job: { path: `jobs/${job}?operator=-`, when: mine }, list: { path: `jobs/${job}/savepoints?scope=name`, when: ({ jobs }) => jobs.length > 0 } };
 };
 
 const offers = (job) => {
@@ -27,7 +28,8 @@ export const view = ({ job, list }) => html`
     ${table('Kept, newest first', [
       ['name', (s) => s.name],
       ['state', (s) => badge(s.state)],
-      ['checkpoint', (s) => html`<a href="#/jobs/${job.id}/checkpoints/${s.checkpointId}">#${s.checkpointId}</a>`, 'number'],
+      ['job', (s) => html`<a href="#/jobs/${s.jobId ?? job.id}">job-${s.jobId ?? job.id}</a>`],
+      ['checkpoint', (s) => html`<a href="#/jobs/${s.jobId ?? job.id}/checkpoints/${s.checkpointId}">#${s.checkpointId}</a>`, 'number'],
       ['requested', (s) => when(s.requestedAt)],
       ['by', (s) => s.who, 'reason'],
       ['duration', (s) => duration(s.durationMillis), 'number'],

@@ -2,7 +2,8 @@
 // the job runs.
 import { html } from '../../vendor/lit-html.js';
 import { command, storeJar } from '../api.js';
-import { lineView, shellLine } from '../dialogs.js';
+import { START_LABEL, STARTS } from '../commands.js';
+import { lineView, shellLine, warn } from '../dialogs.js';
 import { graph } from '../flow.js';
 import { may } from '../session.js';
 import { crumbs } from '../parts.js';
@@ -52,7 +53,7 @@ const take = async (file) => {
     set({ sha256, uploaded: 1, busy: 'An agent is listing the jobs in the jar …' });
     const { entryClasses } = await command('POST', 'plans', { jarSha256: sha256 }, PLAN_MILLIS);
     const entryClass = entryClasses[0] ?? '';
-    set({ classes: entryClasses, busy: '', failure: entryClass ? '' : 'no class of this jar implements io.cairn.api.Job', values: { entryClass, name: nameOf(entryClass), interval: '10', standbys: '0', parallelism: '', arguments: '' } });
+    set({ classes: entryClasses, busy: '', failure: entryClass ? '' : 'no class of this jar implements io.cairn.api.Job', values: { entryClass, name: nameOf(entryClass), interval: '10', standbys: '0', start: STARTS[0], parallelism: '', arguments: '' } });
     plan();
   } catch (failure) {
     set({ failure: failure.message, busy: '' });
@@ -81,7 +82,7 @@ const submit = async (event) => {
   event.preventDefault();
   set({ busy: 'The job is submitted …', failure: '' });
   try {
-    const { jobId } = await command('POST', 'jobs', {
+    const answer = await command('POST', 'jobs', {
       name: form.values.name,
       entryClass: form.values.entryClass,
       jarSha256: form.sha256,
@@ -89,21 +90,24 @@ const submit = async (event) => {
       graph: wanted(),
       // Coordinators before 0.4.0 refuse standbyCopies, and one of them may still be the leader.
       policy: { intervalMillis: Math.round(Number(form.values.interval) * 1000), ...(form.values.standbys === '1' ? { standbyCopies: 1 } : {}) },
+      ...(form.values.start === STARTS[0] ? {} : { restore: { [form.values.start]: true } }),
     });
     form = EMPTY;
-    location.hash = `#/jobs/${jobId}`;
+    location.hash = `#/jobs/${answer.jobId}`;
+    warn(answer);
   } catch (failure) {
     set({ failure: failure.message, busy: '' });
   }
 };
 
 const line = () => {
-  const { entryClass, name, interval, standbys, parallelism, arguments: text } = form.values;
+  const { entryClass, name, interval, standbys, start, parallelism, arguments: text } = form.values;
   return shellLine([
     'job', 'submit', form.jar, '--class', entryClass, '--name', name,
     ...(parallelism ? ['--parallelism', parallelism] : []),
     ...(interval === '10' ? [] : ['--interval', String(Math.round(Number(interval) * 1000))]),
     ...(standbys === '1' ? ['--standby-copies', '1'] : []),
+    ...(start === STARTS[0] ? [] : [`--${start}`]),
     ...Object.entries(argumentsOf(text)).flatMap(([key, value]) => ['--set', `${key}=${value}`]),
   ]);
 };
@@ -128,6 +132,7 @@ const fields = () => html`
     <label class="field"><span>Seconds between checkpoints</span><input name="interval" type="number" min="0" step="any" required .value=${form.values.interval}></label>
     <label class="field"><span>Parallelism (optional; by default the job's own)</span><input name="parallelism" type="number" min="1" .value=${form.values.parallelism}></label>
     <label class="field"><span>Standby copies of the state (0 or 1)</span><input name="standbys" type="number" min="0" max="1" required .value=${form.values.standbys}></label>
+    <label class="field"><span>${START_LABEL}</span><select name="start">${STARTS.map((start) => html`<option ?selected=${start === form.values.start}>${start}</option>`)}</select></label>
     <label class="field whole"><span>Arguments, one in a line: KEY=VALUE</span><textarea name="arguments" rows="3" spellcheck="false" .value=${form.values.arguments}></textarea></label>
   </div>`;
 
