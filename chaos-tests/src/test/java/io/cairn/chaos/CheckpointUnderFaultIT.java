@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A fault hits a checkpoint of real processes: an agent dies at a moment of it, a process dies that
@@ -173,18 +174,26 @@ class CheckpointUnderFaultIT {
         "an upload was resumed");
   }
 
-  @Test
+  /** The job has little state, so it waits for the agent only if it has nowhere else to go. */
   @Tag("full")
-  void anAgentThatStaysAwayIsNotWaitedForWithoutEnd() throws Exception {
-    LedgerRun run = cluster.submit("stays-away");
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAgentThatStaysAwayIsNotWaitedForWithoutEnd(boolean roomElsewhere) throws Exception {
+    LedgerRun run = cluster.submit("stays-away-" + roomElsewhere);
     long before = firstCheckpoint(run);
     long id = KillMoment.AT_HALF_OF_THE_UPLOAD.reach(cluster, run);
+    AdminClient admin = cluster.processes().admin().retryingFor(FlightDelaysRun.BOUND);
+    if (!roomElsewhere) {
+      var unused = admin.drainAgent("a2");
+    }
     cluster.processes().kill("a1");
     try {
       cluster.gates().openAll();
       assertFalse(run.job().awaitDecided(id).hasSucceeded(), run.shown(id));
       String detail = run.job().checkpoint(id).cause().detail();
-      assertTrue(detail.contains("not salvaged"), detail);
+      assertTrue(
+          detail.contains(roomElsewhere ? "restarts sooner" : "not salvaged in time"), detail);
+      var unused = admin.undrainAgent("a2");
       run.job().awaitRunning();
       run.awaitRecords(KillMoment.AT_STAKE);
       assertEquals(Set.of(before), run.restoredFrom(2), "what was restored without it");
