@@ -3,6 +3,9 @@ package io.cairn.coordinator.admin.views;
 import io.cairn.admin.answer.JobCopyInfo;
 import io.cairn.admin.answer.MoveInfo;
 import io.cairn.admin.answer.StandbyInfo;
+import io.cairn.coordinator.checkpoint.rules.JobChange;
+import io.cairn.coordinator.checkpoint.rules.PendingRescale;
+import io.cairn.coordinator.checkpoint.rules.PendingUpgrade;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -13,6 +16,7 @@ import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.Standby;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the standbys and the move of a job for the HTTP API. */
 final class CopiesJson {
@@ -47,10 +51,10 @@ final class CopiesJson {
         standby.trouble());
   }
 
-  static MoveInfo move(JobState job, JobCopies.MoveProgress move) {
-    String kind = job.scale().wish() == null ? "DRAIN" : "RESCALE";
+  static MoveInfo move(@Nullable JobChange change, JobCopies.MoveProgress move) {
+    String kind = change instanceof PendingRescale ? "RESCALE" : "DRAIN";
     return new MoveInfo(
-        job.versions().pending() == null ? kind : "UPGRADE",
+        change instanceof PendingUpgrade ? "UPGRADE" : kind,
         move.fits(),
         move.targets().stream().limit(MAX_LISTED).map(AgentId::value).toList(),
         move.missingBytes(),
@@ -66,7 +70,7 @@ final class CopiesJson {
         job.spec().name(),
         job.status().name(),
         job.policy().hasStandbys() ? standbys(state, job, status, chains) : null,
-        move == null ? null : move(job, move));
+        move == null ? null : move(JobChange.nextMove(state, job), move));
   }
 
   private static StandbyInfo standbys(
