@@ -449,7 +449,7 @@ class PlantedBugsTest {
             .on(any());
     planted.mustBeFound(
         Walk.CLUSTER_WITH_FAILURES_IN_CHECKPOINTS,
-        "RUNNING, it is DEPLOYING",
+        "since it fits; it is DEPLOYING",
         Map.of(
             COORDINATOR + "checkpoint.rules.TaskRules",
             bug,
