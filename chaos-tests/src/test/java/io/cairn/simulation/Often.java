@@ -12,6 +12,8 @@ enum Often {
   SAVEPOINTS,
   /** Something fails just when a checkpoint goes on. */
   MOMENTS,
+  /** Tasks of one job fail on two agents within a moment. */
+  DOUBLE_FAILURES,
   /** Every run is a {@link Drill}. */
   DRILLS,
   /** Users give every kind of command, for a longer time, and slots are scarce. */

@@ -448,7 +448,7 @@ class PlantedBugsTest {
                     "failMore", ClusterState.class, JobState.class, IntPredicate.class))
             .on(any());
     planted.mustBeFound(
-        Walk.CLUSTER_WITH_FAILURES_IN_CHECKPOINTS,
+        Walk.CLUSTER_WITH_DOUBLE_FAILURES,
         "since it fits; it is DEPLOYING",
         Map.of(
             COORDINATOR + "checkpoint.rules.TaskRules",

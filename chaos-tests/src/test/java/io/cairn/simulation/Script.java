@@ -155,6 +155,7 @@ final class Script {
       case TRANSFERS -> askForTransfer();
       case SAVEPOINTS -> touchSavepoint();
       case UPGRADES -> upgrades.touch(jobs.any());
+      case DOUBLE_FAILURES -> failTwice(jobs.any());
       default -> {} // see moved
     }
   }
@@ -198,6 +199,13 @@ final class Script {
     List<SimAttempt> attempts = anyOf(agents()).attempts(job.id().value());
     if (!attempts.isEmpty()) {
       anyOf(attempts).breakDown();
+    }
+  }
+
+  private void failTwice(JobState job) {
+    if (job != null && faults.hasAgentTrouble()) {
+      failTask(job);
+      world.after(world.delay(0, 10 * World.MILLI), cluster.eternal(), () -> failTask(job));
     }
   }
 

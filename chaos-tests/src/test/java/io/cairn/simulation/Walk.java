@@ -9,6 +9,7 @@ public enum Walk {
   CLUSTER_WITH_TRANSFERS(2_000, seed -> cluster(seed, Often.TRANSFERS)),
   CLUSTER_WITH_SAVEPOINTS(2_000, seed -> cluster(seed, Often.SAVEPOINTS)),
   CLUSTER_WITH_FAILURES_IN_CHECKPOINTS(2_000, seed -> cluster(seed, Often.MOMENTS)),
+  CLUSTER_WITH_DOUBLE_FAILURES(2_000, seed -> cluster(seed, Often.DOUBLE_FAILURES)),
   COMMANDS(2_000, seed -> cluster(seed, Often.COMMANDS)),
   DRILLS(200, seed -> cluster(seed, Often.DRILLS)),
   UPGRADES(1_000, seed -> cluster(seed, Often.UPGRADES)),
