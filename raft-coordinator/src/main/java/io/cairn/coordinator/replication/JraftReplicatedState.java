@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link ReplicatedState} with SOFAJRaft. Create an instance, subscribe the listeners,
  * and then {@linkplain #start start} the instance. It cannot be restarted after it is closed.
  *
- * <p>Besides jraft's own threads, an instance has three threads: one appends entries (see {@link
- * Proposer}), one completes futures, and one writes snapshots.
+ * <p>Besides jraft's own threads, an instance has four threads: one appends entries (see {@link
+ * Proposer}), one completes futures, one writes snapshots, and one looks for {@link StalledReplicators}.
  */
 public final class JraftReplicatedState implements ReplicatedState {
   private static final String GROUP = "cairn";
@@ -66,6 +66,7 @@ public final class JraftReplicatedState implements ReplicatedState {
   private @Nullable DirectoryLock lock;
   private @Nullable RaftRpc rpc;
   private @Nullable PeerGreeting greeting;
+  private @Nullable StalledReplicators stalled;
   private volatile @Nullable Node node;
   private volatile @Nullable LinearizableReads reads;
 
@@ -186,6 +187,8 @@ public final class JraftReplicatedState implements ReplicatedState {
       rebuilding.watch(confirmed, this::appliedIndex);
       appender.start();
       greet(opened);
+      stalled = new StalledReplicators(opened, () -> raftAddresses(members().members()));
+      Daemons.of(settings.membership().selfId() + "-replicators", stalled).start();
       if (refusals != null) {
         refusals.start();
       }
@@ -375,6 +378,9 @@ public final class JraftReplicatedState implements ReplicatedState {
     reads = null;
     if (refusals != null) {
       refusals.close();
+    }
+    if (stalled != null) {
+      stalled.close();
     }
     if (greeting != null) {
       greeting.stop();
