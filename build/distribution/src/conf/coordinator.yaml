@@ -55,6 +55,10 @@ blobStore: hdfs://localhost:8020/cairn
 # upgrade that you may want to roll back, and remove it once you keep the new release.
 #formatLevel: 1
 
+# The entries of the Raft log whose events are refused if their rules throw. Set it only as
+# docs/troubleshooting.md#an-entry-cannot-be-applied says.
+#refuseEntries: []
+
 # The interval between searches for orphaned files in the blob store.
 #orphanSweepSeconds: 600
 

@@ -154,6 +154,17 @@ class StoreClaimTest {
   }
 
   @Test
+  void anEmptyStoreIsAcceptedAfterTheStepsOfTheRunbook() throws IOException {
+    runOn(ROOT);
+    BlobStore owned = store("ours");
+    assertEquals(Kind.WRONG, look(OTHER, owned).kind());
+
+    Files.writeString(dataDir.resolve("blob-store"), OTHER + "\n");
+
+    assertEquals(StoreFit.RIGHT, look(OTHER, owned));
+  }
+
+  @Test
   void aFullCopyIsAcceptedButNotBeforeItIsVerified() throws IOException {
     runOn(ROOT);
     StoreClaim claim = start(OTHER, store("ours", FIRST, "jobs/2/checkpoints/6/_metadata"));
