@@ -28,6 +28,7 @@ final class Cluster {
   private final World world;
   private final Faults faults;
   private final Setup setup;
+  private final Often often;
   private final CopyFaults copyFaults;
   private final Ledger ledger;
   private final Network network;
@@ -44,6 +45,7 @@ final class Cluster {
 
   Cluster(World world, int coordinatorCount, Drill.Plan drill, Often often) {
     this.world = world;
+    this.often = often;
     this.faults = new Faults(world, drill == null);
     this.setup = Setup.draw(world, faults, drill, often);
     this.copyFaults = new CopyFaults(world, faults, drill == null);
@@ -169,7 +171,7 @@ final class Cluster {
 
   /** What comes to a job. */
   Load load(long job) {
-    return loads.computeIfAbsent(job, first -> Load.draw(world));
+    return loads.computeIfAbsent(job, first -> Load.draw(world, often));
   }
 
   /** The coordinator that is ready to act, in the newest term; null when there is none. */

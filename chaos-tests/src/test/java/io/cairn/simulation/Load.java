@@ -24,8 +24,8 @@ record Load(long work, int burst, long pause, boolean slowSinks, int hot) {
   /** Threads wake up, and buffers and credits travel. */
   private static final long SLACK = 1_000 * World.MILLI;
 
-  static Load draw(World world) {
-    if (world.chance(0.8)) {
+  static Load draw(World world, Often often) {
+    if (often != Often.BACKPRESSURE && world.chance(0.8)) {
       return CALM;
     }
     long work = world.delay(3 * World.MILLI, 12 * World.MILLI);

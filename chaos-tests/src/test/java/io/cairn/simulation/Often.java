@@ -14,6 +14,8 @@ enum Often {
   MOMENTS,
   /** Tasks of one job fail on two agents within a moment. */
   DOUBLE_FAILURES,
+  /** Every job has more input than it can process. */
+  BACKPRESSURE,
   /** Every run is a {@link Drill}. */
   DRILLS,
   /** Users give every kind of command, for a longer time, and slots are scarce. */

@@ -360,7 +360,7 @@ class PlantedBugsTest {
   @Test
   void aSenderThatPausesAndIsNeverWoken() throws Exception {
     planted.mustBeFound(
-        Walk.CLUSTER,
+        Walk.CLUSTER_WITH_BACKPRESSURE,
         " reads on",
         Map.of(
             "io.cairn.agent.channel.Credits", Advice.to(WishForgotten.class).on(named("isReady"))));

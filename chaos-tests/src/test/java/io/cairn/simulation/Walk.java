@@ -10,6 +10,7 @@ public enum Walk {
   CLUSTER_WITH_SAVEPOINTS(2_000, seed -> cluster(seed, Often.SAVEPOINTS)),
   CLUSTER_WITH_FAILURES_IN_CHECKPOINTS(2_000, seed -> cluster(seed, Often.MOMENTS)),
   CLUSTER_WITH_DOUBLE_FAILURES(2_000, seed -> cluster(seed, Often.DOUBLE_FAILURES)),
+  CLUSTER_WITH_BACKPRESSURE(2_000, seed -> cluster(seed, Often.BACKPRESSURE)),
   COMMANDS(2_000, seed -> cluster(seed, Often.COMMANDS)),
   DRILLS(200, seed -> cluster(seed, Often.DRILLS)),
   UPGRADES(1_000, seed -> cluster(seed, Often.UPGRADES)),
