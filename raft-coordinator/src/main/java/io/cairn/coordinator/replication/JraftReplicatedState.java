@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * and then {@linkplain #start start} the instance. It cannot be restarted after it is closed.
  *
  * <p>Besides jraft's own threads, an instance has four threads: one appends entries (see {@link
- * Proposer}), one completes futures, one writes snapshots, and one looks for {@link StalledReplicators}.
+ * Proposer}), one completes futures, one writes snapshots, and one looks for {@link
+ * StalledReplicators}.
  */
 public final class JraftReplicatedState implements ReplicatedState {
   private static final String GROUP = "cairn";

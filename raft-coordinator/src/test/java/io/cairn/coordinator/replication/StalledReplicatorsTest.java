@@ -40,7 +40,8 @@ class StalledReplicatorsTest {
       register(leader, "late");
 
       long index = leader.appliedIndex();
-      Await.until("the follower catches up", () -> cluster.replica(follower).appliedIndex() >= index);
+      Await.until(
+          "the follower catches up", () -> cluster.replica(follower).appliedIndex() >= index);
       assertEquals(List.of(), cluster.faults);
     }
   }
