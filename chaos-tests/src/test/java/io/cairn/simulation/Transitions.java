@@ -85,6 +85,10 @@ final class Transitions {
         }
       }
     }
+    if (event instanceof MemberEvent.FormatRaised) {
+      // The leader may have placed a job under the old level, and that entry may still follow.
+      slots.observe(world, before);
+    }
     if (event instanceof Event.StartAttempt || event instanceof MemberEvent.FormatRaised) {
       slots.observe(world, after);
     }
