@@ -49,12 +49,17 @@ final class KeptSlotsCheck {
   /** Returns the slots in which a job runs on the agents that may get tasks. */
   static int inUse(ClusterState state, JobState job) {
     List<Placement> places = Slots.of(job);
-    return (int)
-        places.stream()
-            .limit(slotsOf(job.spec().graph()))
-            .filter(place -> !place.equals(Placement.NOWHERE))
-            .filter(place -> state.agent(place.agent()).mayHostMore())
-            .count();
+    Graph graph = Graph.of(job.spec().graph());
+    int slots = 0;
+    for (int task = 0; task < places.size(); task++) {
+      Placement place = places.get(task);
+      // A sink that was placed under an older format level may be apart from its input.
+      boolean chained = graph.isSink(task) && place.equals(places.get(graph.inputs(task).get(0)));
+      if (!chained && !place.equals(Placement.NOWHERE) && state.agent(place.agent()).mayHostMore()) {
+        slots++;
+      }
+    }
+    return slots;
   }
 
   void observe(Event event, Outcome outcome, ClusterState before, ClusterState after) {
