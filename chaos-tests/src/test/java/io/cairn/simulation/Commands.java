@@ -116,7 +116,10 @@ final class Commands {
 
   /** Continues a name, whether or not the cluster still knows its last job. */
   private void submitAgain(JobSpec spec) {
-    RestoreWish wish = RestoreWish.continuing(List.of()).withOlder(world.chance(0.15));
+    // The check of event time does not allow the late records that follow a final watermark.
+    JobState last = jobs.named(spec.name());
+    boolean older = world.chance(0.15) && (last == null || !last.draining());
+    RestoreWish wish = RestoreWish.continuing(List.of()).withOlder(older);
     people.propose(new Event.SubmitJob(request(), spec, wish));
   }
 

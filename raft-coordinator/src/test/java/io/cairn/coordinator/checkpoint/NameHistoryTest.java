@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
@@ -55,6 +56,16 @@ class NameHistoryTest {
     cluster.delete(FIRST, "last");
 
     cluster.submit(SHOP).refused("checkpoint 1 of job-1 would repeat output", "--older", "--fresh");
+    cluster.submit(SHOP, OLDER);
+    assertStartsFrom(1, 1);
+  }
+
+  @Test
+  void aJobThatWasCancelledWhileItEndedItsInputContinuesOnlyIfTheUserAcceptsLateRecords() {
+    cluster.run(SHOP, "a1").then(new Event.StopJob("end", FIRST, StopMode.DRAIN)).accepted();
+    cluster.checkpoint("shop").cancel("shop");
+
+    cluster.submit(SHOP).refused("the final watermark", "--older", "--fresh");
     cluster.submit(SHOP, OLDER);
     assertStartsFrom(1, 1);
   }

@@ -60,6 +60,13 @@ public final class Continuation {
           + " of this name came to the end of its input, so there is nothing to continue; to"
           + " repeat its output, begin afresh with --fresh, or choose another name";
     }
+    JobState source = history.source();
+    if (source != null && source.draining() && !older) {
+      return output.job()
+          + " of this name was told to end its input, so its state may hold the final watermark,"
+          + " after which every record is late; --older accepts that. --fresh starts without"
+          + " state, and repeats all output";
+    }
     if (!history.matching().isEmpty() || (older && history.newestOlder() != null)) {
       return null;
     }
@@ -69,7 +76,7 @@ public final class Continuation {
               + " checkpoint of its own; restore it again. %s")
           .formatted(fresh);
     }
-    if (history.source() == null) {
+    if (source == null) {
       return ("the cluster has forgotten %s, up to whose checkpoint %s this name has committed"
               + " output; continue with 'cairn job restore %s/jobs/%d --name %s'. %s")
           .formatted(
