@@ -55,7 +55,9 @@ final class KeptSlotsCheck {
       Placement place = places.get(task);
       // A sink that was placed under an older format level may be apart from its input.
       boolean chained = graph.isSink(task) && place.equals(places.get(graph.inputs(task).get(0)));
-      if (!chained && !place.equals(Placement.NOWHERE) && state.agent(place.agent()).mayHostMore()) {
+      if (!chained
+          && !place.equals(Placement.NOWHERE)
+          && state.agent(place.agent()).mayHostMore()) {
         slots++;
       }
     }

@@ -86,7 +86,10 @@ final class Recovery {
     for (JobState other : jobs.known()) {
       if (!other.id().equals(job.id()) && (!waits || other.status().hasLiveAttempt())) {
         int inUse = KeptSlotsCheck.inUse(state, other);
-        boolean givesWay = waits && fewestSlots(other) < KeptSlotsCheck.slotsOf(other.spec().graph()) && !ScaleMoves.isOnDraining(state, other.attempt());
+        boolean givesWay =
+            waits
+                && fewestSlots(other) < KeptSlotsCheck.slotsOf(other.spec().graph())
+                && !ScaleMoves.isOnDraining(state, other.attempt());
         free -= givesWay ? Math.min(inUse, fewestSlots(other)) : inUse;
       }
     }
