@@ -57,7 +57,7 @@ blobStore: hdfs://localhost:8020/cairn
 
 # The entries of the Raft log whose events are refused if their rules throw. Set it only as
 # docs/troubleshooting.md#an-entry-cannot-be-applied says.
-#refuseEntries: []
+#refuseEntries: [1607-d704fb12]
 
 # The interval between searches for orphaned files in the blob store.
 #orphanSweepSeconds: 600
