@@ -100,8 +100,8 @@ abstract class InspectionScenario extends SharedClusterScenario {
       browser.awaitText("\"" + TalliedShops.MARKUP + "\"");
       browser.click("Start the tap");
       browser.awaitRow("count/", TalliedShops.MARKUP);
-      browser.screenshot("inspect");
       browser.click("Stop the tap");
+      browser.screenshot("inspect"); // On a busy machine, this can outlast the lease of a tap.
     }
   }
 
