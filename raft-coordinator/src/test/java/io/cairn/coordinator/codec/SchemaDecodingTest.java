@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
@@ -195,6 +196,7 @@ class SchemaDecodingTest {
         new Event.UpgradeOverdue(job),
         new BackupEnded(job, true),
         new BackupEnded(job, false),
+        new CheckpointsDeleted("delete", job, checkpoint, true),
         new MemberEvent.EventsRefused("7-0a1b2c3d", List.of(new MemberEvent.EventPosition(7, 1))),
         new Event.SubmitJob(
             "scaled",

@@ -45,11 +45,12 @@ import org.jspecify.annotations.Nullable;
  * that holds snapshot data of tasks. To salvage a checkpoint is to let its uploads finish after the
  * job has failed, so that the job can restart from it.
  */
-@Reserved("19, 21, 24 to 27, 29, 40 to 44")
+@Reserved("19, 21, 24 to 27, 29, 40 to 42, 44")
 public sealed interface Event
     permits Event.OfJob,
         MemberEvent,
         BackupEnded,
+        CheckpointsDeleted,
         Event.Bootstrap,
         Event.RegisterAgent,
         Event.AgentStopping,

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CommittedOutput;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
@@ -87,9 +88,13 @@ public final class Continuation {
               history.name(),
               fresh);
     }
+    CheckpointState deleted = source.checkpoint(output.checkpoint());
     String gone =
-        "this name has committed output up to savepoint %s of %s, which has been deleted"
-            .formatted(output.checkpoint(), output.job());
+        "this name has committed output up to %s %s of %s, which has been deleted"
+            .formatted(
+                deleted != null && deleted.kind().isSavepoint() ? "savepoint" : "checkpoint",
+                output.checkpoint(),
+                output.job());
     NameHistory.Stored left = history.newestOlder();
     return left == null
         ? gone + ", and no older state is left. " + fresh

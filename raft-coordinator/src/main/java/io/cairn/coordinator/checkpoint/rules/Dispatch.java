@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
+import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -54,6 +55,7 @@ public final class Dispatch {
     once(Event.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
     once(Event.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
     once(Event.SavepointDeleted.class, "savepoint-deletion", ofJob(SavepointRules::delete));
+    once(CheckpointsDeleted.class, "checkpoint-deletion", DeletionRules::delete);
     once(Event.AgentDraining.class, "drain", DrainRules::change);
     once(Event.AgentRemoved.class, "agent-removal", AgentRules::remove);
     RULES.put(

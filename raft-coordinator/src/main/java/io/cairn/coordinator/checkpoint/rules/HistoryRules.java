@@ -5,6 +5,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.Map;
 
 /**
@@ -33,6 +34,15 @@ final class HistoryRules {
       history = history.plusJob(job);
     }
     return state.withHistory(history);
+  }
+
+  /** Drops the rows of all ended checkpoints of a job. Their summaries stay. */
+  static ClusterState dropRows(ClusterState state, JobId job) {
+    ClusterState next = state;
+    for (History.Entry entry : state.history().detailed().keySet()) {
+      next = entry.job().equals(job) ? dropRows(next, entry) : next;
+    }
+    return next;
   }
 
   private static ClusterState dropRows(ClusterState state, History.Entry entry) {
