@@ -153,6 +153,11 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   }
 
   @Override
+  public boolean keepsOrder() {
+    return calls.settings().ordered();
+  }
+
+  @Override
   public boolean isReady() {
     return !completed.isEmpty();
   }

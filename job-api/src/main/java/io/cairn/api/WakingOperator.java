@@ -40,6 +40,11 @@ public interface WakingOperator<T, R> extends Operator<T, R> {
     return 0;
   }
 
+  /** Returns whether the results are emitted in the order of their records. */
+  default boolean keepsOrder() {
+    return true;
+  }
+
   /**
    * Takes the watermark of the input, and returns the watermark of the output. The operator must
    * hold the watermark back far enough that the results of earlier records are not late.

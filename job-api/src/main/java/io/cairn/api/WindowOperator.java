@@ -1,6 +1,7 @@
 package io.cairn.api;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * of a pane. When a record extends a session window, the timer is not moved. It then fires too
  * early, finds nothing to do, and is set again.
  */
-final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
+final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, MergingOperator {
   private static final String EARLY = "early";
 
   private final WindowedStream.Rules<T> rules;
@@ -176,5 +177,14 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
     opened().timestamp().set(end - 1);
     out.emit(
         result.of(key, Window.ofMillis(window.start(), end), aggregate.result(window.value())));
+  }
+
+  @Override
+  public Optional<Aggregate<?, ?, ?>> mergedAggregate() {
+    boolean hasSeveralPanes =
+        windows.paneIsWindow()
+            ? windows.areSessions()
+            : windows.paneMillis() < windows.sizeMillis();
+    return hasSeveralPanes ? Optional.of(aggregate) : Optional.empty();
   }
 }
