@@ -279,6 +279,15 @@ paths:
                         operator: {type: string}
                         result: {type: string, enum: [PASSED, SKIPPED, FAILED], description: "SKIPPED if the operator's code offers no check"}
                         detail: {type: string}
+                        findings:
+                          type: array
+                          description: What users should know, although the operator can run
+                          items:
+                            type: object
+                            required: [kind, text]
+                            properties:
+                              kind: {type: string, enum: [NOTE, NOT_CHECKED, DROPS_DATA, IRREVERSIBLE, WRITES_AT_ONCE]}
+                              text: {type: string}
                   warnings: {$ref: "#/components/schemas/Warnings"}
         default: {$ref: "#/components/responses/Problem"}
   /jobs:

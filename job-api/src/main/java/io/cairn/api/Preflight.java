@@ -5,9 +5,9 @@ package io.cairn.api;
  * job apply} and {@code cairn job upgrade} run the check on an agent, while the old version of the
  * job is still running.
  *
- * <p>The check runs on an instance of its own, on which no other method is called, not even {@code
- * close}. A source or sink without this interface is not checked, because its {@code open} might
- * disturb the running version.
+ * <p>The check runs on an instance of its own, which is neither opened nor closed. A source or sink
+ * without this interface is not checked, because its {@code open} might disturb the running
+ * version.
  */
 public interface Preflight {
 

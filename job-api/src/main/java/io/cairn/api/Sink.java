@@ -61,6 +61,15 @@ public interface Sink<T> {
   void commit(byte[] transaction) throws Exception;
 
   /**
+   * Returns whether records become visible before {@link #commit}. Such a sink delivers at least
+   * once, and its output cannot be held back while a new version of the job is on probation. The
+   * check before an upgrade names these sinks. It calls this method without calling {@code open}.
+   */
+  default boolean writesAtOnce() {
+    return false;
+  }
+
+  /**
    * Releases the sink's resources. It may drop records that are not prepared, and it must not
    * commit.
    */

@@ -193,6 +193,13 @@ public interface TaskContext {
     throw new UnsupportedOperationException("this context keeps no blocks: " + name);
   }
 
+  /**
+   * Reports something about this version of the code and the restored state. Call it in {@code
+   * open} or in {@link Preflight#preflight}. To refuse the version, throw an exception instead.
+   */
+  @Internal
+  default void report(CheckFinding finding) {}
+
   /** Returns the registry for this task's own metrics. */
   default TaskMetrics metrics() {
     return TaskMetrics.unseen();

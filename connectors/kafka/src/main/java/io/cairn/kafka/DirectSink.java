@@ -82,6 +82,11 @@ final class DirectSink<T> implements Sink<T>, Preflight {
   }
 
   @Override
+  public boolean writesAtOnce() {
+    return true;
+  }
+
+  @Override
   public void preflight(TaskContext context) throws Exception {
     TopicPreflight.ofSink(output.kafka(), output.place());
   }

@@ -36,7 +36,14 @@ public record JobCheck(
    *
    * @param result the number of the constant of {@code OperatorCheck.Result}
    */
-  public record Finding(@Field(1) String operator, @Field(2) int result, @Field(3) String detail) {}
+  public record Result(
+      @Field(1) String operator,
+      @Field(2) int result,
+      @Field(3) String detail,
+      @Field(4) List<Finding> findings) {}
+
+  /** Something that users should know, although the operator can run. */
+  public record Finding(@Field(1) String kind, @Field(2) String text) {}
 
   /**
    * Returns the check against the newest checkpoint of a job. If the job has completed none, the

@@ -69,7 +69,7 @@ public final class JobPlans {
       @Field(2) List<String> entryClasses,
       @Field(6) String graph,
       @Field(4) String refusal,
-      @Field(7) List<JobCheck.Finding> checks,
+      @Field(7) List<JobCheck.Result> checks,
       @Field(8) String unreadableState) {}
 
   private static final class Open {

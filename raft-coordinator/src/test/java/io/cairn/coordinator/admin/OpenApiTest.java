@@ -286,7 +286,12 @@ class OpenApiTest {
                               List.of(),
                               Json.of(GraphInfos.of(graph)).toString(),
                               "",
-                              List.of(new JobCheck.Finding("source", 1, "can read")),
+                              List.of(
+                                  new JobCheck.Result(
+                                      "source",
+                                      1,
+                                      "can read",
+                                      List.of(new JobCheck.Finding("NOTE", "is new")))),
                               "")));
             });
     agent.start();

@@ -13,6 +13,7 @@ import io.cairn.agent.task.OperatorPreflight;
 import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskPlace;
+import io.cairn.api.CheckFinding;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.OperatorKind;
@@ -34,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,8 @@ final class VersionCheck {
 
   /** With 256 operators, all findings together still fit into a heartbeat. */
   private static final int MAX_DETAIL_CHARS = 2_000;
+
+  private static final int MAX_FINDING_CHARS = 400;
 
   /** No job has this id, so what the code derives from it cannot collide with a running job. */
   private static final long JOB_ID = Long.MAX_VALUE;
@@ -181,7 +185,8 @@ final class VersionCheck {
     Thread.currentThread().setContextClassLoader(loader);
     try (KeyedStateStore store = (outline == null ? EMPTY : outline).open(directory, settings)) {
       var context = new StoreContext(task, store, host.hadoopSettings(), TaskMetrics.unseen());
-      return passed(task, outline != null, OperatorPreflight.run(task, context));
+      OperatorCheck passed = passed(task, outline != null, OperatorPreflight.run(task, context));
+      return passed.toBuilder().addAllFindings(toWire(context.findings().all())).build();
     } finally {
       Thread.currentThread().setContextClassLoader(VersionCheck.class.getClassLoader());
       Directories.delete(directory);
@@ -203,6 +208,29 @@ final class VersionCheck {
     }
     parts.addAll(found.warnings());
     return result(id, OperatorCheck.Result.RESULT_PASSED, String.join("; ", parts));
+  }
+
+  /** Beyond the limit, only the first finding of each kind is sent, so that no kind is lost. */
+  private static List<OperatorCheck.Finding> toWire(List<CheckFinding> findings) {
+    List<OperatorCheck.Finding> sent = new ArrayList<>();
+    Set<CheckFinding.Kind> kinds = EnumSet.noneOf(CheckFinding.Kind.class);
+    int chars = 0;
+    for (CheckFinding finding : findings) {
+      String text = ShortLine.cut(finding.text(), MAX_FINDING_CHARS);
+      chars += text.length();
+      if (kinds.add(finding.kind()) || chars <= MAX_DETAIL_CHARS) {
+        sent.add(finding(finding.kind(), text));
+      }
+    }
+    if (sent.size() < findings.size()) {
+      int more = findings.size() - sent.size();
+      sent.add(finding(CheckFinding.Kind.NOTE, more + " more findings are not shown"));
+    }
+    return sent;
+  }
+
+  private static OperatorCheck.Finding finding(CheckFinding.Kind kind, String text) {
+    return OperatorCheck.Finding.newBuilder().setKind(kind.name()).setText(text).build();
   }
 
   /** A refusal of state is shown without its class name, because it is a message of Cairn. */

@@ -226,7 +226,7 @@ final class MachineFactory {
     List<String> warnings = new ArrayList<>();
     for (int i = 0; i < contexts.size(); i++) {
       try {
-        warnings.addAll(tasks.first().spec().inherited().check(contexts.get(i)));
+        warnings.addAll(tasks.first().spec().inherited().checkAtStart(contexts.get(i)));
       } catch (IncompatibleStateException e) {
         throw new TaskException(tasks.tasks().get(i).task(), e);
       }

@@ -1,9 +1,11 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.CheckFinding;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 
@@ -15,7 +17,8 @@ import java.util.SortedSet;
  *
  * @param checked whether the code must declare all restored states. It is false if the job restarts
  *     with unchanged code; such a restore is never refused.
- * @param dropped the states that the user has asked to drop, each as {@code operator/state}
+ * @param dropped the states that the user has asked to drop, each as {@code operator/state}, and
+ *     the components, each as {@code operator/state.component} in lower case
  */
 public record InheritedStates(boolean checked, Set<String> dropped) {
   /** The rules that keep all states and refuse nothing. */
@@ -42,12 +45,17 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
         store.operatorState().remove(list);
         if (store.drop(name) || wasList) {
           messages.add("state " + each + " is dropped, as requested");
-        } else {
+        } else if (!name.contains(".")) {
           messages.add("state " + each + " cannot be dropped: no state has that name");
         }
       }
     }
     return messages;
+  }
+
+  /** Returns whether the code may drop a part of a state, such as {@code account.tier}. */
+  boolean allows(String operator, String part) {
+    return !checked || dropped.contains(operator + "/" + part.toLowerCase(Locale.ROOT));
   }
 
   /**
@@ -61,6 +69,7 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
    * @throws IncompatibleStateException if state would be lost
    */
   public List<String> check(StoreContext context) {
+    context.findings().requireConsent();
     if (!checked) {
       return List.of();
     }
@@ -74,6 +83,17 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
         "list '%s' of operator %s is not declared any more, but is kept; --drop-state"
             + " %s/%s drops it";
     return lists.stream().map(list -> kept.formatted(list, operator, operator, list)).toList();
+  }
+
+  /** Does the same as {@link #check}, and also returns what new code has reported. */
+  public List<String> checkAtStart(StoreContext context) {
+    List<String> messages = new ArrayList<>(check(context));
+    if (checked && context.instance() == 0) {
+      for (CheckFinding finding : context.findings().all()) {
+        messages.add("operator " + context.operatorId() + ": " + finding.text());
+      }
+    }
+    return messages;
   }
 
   private static void refuse(String operator, SortedSet<String> lost) {

@@ -1,9 +1,11 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.CheckFinding;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Operator;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.Preflight;
+import io.cairn.api.Sink;
 import io.cairn.api.WakingOperator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -52,7 +54,15 @@ public final class OperatorPreflight
 
   @Override
   public <T> Callable<Passed> sink(OperatorCode.OfSink<T> sink) {
-    return () -> ask(sink.code().get());
+    return () -> {
+      Sink<T> code = sink.code().get();
+      if (code.writesAtOnce()) {
+        context.report(
+            CheckFinding.writesAtOnce(
+                "it writes at once, so its output stays if the new version is rolled back"));
+      }
+      return ask(code);
+    };
   }
 
   @Override
@@ -95,6 +105,7 @@ public final class OperatorPreflight
   private Passed ask(Object code) throws Exception {
     if (code instanceof Preflight preflight) {
       preflight.preflight(context);
+      context.findings().requireConsent();
     }
     return new Passed(code instanceof Preflight, List.of());
   }

@@ -1,6 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.CheckFinding;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.EventClock;
 import io.cairn.api.EventTime;
@@ -57,6 +58,7 @@ public final class StoreContext implements KeyedContext {
   private final Set<String> declared = new HashSet<>();
   private final Map<String, HeldList<?>> lists = new TreeMap<>();
   private final Map<String, List<Serializer<?>>> serializers = new TreeMap<>();
+  private final Findings findings;
   private final RecordTimestamp recordTimestamp = new RecordTimestamp();
   private @Nullable KeyTimers timers;
   private @Nullable KeyTimers eventTimers;
@@ -76,6 +78,17 @@ public final class StoreContext implements KeyedContext {
     this.store = store;
     this.hadoopSettings = hadoopSettings;
     this.metrics = metrics;
+    this.findings = new Findings(identity.node().id(), identity.spec().inherited());
+  }
+
+  @Override
+  public void report(CheckFinding finding) {
+    findings.add(finding);
+  }
+
+  /** Returns what the code has reported. */
+  public Findings findings() {
+    return findings;
   }
 
   @Override

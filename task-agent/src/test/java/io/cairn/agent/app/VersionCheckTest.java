@@ -3,6 +3,7 @@ package io.cairn.agent.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.CheckFinding;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
@@ -133,7 +134,57 @@ class VersionCheckTest {
     List<OperatorCheck> results =
         new VersionCheck(host, patience)
             .run(asked, JobDefinition.of(job, none), none, Map.of("sum", outline));
-    return results.stream().map(one -> one.getResult() + " " + one.getDetail()).toList();
+    return results.stream().map(VersionCheckTest::line).toList();
+  }
+
+  private static String line(OperatorCheck result) {
+    StringBuilder line = new StringBuilder(result.getResult() + " " + result.getDetail());
+    result
+        .getFindingsList()
+        .forEach(one -> line.append(" | " + one.getKind() + " " + one.getText()));
+    return line.toString();
+  }
+
+  @Test
+  void findingsAreReportedAndALossNeedsConsent() throws Exception {
+    Consumer<KeyedContext> losing =
+        AS_BEFORE.andThen(
+            state -> {
+              state.report(CheckFinding.dropsData("loses lastSeen", "total.lastSeen"));
+              state.report(CheckFinding.irreversible("no way back"));
+            });
+    assertFailed("--drop-component sum/total.lastSeen", check(losing, Unchecked::new).get(1));
+    assertEquals(
+        "RESULT_PASSED opens with the job's state | DROPS_DATA loses lastSeen"
+            + " | IRREVERSIBLE no way back",
+        check(losing, Unchecked::new, "sum/total.lastseen").get(1));
+  }
+
+  @Test
+  void manyFindingsHideNoKind() throws Exception {
+    Consumer<KeyedContext> talkative =
+        AS_BEFORE.andThen(
+            state -> {
+              for (int i = 0; i < 1_000; i++) {
+                state.report(CheckFinding.note("note " + i));
+              }
+              state.report(CheckFinding.irreversible("no way back"));
+            });
+    String line = check(talkative, Unchecked::new).get(1);
+    assertTrue(line.length() < 5_000 && line.contains("IRREVERSIBLE no way back"), line);
+  }
+
+  @Test
+  void aSinkThatWritesAtOnceIsNamed() throws Exception {
+    Supplier<Sink<Long>> immediate =
+        () ->
+            new Unchecked() {
+              @Override
+              public boolean writesAtOnce() {
+                return true;
+              }
+            };
+    assertTrue(check(AS_BEFORE, immediate).get(2).contains("| WRITES_AT_ONCE"));
   }
 
   private static void assertFailed(String part, String line) {

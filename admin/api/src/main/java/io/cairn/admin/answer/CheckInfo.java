@@ -11,4 +11,10 @@ import java.util.List;
  */
 public record CheckInfo(
     List<OperatorCheck> operators,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+
+  /** Returns the ids of the operators that have a finding of this kind, such as IRREVERSIBLE. */
+  public List<String> operatorsWith(String kind) {
+    return operators.stream().filter(one -> one.has(kind)).map(OperatorCheck::operator).toList();
+  }
+}

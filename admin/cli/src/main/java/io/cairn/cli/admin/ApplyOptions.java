@@ -5,6 +5,7 @@ import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that {@code cairn job apply} and {@code cairn job upgrade} share. */
@@ -21,6 +22,8 @@ final class ApplyOptions {
           "Let the new version start without the states of OPERATOR. With /STATE, drop only that"
               + " one state. May be repeated.")
   private List<String> dropState = new ArrayList<>();
+
+  @Mixin private DroppedComponents dropComponents = new DroppedComponents();
 
   @Option(
       names = "--older",
@@ -59,16 +62,16 @@ final class ApplyOptions {
   }
 
   List<String> dropState() {
-    return List.copyOf(dropState);
+    return dropComponents.addedTo(dropState);
   }
 
   /** Returns the state from which a job starts if it is submitted, and not upgraded. */
   Restore restore() {
-    if (fresh && (older || !dropState.isEmpty())) {
+    if (fresh && (older || !dropState().isEmpty())) {
       throw new CliException(
           ExitCode.USAGE, "--fresh cannot be combined with --older or --drop-state");
     }
-    return fresh ? Restore.FRESH : new Restore("", dropState).withOlder(older);
+    return fresh ? Restore.FRESH : new Restore("", dropState()).withOlder(older);
   }
 
   boolean checks() {

@@ -16,7 +16,6 @@ import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -189,19 +188,12 @@ final class JobApplication {
       warn(answer.warnings(), result);
     }
     answer.operators().stream().map(admin::json).forEach(result.putArray("checks")::add);
-    List<String> lines = new ArrayList<>();
-    List<String> failed = new ArrayList<>();
-    for (OperatorCheck operator : answer.operators()) {
-      String id = operator.operator();
-      String outcome = operator.result();
-      String word =
-          Map.of("PASSED", "checked", "SKIPPED", "not checked").getOrDefault(outcome, outcome);
-      lines.add("  %-12s%s: %s".formatted(word, id, operator.detail()));
-      if (outcome.equals("FAILED")) {
-        failed.add(id);
-      }
-    }
-    say(lines);
+    say(CheckLines.of(answer));
+    List<String> failed =
+        answer.operators().stream()
+            .filter(operator -> operator.result().equals("FAILED"))
+            .map(OperatorCheck::operator)
+            .toList();
     if (!failed.isEmpty()) {
       throw new CliException(
           ExitCode.FAILED,

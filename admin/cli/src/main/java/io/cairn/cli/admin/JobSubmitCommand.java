@@ -134,6 +134,8 @@ final class JobSubmitCommand implements Callable<Integer> {
               + " repeated.")
   private List<String> dropState = new ArrayList<>();
 
+  @Mixin private DroppedComponents dropComponents = new DroppedComponents();
+
   @Option(
       names = "--no-wait",
       description = "Return once the job is submitted, without waiting for it to run.")
@@ -145,7 +147,7 @@ final class JobSubmitCommand implements Callable<Integer> {
     if (parallelism != null) {
       all.put("parallelism", String.valueOf(parallelism));
     }
-    if (fresh && (savepoint != null || !dropState.isEmpty())) {
+    if (fresh && (savepoint != null || !dropComponents.addedTo(dropState).isEmpty())) {
       throw new CliException(
           ExitCode.USAGE, "--fresh cannot be combined with --from-savepoint or --drop-state");
     }
@@ -187,6 +189,7 @@ final class JobSubmitCommand implements Callable<Integer> {
   private Restore restore() {
     return fresh
         ? Restore.FRESH
-        : new Restore(savepoint == null ? "" : savepoint, dropState).withOlder(older);
+        : new Restore(savepoint == null ? "" : savepoint, dropComponents.addedTo(dropState))
+            .withOlder(older);
   }
 }

@@ -160,8 +160,14 @@ public final class CheckCommands {
         new CheckInfo(answer.checks().stream().map(CheckCommands::json).toList(), warnings));
   }
 
-  private static OperatorCheck json(JobCheck.Finding finding) {
-    int result = finding.result() > 0 && finding.result() < RESULTS.size() ? finding.result() : 0;
-    return new OperatorCheck(finding.operator(), RESULTS.get(result), finding.detail());
+  private static OperatorCheck json(JobCheck.Result found) {
+    int result = found.result() > 0 && found.result() < RESULTS.size() ? found.result() : 0;
+    return new OperatorCheck(
+        found.operator(),
+        RESULTS.get(result),
+        found.detail(),
+        found.findings().stream()
+            .map(one -> new OperatorCheck.Finding(one.kind(), one.text()))
+            .toList());
   }
 }
