@@ -640,6 +640,28 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Done"}
         default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/checkpoints/{id}/delete:
+    parameters: [{$ref: "#/components/parameters/job"}, {$ref: "#/components/parameters/checkpoint"}]
+    post:
+      operationId: deleteCheckpoint
+      x-role: operator
+      tags: [checkpoints]
+      summary: Delete a checkpoint of an ended job
+      requestBody: {$ref: "#/components/requestBodies/Deletion"}
+      responses:
+        "200": {$ref: "#/components/responses/Deleted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/checkpoints/delete:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: deleteCheckpoints
+      x-role: operator
+      tags: [checkpoints]
+      summary: Delete all checkpoints of an ended job, but not its savepoints
+      requestBody: {$ref: "#/components/requestBodies/Deletion"}
+      responses:
+        "200": {$ref: "#/components/responses/Deleted"}
+        default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/checkpointing/pause:
     parameters: [{$ref: "#/components/parameters/job"}]
     post:
@@ -1045,6 +1067,17 @@ components:
     member: {name: id, in: path, required: true, schema: {type: string}}
     savepoint: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/SavepointName"}}
   requestBodies:
+    Deletion:
+      required: true
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [requestId]
+            properties:
+              requestId: {$ref: "#/components/schemas/RequestId"}
+              who: {$ref: "#/components/schemas/Who"}
+              force: {type: boolean, default: false, description: "Delete even the only state from which a job's name can continue"}
     Empty:
       required: true
       content:
@@ -1105,6 +1138,9 @@ components:
     CheckpointId:
       description: The id of the checkpoint
       content: {application/json: {schema: {type: object, required: [checkpointId], properties: {checkpointId: {$ref: "#/components/schemas/Id"}}}}}
+    Deleted:
+      description: The number of checkpoints whose files the leader now deletes
+      content: {application/json: {schema: {type: object, required: [deleted], properties: {deleted: {$ref: "#/components/schemas/Count"}}}}}
     ChangeId:
       description: The number of the change, or 0 if all settings already had these values
       content: {application/json: {schema: {type: object, required: [changeId], properties: {changeId: {$ref: "#/components/schemas/Count"}}}}}

@@ -223,6 +223,24 @@ public final class JobClient {
         Calls.putUnlessEmpty(calls.signedBody(), "reason", reason));
   }
 
+  /**
+   * Deletes a retained checkpoint of an ended job.
+   *
+   * @param force whether to delete it even if a name can continue only from this checkpoint
+   */
+  public Accepted.Deletion deleteCheckpoint(long id, boolean force) throws InterruptedException {
+    return post(
+        "/checkpoints/" + id + "/delete",
+        calls.signedBody().put("force", force),
+        Accepted.Deletion.class);
+  }
+
+  /** Works like {@link #deleteCheckpoint} for all checkpoints of the job. Savepoints stay. */
+  public Accepted.Deletion deleteCheckpoints(boolean force) throws InterruptedException {
+    return post(
+        "/checkpoints/delete", calls.signedBody().put("force", force), Accepted.Deletion.class);
+  }
+
   /** Pauses the periodic checkpoints. */
   public Accepted.Settings pauseCheckpoints() throws InterruptedException {
     return post("/checkpointing/pause", calls.signedBody(), Accepted.Settings.class);

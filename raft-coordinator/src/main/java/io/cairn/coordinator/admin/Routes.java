@@ -168,6 +168,8 @@ final class Routes {
     command("POST jobs/*/bad-records", given -> BadRecordCommands.override(given, starts));
     command("POST jobs/*/checkpoints", CheckpointingCommands::trigger);
     command("POST jobs/*/checkpoints/*/abort", CheckpointingCommands::abort);
+    command("POST jobs/*/checkpoints/*/delete", CheckpointingCommands::deleteCheckpoint);
+    command("POST jobs/*/checkpoints/delete", CheckpointingCommands::deleteCheckpoints);
     command("POST jobs/*/checkpointing/pause", given -> CheckpointingCommands.pause(given, true));
     command("POST jobs/*/checkpointing/resume", given -> CheckpointingCommands.pause(given, false));
     command("POST jobs/*/savepoints", CheckpointingCommands::savepoint);

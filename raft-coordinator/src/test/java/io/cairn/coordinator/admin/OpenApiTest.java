@@ -176,6 +176,21 @@ class OpenApiTest {
   }
 
   @Test
+  void answersAboutDeletedCheckpointsAreAsDescribed() throws Exception {
+    long job = admin.run(2);
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
+    admin.post("jobs/1/checkpoints", "{\"requestId\":\"k1\"}");
+    admin.complete(job, 1, 3);
+    admin.post("jobs/1/stop", "{\"requestId\":\"s\",\"mode\":\"cancel\"}");
+
+    assertEquals(409, admin.post("jobs/1/checkpoints/delete", "{\"requestId\":\"d\"}").status());
+    var one = admin.post("jobs/1/checkpoints/1/delete", "{\"requestId\":\"e\",\"force\":true}");
+    valid("post", "/jobs/{job}/checkpoints/{id}/delete", one);
+    assertEquals(1, one.json().path("deleted").asInt());
+    valid("post", "/jobs/{job}/checkpoints/delete", byPerson("jobs/1/checkpoints/delete"));
+  }
+
+  @Test
   void answersAboutStandbysAndMovesAreAsDescribed() throws Exception {
     PlayedCopies copies = new PlayedCopies(admin, 2);
     copies.drain("a1");

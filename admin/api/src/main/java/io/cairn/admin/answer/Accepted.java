@@ -21,6 +21,9 @@ public record Accepted() {
   /** The id of a checkpoint or savepoint. */
   public record Checkpoint(long checkpointId) {}
 
+  /** The number of checkpoints whose files the leader now deletes. */
+  public record Deletion(long deleted) {}
+
   /** The id of a change of settings. */
   public record Settings(long changeId) {}
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
+import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -136,6 +137,27 @@ public final class CheckpointingCommands {
     return command.propose(
         new Event.SavepointDeleted(body.requestId(), job.id(), name, body.who()),
         Accepted.Checkpoint::new);
+  }
+
+  private record Deletion(boolean force) {}
+
+  /** Deletes the checkpoint of an ended job that the path names. */
+  public static CompletableFuture<Reply> deleteCheckpoint(Command command) {
+    return delete(
+        command, new CheckpointId(JobLookup.positive("checkpoint", command.call().segment(3))));
+  }
+
+  /** Deletes all checkpoints of an ended job, but not its savepoints. */
+  public static CompletableFuture<Reply> deleteCheckpoints(Command command) {
+    return delete(command, CheckpointId.NONE);
+  }
+
+  private static CompletableFuture<Reply> delete(Command command, CheckpointId id) {
+    Body body = command.body();
+    return command.propose(
+        new CheckpointsDeleted(
+            body.requestId(), command.job().id(), id, body.as(Deletion.class).force()),
+        Accepted.Deletion::new);
   }
 
   private record Backup(boolean succeeded) {}
