@@ -256,6 +256,7 @@ public final class PlayedCluster implements AutoCloseable {
               CheckpointId.NONE,
               why,
               SalvageWait.NONE,
+              false,
               false));
     }
     log.append(playedUntil, events);

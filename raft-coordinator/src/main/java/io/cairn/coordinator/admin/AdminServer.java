@@ -155,6 +155,7 @@ public final class AdminServer implements AutoCloseable {
     this.fit = stores.fit();
     this.peers = new PeerClient(routeThreads, entrance.tls(), entrance.access());
     this.store = Probe.ofStore(stores.own(), System::nanoTime);
+    live.watchStore(store::trouble);
     this.disk = stores.directory().map(directory -> Probe.ofDisk(directory, System::nanoTime));
     Forwarding forwarding = new Forwarding(cluster.members().selfId(), peers);
     LeaderRoute toLeader =

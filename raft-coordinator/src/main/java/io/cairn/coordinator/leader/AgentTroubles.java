@@ -8,8 +8,8 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.Set;
 
 /**
- * The upload errors and connection failures that agents report in their heartbeats. Implementations
- * are thread-safe.
+ * The upload errors and connection failures that agents report in their heartbeats, and the
+ * leader's own trouble with the blob store. Implementations are thread-safe.
  */
 @FunctionalInterface
 public interface AgentTroubles {
@@ -21,6 +21,11 @@ public interface AgentTroubles {
    * retries a failed upload.
    */
   String trouble(JobId job, CheckpointId checkpoint, int task);
+
+  /** Returns why this coordinator cannot use the blob store, or an empty string if it can. */
+  default String storeTrouble() {
+    return "";
+  }
 
   /** Returns the agents that this agent cannot connect to. */
   default Set<AgentId> unreachable(AgentState from, ClusterState state) {

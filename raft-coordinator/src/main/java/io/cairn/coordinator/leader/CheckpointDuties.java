@@ -42,21 +42,34 @@ final class CheckpointDuties {
     boolean committing = open.status() == CheckpointStatus.COMMITTING;
     ActionKey writing = ActionKey.of(ActionKey.Kind.WRITE_PENDING, job.id(), open.id());
     if (plan.isDue(open.deadlineElapsedMillis(job.policy()))) {
-      LeaderMemory.Retry failure = plan.memory().failures().get(writing);
       plan.offer(
           new Action.Propose(
               ActionKey.of(ActionKey.Kind.ABORT, job.id(), open.id()),
-              new Event.AbortCheckpoint(
-                  job.id(),
-                  open.id(),
-                  committing ? AbortReason.METADATA_FAILED : AbortReason.TIMEOUT,
-                  failure == null ? detail(plan, job, open) : failure.why(),
-                  committing ? AbortCause.NO_TASK : firstMissing(open))));
+              timedOut(plan, job, open, plan.memory().failures().get(writing))));
     } else if (job.status() == JobStatus.SALVAGING && !committing) {
       endSalvage(plan, job, open);
     } else if (committing) {
       plan.offer(new Action.WritePending(writing, job.id(), open.id()));
     }
+  }
+
+  /**
+   * Returns the abort of a checkpoint whose time is up.
+   *
+   * @param failure the last failure to write its metadata, if any
+   */
+  private static Event timedOut(
+      Plan.Builder plan, JobState job, CheckpointState open, LeaderMemory.@Nullable Retry failure) {
+    boolean committing = open.status() == CheckpointStatus.COMMITTING;
+    return new Event.AbortCheckpoint(
+        job.id(),
+        open.id(),
+        committing ? AbortReason.METADATA_FAILED : AbortReason.TIMEOUT,
+        failure == null ? detail(plan, job, open) : failure.why(),
+        committing ? AbortCause.NO_TASK : firstMissing(open),
+        "",
+        "",
+        failure != null || !storeTrouble(plan, job, open).isEmpty());
   }
 
   /**
@@ -84,21 +97,27 @@ final class CheckpointDuties {
     }
   }
 
-  /**
-   * Returns the explanation of a timeout. It includes the blob store's error if an upload is
-   * failing.
-   */
+  /** Returns the explanation of a timeout. It includes the store's error, if there is one. */
   private static String detail(Plan.Builder plan, JobState job, CheckpointState open) {
     String acks = open.acks() + " of " + open.taskCount() + " tasks have acknowledged";
+    String trouble = storeTrouble(plan, job, open);
+    return trouble.isEmpty() ? acks : acks + "; " + trouble;
+  }
+
+  /**
+   * Returns how a store holds the checkpoint up, or an empty string if none does. The client of a
+   * store may retry an upload for a minute before it fails, so the leader's own trouble counts too.
+   */
+  private static String storeTrouble(Plan.Builder plan, JobState job, CheckpointState open) {
     for (int task = 0; task < open.taskCount(); task++) {
       String trouble =
           open.isAcked(task) ? "" : plan.view().troubles().trouble(job.id(), open.id(), task);
       if (!trouble.isEmpty()) {
-        String name = job.graphOf(open).taskName(task);
-        return acks + "; " + name + " cannot upload its snapshot: " + trouble;
+        return job.graphOf(open).taskName(task) + " cannot upload its snapshot: " + trouble;
       }
     }
-    return acks;
+    String own = plan.view().troubles().storeTrouble();
+    return own.isEmpty() ? "" : "the leader cannot use the blob store: " + own;
   }
 
   /** Returns the lowest-numbered task that has not acknowledged the checkpoint. */

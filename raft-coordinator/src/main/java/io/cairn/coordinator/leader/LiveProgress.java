@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the information from the agents' heartbeats that is not recorded in the Raft log, such as
@@ -93,6 +96,19 @@ public final class LiveProgress implements AgentTroubles {
   private final KeyLookups keys = new KeyLookups(System::nanoTime);
   private final CopyBoard copies = new CopyBoard();
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
+
+  private volatile Supplier<ReplicaInfo.@Nullable Trouble> store = () -> null;
+
+  /** Sets the source of {@link #storeTrouble}, which must not block. */
+  public void watchStore(Supplier<ReplicaInfo.@Nullable Trouble> probe) {
+    store = probe;
+  }
+
+  @Override
+  public String storeTrouble() {
+    ReplicaInfo.Trouble trouble = store.get();
+    return trouble == null ? "" : trouble.why();
+  }
 
   /** Returns the standbys and moves, as the leader's loop has last published them. */
   public CopyBoard copies() {

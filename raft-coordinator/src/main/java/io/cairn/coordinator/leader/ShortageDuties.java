@@ -141,8 +141,7 @@ final class ShortageDuties {
    */
   private static boolean mayShrink(JobState job) {
     long restarts = job.policy().get(Setting.MAX_RESTARTS);
-    return ParallelismRange.isElastic(job)
-        && job.budget().failuresInRow() <= Math.max(1, restarts / 2);
+    return ParallelismRange.isElastic(job) && job.budget().counted() <= Math.max(1, restarts / 2);
   }
 
   private Optional<Event> takeFromOthers(JobState waiting) {

@@ -116,12 +116,12 @@ final class AgentSession {
   /**
    * Checks a report, records it as pending, and returns the events that the caller must propose.
    */
-  List<Event> report(AgentReport report) {
+  List<Event> report(AgentReport report, boolean storeIsOut) {
     if (report.getBatch() <= lastBatch) {
       throw new IllegalArgumentException(
           "batch " + report.getBatch() + " after batch " + lastBatch);
     }
-    List<Event> events = ReportEvents.of(report);
+    List<Event> events = ReportEvents.of(report, storeIsOut);
     lastBatch = report.getBatch();
     pending.add(new Pending(lastBatch));
     Failpoint.BEFORE_PROPOSE.reached();

@@ -11,6 +11,7 @@ import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SinkCommitted;
 import io.cairn.protocol.v1.TaskStatusUpdate;
+import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,15 +26,19 @@ final class ReportEvents {
   /**
    * Returns the report's events, after checking every value.
    *
+   * @param storeIsOut whether this coordinator cannot use the blob store at present
    * @throws IllegalArgumentException if a value is out of range, or if there are too many events
    */
-  static List<Event> of(AgentReport report) {
+  static List<Event> of(AgentReport report, boolean storeIsOut) {
     checkCount(report.getStatusesCount() + report.getAcksCount() + report.getCommitsCount());
     List<Event> events = new ArrayList<>();
     for (TaskStatusUpdate status : report.getStatusesList()) {
       Event.TaskStatusUpdate given = RecordCodec.decode(Event.TaskStatusUpdate.class, status);
       boolean ends = given.phase() == TaskPhase.FAILED;
-      events.add(given.with(ends ? SalvageWait.OFFERED : SalvageWait.NONE));
+      events.add(
+          given
+              .with(ends ? SalvageWait.OFFERED : SalvageWait.NONE)
+              .withStoreOutage(blamesStore(given, storeIsOut)));
     }
     for (CheckpointComplete ack : report.getAcksList()) {
       events.add(RecordCodec.decode(Event.CheckpointComplete.class, ack));
@@ -47,6 +52,16 @@ final class ReportEvents {
     }
     checkCount(Batch.count(events));
     return events;
+  }
+
+  /**
+   * Returns whether a store is to blame for a failure. While the blob store is out, it is blamed
+   * for every failure. A job's own client of that store may fail with any text, and no checkpoint
+   * could give the job its restarts back.
+   */
+  private static boolean blamesStore(Event.TaskStatusUpdate status, boolean storeIsOut) {
+    return (status.phase() == TaskPhase.FAILED || status.phase() == TaskPhase.DECLINED)
+        && (storeIsOut || StoreTrouble.namedIn(status.reason()).isPresent());
   }
 
   private static void checkCount(int count) {

@@ -3,6 +3,7 @@ package io.cairn.coordinator.session;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.leader.AgentTroubles;
 import io.cairn.coordinator.replication.CommandRejectedException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
@@ -28,6 +29,7 @@ final class Reports {
   private final Sessions sessions;
   private final ReplicatedState replicated;
   private final Executor owner;
+  private final AgentTroubles troubles;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
   /**
@@ -37,10 +39,11 @@ final class Reports {
   private record Waiting(
       ConnectedAgent agent, AgentSession session, long batch, List<Event> events, long bytes) {}
 
-  Reports(Sessions sessions, ReplicatedState replicated, Executor owner) {
+  Reports(Sessions sessions, ReplicatedState replicated, Executor owner, AgentTroubles troubles) {
     this.sessions = sessions;
     this.replicated = replicated;
     this.owner = owner;
+    this.troubles = troubles;
   }
 
   /**
@@ -54,7 +57,7 @@ final class Reports {
       return false;
     }
     AgentReport report = message.getReport();
-    List<Event> events = session.report(report);
+    List<Event> events = session.report(report, !troubles.storeTrouble().isEmpty());
     if (events.isEmpty()) {
       session.applied(report.getBatch());
       return false;

@@ -81,7 +81,7 @@ final class Sessions {
     this.progress = progress;
     this.registration =
         new AgentRegistration(this, replicated, membership, settings, owner.thread());
-    this.reports = new Reports(this, replicated, owner.thread());
+    this.reports = new Reports(this, replicated, owner.thread(), progress);
     this.deaths = new AgentDeaths(owner.probes(), owner.thread(), liveness);
   }
 

@@ -89,7 +89,8 @@ class RegionRestartTest {
             CheckpointId.NONE,
             "its state does not fit",
             SalvageWait.NONE,
-            true);
+            true,
+            false);
     Scenario isNew =
         Scenario.bootstrapped()
             .then(new MemberEvent.FormatRaised(5))

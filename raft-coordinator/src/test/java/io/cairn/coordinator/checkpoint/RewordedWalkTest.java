@@ -54,11 +54,19 @@ class RewordedWalkTest {
           e.checkpoint(),
           text,
           e.salvage(),
-          e.incurable());
+          e.incurable(),
+          e.storeOutage());
     }
     if (event instanceof Event.AbortCheckpoint e) {
       return new Event.AbortCheckpoint(
-          e.job(), e.checkpoint(), e.reason(), text, e.task(), e.requestId(), e.who());
+          e.job(),
+          e.checkpoint(),
+          e.reason(),
+          text,
+          e.task(),
+          e.requestId(),
+          e.who(),
+          e.storeOutage());
     }
     return event;
   }

@@ -210,7 +210,8 @@ public final class Samples {
         "not now",
         AbortCause.NO_TASK,
         requestId,
-        "ada");
+        "ada",
+        false);
   }
 
   /** A person requests a checkpoint without a base. */

@@ -67,7 +67,8 @@ public final class SeveralJobs {
     cluster.run(Samples.pipeline("forgotten", 1), "a2").checkpoint("forgotten").cancel("forgotten");
     cluster.run(Samples.pipeline("saved", 1), "a2").set("saved", Setting.SCALING_SPARE_AGENTS, 1);
     cluster.savepoint("saved", "nightly").cancel("saved");
-    cluster.run(Samples.pipeline("displaced", 1), "a2").lose("a2");
+    cluster.run(Samples.pipeline("displaced", 1), "a2").failByStore("displaced");
+    cluster.run("displaced", "a2").lose("a2");
     RestoreWish older = RestoreWish.continuing(List.of()).withOlder(true);
     cluster.submit(Samples.pipeline("saved", 1), older).start("saved", "a1");
     cluster.upgrade("saved", Samples.withJar(Samples.pipeline("saved", 1), '2'));
@@ -174,6 +175,13 @@ public final class SeveralJobs {
   @CanIgnoreReturnValue
   public SeveralJobs fail(String name) {
     return then(report(name, 0, TaskPhase.FAILED, 0));
+  }
+
+  /** Lets the first task of a job fail because a store is out. */
+  @CanIgnoreReturnValue
+  public SeveralJobs failByStore(String name) {
+    return then(
+        ((Event.TaskStatusUpdate) report(name, 0, TaskPhase.FAILED, 0)).withStoreOutage(true));
   }
 
   /** Returns a report of a task of the job's newest attempt. */

@@ -21,6 +21,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
+import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -212,7 +213,8 @@ class SchemaDecodingTest {
         FormatLevelTest.aScaledJobOnAStoppingAgent().get(5),
         new Event.SubmitJob("side", Samples.spec("side", withSideOutput, Samples.POLICY)),
         new Event.TaskStatusUpdate(
-            job, attempt, 0, TaskPhase.FAILED, checkpoint, "why", SalvageWait.NONE, true));
+            job, attempt, 0, TaskPhase.FAILED, checkpoint, "why", SalvageWait.NONE, true, true),
+        new Event.AbortCheckpoint(job, checkpoint, AbortReason.TIMEOUT, "why", 0, "", "", true));
   }
 
   @Test

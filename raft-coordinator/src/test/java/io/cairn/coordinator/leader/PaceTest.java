@@ -126,7 +126,7 @@ final class PaceTest {
     s.request(CheckpointKind.PERIODIC);
     s.apply(
         new Event.AbortCheckpoint(
-            Scenario.JOB, new CheckpointId(2), AbortReason.PERSON, "", -1, "abort", "ada"));
+            Scenario.JOB, new CheckpointId(2), AbortReason.PERSON, "", -1, "abort", "ada", false));
     s.sinceBatch = 999;
     assertEquals(List.of(), s.proposals());
     s.sinceBatch = 1_000;

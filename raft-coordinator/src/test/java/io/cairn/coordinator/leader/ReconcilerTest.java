@@ -1,8 +1,10 @@
 package io.cairn.coordinator.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -134,6 +136,20 @@ final class ReconcilerTest {
     Event.AbortCheckpoint abort = (Event.AbortCheckpoint) s.proposals().get(0);
     assertEquals(AbortReason.TIMEOUT, abort.reason());
     assertEquals("1 of 4 tasks have acknowledged", abort.detail());
+    assertFalse(abort.storeOutage());
+  }
+
+  @Test
+  void theStoreIsBlamedForATimeoutWhileTheLeaderCannotUseIt() {
+    Scenario s = Scenario.running();
+    s.request(CheckpointKind.PERIODIC);
+    LiveProgress live = new LiveProgress();
+    live.watchStore(() -> new ReplicaInfo.Trouble(4_000, "no route"));
+    s.troubles = live;
+    s.sinceBatch = 5_000;
+    Event.AbortCheckpoint abort = (Event.AbortCheckpoint) s.proposals().get(0);
+    assertTrue(abort.detail().endsWith("cannot use the blob store: no route"), abort.detail());
+    assertTrue(abort.storeOutage());
   }
 
   @Test
@@ -148,6 +164,7 @@ final class ReconcilerTest {
     assertEquals(
         "1 of 4 tasks have acknowledged; " + name + " cannot upload its snapshot: disk full",
         abort.detail());
+    assertTrue(abort.storeOutage());
   }
 
   @Test
@@ -165,6 +182,7 @@ final class ReconcilerTest {
     Event.AbortCheckpoint abort = (Event.AbortCheckpoint) s.proposals().get(0);
     assertEquals(AbortReason.METADATA_FAILED, abort.reason());
     assertEquals("no space", abort.detail());
+    assertTrue(abort.storeOutage());
   }
 
   @Test

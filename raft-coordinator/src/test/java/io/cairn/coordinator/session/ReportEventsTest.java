@@ -1,6 +1,8 @@
 package io.cairn.coordinator.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.UnknownFieldSet;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -8,6 +10,8 @@ import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskStatusUpdate;
+import io.cairn.storage.blob.StoreTrouble;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,8 +32,25 @@ final class ReportEventsTest {
                     .addField(7, UnknownFieldSet.Field.newBuilder().addVarint(3_600_000).build())
                     .build());
     AgentReport report = AgentReport.newBuilder().addStatuses(status).build();
-    Event.TaskStatusUpdate event = (Event.TaskStatusUpdate) ReportEvents.of(report).get(0);
+    Event.TaskStatusUpdate event = (Event.TaskStatusUpdate) ReportEvents.of(report, false).get(0);
     boolean ends = phase == TaskPhase.TASK_PHASE_FAILED;
     assertEquals(ends ? SalvageWait.OFFERED : SalvageWait.NONE, event.salvage());
+  }
+
+  @Test
+  void aStoreIsBlamedIfTheReasonNamesItsTroubleOrIfTheLeaderCannotUseIt() {
+    String revoked = "IOException: " + StoreTrouble.UNKNOWN_CREDENTIALS.cause() + ": 403";
+    assertTrue(blamesStore(TaskPhase.TASK_PHASE_FAILED, revoked, false));
+    assertTrue(blamesStore(TaskPhase.TASK_PHASE_DECLINED, revoked, false));
+    assertTrue(blamesStore(TaskPhase.TASK_PHASE_FAILED, "IOException: no", true));
+    assertFalse(blamesStore(TaskPhase.TASK_PHASE_FAILED, "IOException: no", false));
+    assertFalse(blamesStore(TaskPhase.TASK_PHASE_RUNNING, "", true));
+  }
+
+  private static boolean blamesStore(TaskPhase phase, String reason, boolean storeIsOut) {
+    TaskStatusUpdate.Builder status =
+        TaskStatusUpdate.newBuilder().setJobId(1).setAttempt(1).setPhase(phase).setReason(reason);
+    AgentReport report = AgentReport.newBuilder().addStatuses(status).build();
+    return ((Event.TaskStatusUpdate) ReportEvents.of(report, storeIsOut).get(0)).storeOutage();
   }
 }

@@ -68,7 +68,8 @@ class TaskRestoresTest {
         CheckpointId.NONE,
         "a state is not declared",
         SalvageWait.NONE,
-        true);
+        true,
+        false);
   }
 
   @Test

@@ -65,7 +65,8 @@ public final class CheckpointingCommands {
             why,
             AbortCause.NO_TASK,
             body.requestId(),
-            body.who()));
+            body.who(),
+            false));
   }
 
   private record Change(@JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> settings) {}

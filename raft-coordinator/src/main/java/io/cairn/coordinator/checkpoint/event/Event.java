@@ -172,7 +172,8 @@ public sealed interface Event
 
   /**
    * A task reports a phase of its attempt or of a checkpoint. If the phase is FAILED, the leader
-   * sets {@code salvage}, and the task sets {@code incurable} if every retry would fail too.
+   * sets {@code salvage}, and the task sets {@code incurable} if every retry would fail too. The
+   * leader sets {@code storeOutage} if it blames a store for a failure or a declined checkpoint.
    */
   @Field(6)
   record TaskStatusUpdate(
@@ -183,7 +184,8 @@ public sealed interface Event
       @Field(5) CheckpointId checkpoint,
       @Field(6) String reason,
       @Field({7, 8}) SalvageWait salvage,
-      @Field(value = 9, level = 5, ignorable = true) boolean incurable)
+      @Field(value = 9, level = 5, ignorable = true) boolean incurable,
+      @Field(value = 10, level = RuleLevel.STORE_OUTAGES, ignorable = true) boolean storeOutage)
       implements OfJob {
     public TaskStatusUpdate {
       reason = Text.reason(reason);
@@ -192,12 +194,18 @@ public sealed interface Event
     /** Creates the event as a task reports it, without a salvage wait. */
     public TaskStatusUpdate(
         JobId job, Attempt attempt, int task, TaskPhase phase, CheckpointId cut, String reason) {
-      this(job, attempt, task, phase, cut, reason, SalvageWait.NONE, false);
+      this(job, attempt, task, phase, cut, reason, SalvageWait.NONE, false, false);
     }
 
     /** Returns a copy with the leader's salvage wait. */
     public TaskStatusUpdate with(SalvageWait wait) {
-      return new TaskStatusUpdate(job, attempt, task, phase, checkpoint, reason, wait, incurable);
+      return new TaskStatusUpdate(
+          job, attempt, task, phase, checkpoint, reason, wait, incurable, storeOutage);
+    }
+
+    public TaskStatusUpdate withStoreOutage(boolean outage) {
+      return new TaskStatusUpdate(
+          job, attempt, task, phase, checkpoint, reason, salvage, incurable, outage);
     }
   }
 
@@ -268,7 +276,8 @@ public sealed interface Event
 
   /**
    * The leader or a user aborts a checkpoint. A user's abort has a request id and the user's name.
-   * The leader's abort names the task whose ack is missing, or has {@link AbortCause#NO_TASK}.
+   * The leader's abort names the task whose ack is missing, or has {@link AbortCause#NO_TASK}. It
+   * has {@code storeOutage} set if the leader blames a store.
    */
   @Field(10)
   record AbortCheckpoint(
@@ -278,7 +287,8 @@ public sealed interface Event
       @Field(4) String detail,
       @Field(value = 5, absent = AbortCause.NO_TASK) int task,
       @Field(6) String requestId,
-      @Field(7) String who)
+      @Field(7) String who,
+      @Field(value = 8, level = RuleLevel.STORE_OUTAGES, ignorable = true) boolean storeOutage)
       implements OfJob {
     public AbortCheckpoint {
       detail = Text.reason(detail);
@@ -289,7 +299,7 @@ public sealed interface Event
     /** Creates an abort by the leader. */
     public AbortCheckpoint(
         JobId job, CheckpointId checkpoint, AbortReason reason, String detail, int task) {
-      this(job, checkpoint, reason, detail, task, "", "");
+      this(job, checkpoint, reason, detail, task, "", "", false);
     }
 
     /** Creates an abort by the leader that no single task caused. */

@@ -28,16 +28,19 @@ final class AbortRules {
       return refusal;
     }
     AbortCause cause = cause(event, open);
-    return Verdict.accepted(abort(state, job.id(), open, cause));
+    return Verdict.accepted(abort(state, job.id(), open, cause, event.storeOutage()));
   }
 
   /**
    * Aborts an unfinished checkpoint of a job that has not ended, and applies all consequences for
    * the job.
+   *
+   * @param storeOutage whether an outage of a store has caused the abort
    */
-  static ClusterState abort(ClusterState state, JobId id, CheckpointState open, AbortCause cause) {
+  static ClusterState abort(
+      ClusterState state, JobId id, CheckpointState open, AbortCause cause, boolean storeOutage) {
     ClusterState aborted = Ending.abort(state, id, open.id(), cause);
-    ClusterState counted = FailureRules.count(aborted, id, open, cause);
+    ClusterState counted = FailureRules.count(aborted, id, open, cause, storeOutage);
     JobChange change = JobChange.cutBy(counted, counted.existing(id), open.kind());
     ClusterState on = change == null ? counted : change.aborted(counted, open, cause);
     return JobRules.giveUpIfExhausted(SalvageRules.settle(on, id), id);

@@ -55,10 +55,7 @@ public final class AttemptRules {
         now.withStatus(JobStatus.DEPLOYING)
             .withAttempt(attempt)
             .withCounters(replacesLive ? counters.plusRestart(state.elapsedMillis()) : counters)
-            .withBudget(
-                replacesLive
-                    ? new RestartBudget(budget.failuresInRow() + 1, budget.notBeforeElapsedMillis())
-                    : budget);
+            .withBudget(replacesLive ? budget.plusFailure() : budget);
     return Verdict.accepted(cleared.with(next), number.value());
   }
 

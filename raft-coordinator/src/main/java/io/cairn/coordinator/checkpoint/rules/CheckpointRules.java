@@ -179,7 +179,7 @@ public final class CheckpointRules {
     if (event.phase() == TaskPhase.DECLINED) {
       String detail = job.spec().graph().taskName(event.task()) + ": " + event.reason();
       AbortCause cause = AbortCause.of(AbortReason.DECLINED, detail, event.task());
-      return Verdict.accepted(AbortRules.abort(state, job.id(), open, cause));
+      return Verdict.accepted(AbortRules.abort(state, job.id(), open, cause, event.storeOutage()));
     }
     TaskProgress known = open.tasks().get(event.task());
     boolean local = event.phase() == TaskPhase.LOCAL;

@@ -23,8 +23,11 @@ final class FailureRules {
   /**
    * Counts an aborted checkpoint if its cause is a failure, and fails the attempt when the limit is
    * exceeded.
+   *
+   * @param storeOutage whether an outage of a store has caused the abort
    */
-  static ClusterState count(ClusterState state, JobId id, CheckpointState ended, AbortCause cause) {
+  static ClusterState count(
+      ClusterState state, JobId id, CheckpointState ended, AbortCause cause, boolean storeOutage) {
     JobState job = state.existing(id);
     AttemptState attempt = job.attempt();
     long tolerable = job.policy().get(Setting.TOLERABLE_FAILURES);
@@ -51,7 +54,9 @@ final class FailureRules {
             + cause.reason()
             + ": "
             + cause.detail();
-    return JobRules.failAttempt(next, counted, AbortCause.of(AbortReason.TASK_LOST, reason));
+    JobState failing = JobRules.excusedIf(storeOutage, next, counted);
+    return JobRules.failAttempt(
+        next.with(failing), failing, AbortCause.of(AbortReason.TASK_LOST, reason));
   }
 
   /** Resets the count, because a checkpoint of the job has completed. */

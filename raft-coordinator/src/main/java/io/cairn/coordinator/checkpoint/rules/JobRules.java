@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.Set;
 
@@ -70,7 +71,7 @@ final class JobRules {
     if (attempt == null) {
       return state;
     }
-    int before = isForgiven(state, now) ? 0 : now.budget().failuresInRow();
+    RestartBudget before = isForgiven(state, now) ? RestartBudget.FRESH : now.budget();
     long due = state.elapsedMillis() + waitMillis;
     JobState failed =
         now.withStatus(to)
@@ -79,9 +80,25 @@ final class JobRules {
                     ? attempt.withStatus(AttemptStatus.FAILED)
                     : attempt.partlyDown(down, now.spec().graph()))
             .withCounters(now.counters().plusRestart(state.elapsedMillis()))
-            .withBudget(new RestartBudget(before + 1, due < 0 ? Long.MAX_VALUE : due))
+            .withBudget(before.plusFailure().dueAt(due < 0 ? Long.MAX_VALUE : due))
             .withReasonAt(cause.detail(), state.wallMillis());
     return state.with(failed);
+  }
+
+  /**
+   * Keeps the failure that the caller is about to record from using up a restart, if an outage of a
+   * store has caused it. A job that allows no restarts fails even then, because its user has said
+   * that it must not run twice.
+   */
+  static JobState excusedIf(boolean storeOutage, ClusterState state, JobState job) {
+    if (!storeOutage
+        || !state.hasLevel(RuleLevel.STORE_OUTAGES)
+        || job.policy().get(Setting.MAX_RESTARTS) == 0) {
+      return job;
+    }
+    RestartBudget before =
+        isForgiven(state, job) ? RestartBudget.FRESH.dueAt(state.elapsedMillis()) : job.budget();
+    return job.withBudget(before.plusExcused());
   }
 
   /**
@@ -113,7 +130,7 @@ final class JobRules {
   /** Returns whether the job has used up its restarts, and no checkpoint can give them back. */
   static boolean isExhausted(JobState job) {
     return job.status() == JobStatus.RESTARTING
-        && job.budget().failuresInRow() > job.policy().get(Setting.MAX_RESTARTS)
+        && job.budget().counted() > job.policy().get(Setting.MAX_RESTARTS)
         && job.unfinished().isEmpty();
   }
 

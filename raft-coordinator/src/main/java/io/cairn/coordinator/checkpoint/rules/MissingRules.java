@@ -54,6 +54,6 @@ final class MissingRules {
     }
     String detail = job.files().missing().all().iterator().next() + " is gone from the blob store";
     AbortCause cause = AbortCause.of(AbortReason.FILES_GONE, detail);
-    return AbortRules.abort(state, job.id(), open, cause);
+    return AbortRules.abort(state, job.id(), open, cause, false);
   }
 }

@@ -116,7 +116,7 @@ final class SalvageRules {
     if (job.status() != JobStatus.SALVAGING || job.unfinishedProgress() > 0) {
       return state;
     }
-    RestartBudget due = new RestartBudget(job.budget().failuresInRow(), state.elapsedMillis());
+    RestartBudget due = job.budget().dueAt(state.elapsedMillis());
     JobState restarting = job.withStatus(JobStatus.RESTARTING).withBudget(due);
     return JobRules.giveUpIfExhausted(AttemptEnd.tellChanges(state.with(restarting), id), id);
   }

@@ -52,7 +52,7 @@ public record JobState(
     @Field(4) String reason,
     @Field(5) boolean draining,
     @NotStored("a record of its own follows") @Nullable AttemptState attempt,
-    @Field({6, 7}) RestartBudget budget,
+    @Field RestartBudget budget,
     @Field JobCounters counters,
     @Field(13) CheckpointId newestCompleted,
     @NotStored("records of their own follow") Checkpoints checkpoints,
@@ -270,6 +270,9 @@ public record JobState(
             .addText(reason, withTexts);
     hash.add(draining).add(attempt == null ? 0 : attempt.stateHash());
     hash.add(budget.failuresInRow()).add(budget.notBeforeElapsedMillis());
+    if (budget.excused() > 0) {
+      hash.add("excused").add(budget.excused());
+    }
     counters.addTo(hash);
     hash.add(newestCompleted.value()).add(checkpoints.sum(withTexts)).add(files.condemned().sum());
     if (files.missing().size() > 0) {

@@ -1,5 +1,8 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+
 /**
  * Counts a job's failures in a row, and says when its next attempt is due. An attempt is one
  * deployment of a job, and each restart begins a new one.
@@ -8,8 +11,13 @@ package io.cairn.coordinator.checkpoint.state;
  *     without periodic checkpoints, the count is reset when an attempt lasts for {@link
  *     #FORGIVEN_AFTER_MILLIS}
  * @param notBeforeElapsedMillis when the next attempt is due, by the clock in the replicated state
+ * @param excused how many of those failures an outage of a store has caused. They lengthen the
+ *     pause before the next attempt, but do not use up the job's restarts
  */
-public record RestartBudget(int failuresInRow, long notBeforeElapsedMillis) {
+public record RestartBudget(
+    @Field(6) int failuresInRow,
+    @Field(7) long notBeforeElapsedMillis,
+    @Field(value = 58, level = RuleLevel.STORE_OUTAGES) int excused) {
   /**
    * How long an attempt must last before the job's earlier failures no longer count. This applies
    * only to jobs without periodic checkpoints. The ten minutes are counted from the time when the
@@ -19,4 +27,26 @@ public record RestartBudget(int failuresInRow, long notBeforeElapsedMillis) {
 
   /** The budget of a job that has not failed yet. */
   public static final RestartBudget FRESH = new RestartBudget(0, 0);
+
+  /** Creates a budget in which every failure counts. */
+  public RestartBudget(int failuresInRow, long notBeforeElapsedMillis) {
+    this(failuresInRow, notBeforeElapsedMillis, 0);
+  }
+
+  /** Returns the failures that count against the job's limit of restarts. */
+  public int counted() {
+    return failuresInRow - excused;
+  }
+
+  public RestartBudget plusFailure() {
+    return new RestartBudget(failuresInRow + 1, notBeforeElapsedMillis, excused);
+  }
+
+  public RestartBudget plusExcused() {
+    return new RestartBudget(failuresInRow, notBeforeElapsedMillis, excused + 1);
+  }
+
+  public RestartBudget dueAt(long elapsedMillis) {
+    return new RestartBudget(failuresInRow, elapsedMillis, excused);
+  }
 }

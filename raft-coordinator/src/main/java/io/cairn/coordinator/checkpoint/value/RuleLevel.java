@@ -14,6 +14,9 @@ public final class RuleLevel {
   /** Whatever continues a job's name starts from the state that matches its committed output. */
   public static final int NAME_HISTORY = 13;
 
+  /** A failure that an outage of a store has caused does not use up a job's restarts. */
+  public static final int STORE_OUTAGES = 13;
+
   /** The limits of the replicated state are part of that state. */
   public static final int LIMITS = 13;
 
