@@ -273,8 +273,6 @@ class UpgradeTest {
     Scenario scenario = Scenario.running(OLD);
 
     assertRefused(scenario, Samples.upgrade(1, "a", WITHOUT_SINK), "state of operator count");
-    assertRefused(
-        scenario, Samples.upgrade(1, "all", WITHOUT_SINK), "--drop-state count --drop-state write");
     assertRefused(scenario, Samples.upgrade(1, "b", Samples.apart("job", 1)), "key groups");
     assertRefused(scenario, Samples.upgrade(1, "c", NEW.withName("other")), "cannot rename");
     assertRefused(scenario, Samples.upgrade(1, "d", Samples.pipeline("job", 50)), "slots");

@@ -183,22 +183,16 @@ final class RestoreRules {
         return "state of operator " + operator + " cannot be dropped: " + what + " has none";
       }
     }
-    List<String> lacking =
-        old.operators().stream()
-            .map(OperatorNode::id)
-            .filter(id -> graph.operator(id) == null && !wish.dropped().contains(id))
-            .toList();
-    if (!lacking.isEmpty()) {
-      return what
-          + " has state of operator "
-          + String.join(" and of ", lacking)
-          + ", which the job lacks; to go on without it, add --drop-state "
-          + String.join(" --drop-state ", lacking);
-    }
     for (OperatorNode node : old.operators()) {
       OperatorNode now = graph.operator(node.id());
-      if (now == null || wish.dropped().contains(node.id())) {
+      if (wish.dropped().contains(node.id())) {
         continue;
+      }
+      if (now == null) {
+        return what
+            + " has state of operator "
+            + node.id()
+            + ", which the job lacks; to go on without it, drop it by name";
       }
       if (now.kind() != node.kind()
           || (now.parallelism() != node.parallelism() && !wish.rescales())) {
@@ -214,8 +208,7 @@ final class RestoreRules {
             + now.kind()
             + " of "
             + now.parallelism()
-            + " in the job; they must be equal, or its state dropped with --drop-state "
-            + node.id();
+            + " in the job; they must be equal, or its state dropped";
       }
     }
     return null;
