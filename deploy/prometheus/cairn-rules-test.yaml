@@ -42,6 +42,22 @@ tests:
               summary: "Prometheus scrapes no Cairn coordinator, so no other Cairn alert can fire"
               next: "look for the scrape job cairn-coordinators at /targets"
 
+  - name: the targets of one cluster disappear, and another only loses one coordinator
+    interval: 1m
+    input_series:
+      - {series: 'up{job="cairn-coordinators",cluster="main",namespace="one",instance="c1"}', values: "1x5 stale"}
+      - {series: 'up{job="cairn-coordinators",cluster="other",namespace="two",instance="c1"}', values: "1x5 stale"}
+      - {series: 'up{job="cairn-coordinators",cluster="other",namespace="two",instance="c2"}', values: "1x20"}
+    alert_rule_test:
+      - {eval_time: 8m, alertname: CairnClusterVanished}
+      - eval_time: 15m
+        alertname: CairnClusterVanished
+        exp_alerts:
+          - exp_labels: {severity: page, cluster: main, namespace: one}
+            exp_annotations:
+              summary: "Cairn main: Prometheus finds no coordinator, so no other alert can fire"
+              next: "look for its coordinators at /targets; if you have removed the cluster, silence this for six hours"
+
   - name: c3 is cut off and thinks that all is lost; then the others lose their leader, too
     interval: 15s
     input_series:

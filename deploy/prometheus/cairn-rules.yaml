@@ -24,6 +24,18 @@ groups:
           summary: "Prometheus scrapes no Cairn coordinator, so no other Cairn alert can fire"
           next: "look for the scrape job cairn-coordinators at /targets"
 
+      # With service discovery, the targets of a cluster disappear with its machines or pods.
+      - alert: CairnClusterVanished
+        expr: |
+          (max by (cluster, namespace) (present_over_time(up{job="cairn-coordinators"}[6h]))
+            unless on (cluster) up{job="cairn-coordinators"})
+            and on () up{job="cairn-coordinators"}
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: Prometheus finds no coordinator, so no other alert can fire"
+          next: "look for its coordinators at /targets; if you have removed the cluster, silence this for six hours"
+
       - alert: CairnNoLeader
         expr: max by (cluster) (cairn_raft_led) == 0
         for: 30s
