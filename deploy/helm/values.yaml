@@ -1,5 +1,8 @@
 # The values of Cairn's chart. docs/kubernetes.md explains how they work together.
 
+# A parent chart can name this as the condition of its dependency.
+enabled: true
+
 # The store for checkpoints, such as s3a://bucket/cairn or hdfs://namenode:8020/cairn. Required.
 store: ""
 # A Secret whose keys become environment variables of all pods that use the store, such as
@@ -31,6 +34,22 @@ clusterDomain: cluster.local
 # for which your DNS caches the old address of a pod.
 minReadySeconds: 30
 
+# Labels for all objects and pods, except the claims of coordinators and agents.
+commonLabels: {}
+
+# These keys are added to what the Pod Security Standard "restricted" requires, or replace it. On
+# OpenShift, which assigns the ids, set each of the three to null.
+podSecurityContext:
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+containerSecurityContext: {}
+
+rbac:
+  # If false, the chart has nothing outside its namespace, and an administrator must create the
+  # ClusterRoleBinding. Helm prints the command.
+  create: true
+
 coordinator:
   # 3 or 5. To change it later, see "Change the coordinators" in docs/operations.md.
   replicas: 3
@@ -53,11 +72,23 @@ coordinator:
   nodeSelector: {}
   tolerations: []
   priorityClassName: ""
+  podLabels: {}
+  # The rule of onePerNode is added to this.
+  affinity: {}
+  # These replace the default, which prefers different zones and nodes. A constraint without a
+  # labelSelector selects the pods of its own kind.
+  topologySpreadConstraints: []
+  initContainers: []
+  sidecars: []
+  # Each probe takes Kubernetes' keys for its timing, such as failureThreshold, or "enabled: false".
+  probes: {startup: {}, liveness: {}, readiness: {}}
 
+# The keys that the coordinators have too mean the same here.
 agent:
   # A job moves without a restart only if it fits on the other agents, so keep one agent spare.
+  # An upgrade that does not change this number keeps the one that "kubectl scale" has set.
   replicas: 2
-  # If true, the chart does not set the number of agents, which belongs to an autoscaler.
+  # If true, the number of agents belongs to an autoscaler, and no upgrade changes it.
   autoscaled: false
   slots: 8
   # The time that an agent has to move its tasks away when its pod is deleted.
@@ -81,13 +112,21 @@ agent:
   nodeSelector: {}
   tolerations: []
   priorityClassName: ""
+  podLabels: {}
+  affinity: {}
+  topologySpreadConstraints: []
+  initContainers: []
+  sidecars: []
+  probes: {startup: {}, liveness: {}, readiness: {}}
 
 authority:
   # By default the chart creates a certificate authority, and keeps it. To bring your own, name a
   # Secret with tls.crt and tls.key, and a ConfigMap whose key ca.crt has the trusted authorities.
   existingSecret: ""
   existingConfigMap: ""
-  # More names for the coordinators' certificates, such as that of an ingress.
+  # More certificates in PEM format that all pods trust, while the chart's authority is replaced.
+  alsoTrusted: ""
+  # More names for the coordinators' certificates, such as that of a load balancer.
   hosts: []
 
 tokens:
@@ -96,6 +135,16 @@ tokens:
   existingSecret: ""
   # More lines for the token file, as "cairn token create" writes them. They hold only hashes.
   extra: []
+
+# An Ingress for the dashboard and the API. Its backend speaks only HTTPS, which most controllers
+# must be told by an annotation.
+ingress:
+  enabled: false
+  host: ""
+  className: ""
+  annotations: {}
+  # The Secret with the certificate for the host. The default is the controller's certificate.
+  tlsSecret: ""
 
 networkPolicy:
   enabled: true
@@ -127,8 +176,27 @@ backup:
 #       settings: {intervalMillis: 10000, maxParallelism: 16}
 jobs: {}
 
-# The resources of the pods that apply the jobs and make backups.
+# The Job of Kubernetes that applies the list after each install, upgrade and rollback.
+hook:
+  # More options of "cairn job apply" for all jobs, such as --timeout=1800.
+  extraArgs: []
+  # If true, the Job and its log stay until the next upgrade. It then also runs on after Helm has
+  # given up waiting for it, and "helm uninstall" leaves it behind.
+  keep: false
+
+# The pods that apply the jobs and make backups.
 commands:
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 1Gi}
+  env: []
+  volumes: []
+  volumeMounts: []
+  podLabels: {}
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  priorityClassName: ""
+  # A sidecar goes here, with "restartPolicy: Always", because it must not keep the pod running.
+  initContainers: []

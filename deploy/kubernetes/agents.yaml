@@ -112,12 +112,13 @@ spec:
       terminationGracePeriodSeconds: 60
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -134,8 +135,10 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           terminationMessagePolicy: FallbackToLogsOnError
           envFrom: [{secretRef: {name: store}}]
           env:
@@ -151,19 +154,19 @@ spec:
             - {name: metrics, containerPort: 7501}
           startupProbe:
             httpGet: {scheme: HTTPS, path: /live, port: metrics}
+            failureThreshold: 300
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 300
           livenessProbe:
             httpGet: {scheme: HTTPS, path: /live, port: metrics}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
+            failureThreshold: 20
+            periodSeconds: 30
+            timeoutSeconds: 25
           readinessProbe:
             httpGet: {scheme: HTTPS, path: /ready, port: metrics}
+            failureThreshold: 3
             periodSeconds: 3
             timeoutSeconds: 5
-            failureThreshold: 3
           volumeMounts:
             - {name: data, mountPath: /var/lib/cairn}
             - {name: config, mountPath: /etc/cairn, readOnly: true}

@@ -185,12 +185,13 @@ spec:
       serviceAccountName: coordinator
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -203,8 +204,10 @@ spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - labelSelector: {matchLabels: {app: cairn-coordinator}}
-              topologyKey: kubernetes.io/hostname
+          - labelSelector:
+              matchLabels:
+                app: cairn-coordinator
+            topologyKey: kubernetes.io/hostname
       containers:
         - args: [coordinator, --config, /etc/cairn/coordinator.yaml]
           name: cairn
@@ -212,8 +215,10 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           terminationMessagePolicy: FallbackToLogsOnError
           envFrom: [{secretRef: {name: store}}]
           env:
@@ -227,19 +232,19 @@ spec:
             - {name: admin, containerPort: 7301}
           startupProbe:
             httpGet: {scheme: HTTPS, path: /live, port: admin}
+            failureThreshold: 300
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 300
           livenessProbe:
             httpGet: {scheme: HTTPS, path: /live, port: admin}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
+            failureThreshold: 20
+            periodSeconds: 30
+            timeoutSeconds: 25
           readinessProbe:
             httpGet: {scheme: HTTPS, path: /ready, port: admin}
+            failureThreshold: 3
             periodSeconds: 3
             timeoutSeconds: 5
-            failureThreshold: 3
           volumeMounts:
             - {name: data, mountPath: /var/lib/cairn}
             - {name: config, mountPath: /etc/cairn, readOnly: true}

@@ -36,6 +36,9 @@ certificates:
     {{- range concat (include "cairn.domains" (list . (printf "%sadmin" $prefix)) | fromYamlArray) .Values.authority.hosts }}
     - {{ quote . }}
     {{- end }}
+    {{- if (.Values.ingress).enabled }}
+    - {{ quote .Values.ingress.host }}
+    {{- end }}
   agents:
     namespace: {{ quote .Release.Namespace }}
     serviceAccount: {{ $prefix }}agent

@@ -43,16 +43,29 @@ spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow # An agent that cannot register must not block a node.
   selector: {matchLabels: {app: {{ .Release.Name }}-agent}}
+{{- /*
+If the field "replicas" disappears from a manifest, Kubernetes falls back to one pod. So once the
+chart has set the field, it goes on setting it, and the annotation records from which value. The
+present number of agents stays, whoever has chosen it, until the user gives another number.
+*/}}
+{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- $before := dig "metadata" "annotations" "cairn/replicas" "" $live }}
+{{- $wanted := $own.autoscaled | ternary "autoscaled" (toString (int $own.replicas)) }}
+{{- $stays := and $before (or $own.autoscaled (eq $before $wanted)) }}
+{{- $sets := or $before (not $own.autoscaled) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
   labels: {{- $labels | nindent 4 }}
+  {{- if $sets }}
+  annotations: {cairn/replicas: {{ quote $wanted }}}
+  {{- end }}
 spec:
   serviceName: {{ $name }}
-  {{- if not $own.autoscaled }}
-  replicas: {{ int $own.replicas }}
+  {{- if $sets }}
+  replicas: {{ if $stays }}{{ int $live.spec.replicas }}{{ else }}{{ int $own.replicas }}{{ end }}
   {{- end }}
   podManagementPolicy: Parallel
   updateStrategy: {type: RollingUpdate}
@@ -60,14 +73,18 @@ spec:
   selector: {matchLabels: {app: {{ .Release.Name }}-agent}}
   template:
     metadata:
-      labels: {{- $labels | nindent 8 }}
+      labels: {{- include "cairn.labels" (list . "agent" $own.podLabels) | nindent 8 }}
       annotations: {{- merge (dict "checksum/config" (sha256sum $config)) $own.podAnnotations | toYaml | nindent 8 }}
     spec:
       serviceAccountName: {{ $name }}
       automountServiceAccountToken: false # Jobs run here.
       terminationGracePeriodSeconds: {{ int $own.stopTimeoutSeconds }}
       {{- include "cairn.pod" . | nindent 6 }}
-      {{- include "cairn.placement" (list . "agent") | nindent 6 }}
+      {{- include "cairn.spread" (list . "agent") | nindent 6 }}
+      {{- with include "cairn.placement" (list . $own) }}{{ trim . | nindent 6 }}{{ end }}
+      {{- with $own.initContainers }}
+      initContainers: {{- toYaml . | nindent 8 }}
+      {{- end }}
       containers:
         - args: [agent, --config, /etc/cairn/agent.yaml]
           {{- include "cairn.container" . | nindent 10 }}
@@ -86,7 +103,7 @@ spec:
           ports:
             - {name: data, containerPort: 7401}
             - {name: metrics, containerPort: 7501}
-          {{- include "cairn.probes" "metrics" | nindent 10 }}
+          {{- include "cairn.probes" (list $own "metrics") | trim | nindent 10 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/cairn}
             - {name: config, mountPath: /etc/cairn, readOnly: true}
@@ -94,6 +111,7 @@ spec:
             - {name: join, mountPath: /join, readOnly: true}
             {{- include "cairn.mounts" . | nindent 12 }}
             {{- with $own.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+        {{- with $own.sidecars }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
         # The pod's own key stays in its memory.

@@ -12,14 +12,17 @@ spec:
     spec:
       backoffLimit: 2
       template:
-        metadata:
-          labels: {{- $labels | nindent 12 }}
+        metadata: {{- include "cairn.commandMetadata" . | nindent 10 }}
         spec:
           restartPolicy: Never
           # The backup reads the store with the coordinators' identity, such as their IAM role.
           serviceAccountName: {{ include "cairn.prefix" . }}coordinator
           automountServiceAccountToken: false
           {{- include "cairn.pod" . | nindent 10 }}
+          {{- with include "cairn.placement" (list . .Values.commands) }}{{ trim . | nindent 10 }}{{ end }}
+          {{- with .Values.commands.initContainers }}
+          initContainers: {{- toYaml . | nindent 12 }}
+          {{- end }}
           containers:
             - args:
                 - cluster
@@ -36,14 +39,14 @@ spec:
               {{- end }}
               env:
                 - {name: CAIRN_CONFIG, value: /client/client.yaml}
-                {{- with .Values.coordinator.env }}{{ toYaml . | nindent 16 }}{{ end }}
+                {{- with concat (.Values.coordinator.env | default list) (.Values.commands.env | default list) | uniq }}{{ toYaml . | nindent 16 }}{{ end }}
               resources: {{ toJson .Values.commands.resources }}
               volumeMounts:
                 - {name: client, mountPath: /client, readOnly: true}
                 {{- include "cairn.mounts" . | nindent 16 }}
-                {{- with .Values.coordinator.volumeMounts }}{{ toYaml . | nindent 16 }}{{ end }}
+                {{- with concat (.Values.coordinator.volumeMounts | default list) (.Values.commands.volumeMounts | default list) | uniq }}{{ toYaml . | nindent 16 }}{{ end }}
           volumes:
             {{- include "cairn.operatorVolume" . | nindent 12 }}
             {{- include "cairn.volumes" . | nindent 12 }}
-            {{- with .Values.coordinator.volumes }}{{ toYaml . | nindent 12 }}{{ end }}
+            {{- with concat (.Values.coordinator.volumes | default list) (.Values.commands.volumes | default list) | uniq }}{{ toYaml . | nindent 12 }}{{ end }}
 {{- end }}

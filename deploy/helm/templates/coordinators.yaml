@@ -32,6 +32,7 @@ metadata:
   {{- with $own.serviceAccountAnnotations }}
   annotations: {{ toJson . }}
   {{- end }}
+{{- if ne (toString (.Values.rbac).create) "false" }}
 ---
 # The coordinators ask Kubernetes which pod an agent's token belongs to.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -41,6 +42,7 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:auth-delegator"}
 subjects: [{kind: ServiceAccount, name: {{ $name }}, namespace: {{ quote .Release.Namespace }}}]
+{{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -91,18 +93,15 @@ spec:
   selector: {matchLabels: {app: {{ .Release.Name }}-coordinator}}
   template:
     metadata:
-      labels: {{- $labels | nindent 8 }}
+      labels: {{- include "cairn.labels" (list . "coordinator" $own.podLabels) | nindent 8 }}
       annotations: {{- merge (dict "checksum/config" (sha256sum $config)) $own.podAnnotations | toYaml | nindent 8 }}
     spec:
       serviceAccountName: {{ $name }}
       {{- include "cairn.pod" . | nindent 6 }}
-      {{- include "cairn.placement" (list . "coordinator") | nindent 6 }}
-      {{- if $own.onePerNode }}
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - labelSelector: {matchLabels: {app: {{ .Release.Name }}-coordinator}}
-              topologyKey: kubernetes.io/hostname
+      {{- include "cairn.spread" (list . "coordinator") | nindent 6 }}
+      {{- with include "cairn.placement" (list . $own) }}{{ trim . | nindent 6 }}{{ end }}
+      {{- with $own.initContainers }}
+      initContainers: {{- toYaml . | nindent 8 }}
       {{- end }}
       containers:
         - args: [coordinator, --config, /etc/cairn/coordinator.yaml]
@@ -120,7 +119,7 @@ spec:
             - {name: raft, containerPort: 7101}
             - {name: session, containerPort: 7201}
             - {name: admin, containerPort: 7301}
-          {{- include "cairn.probes" "admin" | nindent 10 }}
+          {{- include "cairn.probes" (list $own "admin") | trim | nindent 10 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/cairn}
             - {name: config, mountPath: /etc/cairn, readOnly: true}
@@ -130,6 +129,7 @@ spec:
             - {name: client, mountPath: /client, readOnly: true}
             {{- include "cairn.mounts" . | nindent 12 }}
             {{- with $own.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+        {{- with $own.sidecars }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
         # The pod's own key stays in its memory.

@@ -19,12 +19,19 @@ runs even for an empty list, because the last job may just have been taken off.
 {{- end }}
 {{- $_ := set $files (printf "%s.yaml" $name) (toYaml $file) }}
 {{- end }}
-{{- end -}}
+{{- end }}
+{{- $pod := include "cairn.hookPod" (list . $images) -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $prefix }}jobs
   labels: {{- $labels | nindent 4 }}
+  # Argo CD does not compare hooks, so whatever changes the hook must change these annotations.
+  annotations:
+    checksum/hook: {{ sha256sum $pod | quote }}
+    {{- with $images }}
+    cairn/images: {{ toJson . | quote }}
+    {{- end }}
 data: {{- toYaml $files | nindent 2 }}
 ---
 apiVersion: batch/v1
@@ -34,49 +41,67 @@ metadata:
   labels: {{- $labels | nindent 4 }}
   annotations:
     helm.sh/hook: {{ if $files }}post-install,{{ end }}post-upgrade,post-rollback
-    helm.sh/hook-delete-policy: before-hook-creation
-    helm.sh/hook-output-log-policy: hook-failed
+    # A timeout counts as a failure, so Helm ends the hook when it gives up the release.
+    helm.sh/hook-delete-policy: before-hook-creation{{ if not (.Values.hook).keep }},hook-succeeded,hook-failed{{ end }}
+    helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
 spec:
   backoffLimit: 0 # An upgrade that was rolled back must not be tried again unasked.
-  template:
-    metadata:
-      labels: {{- $labels | nindent 8 }}
-    spec:
-      restartPolicy: Never
-      automountServiceAccountToken: false
-      {{- include "cairn.pod" . | nindent 6 }}
-      {{- with $images }}
-      initContainers:
-        {{- range $index, $one := . }}
-        - name: jars-{{ $index }}
-          image: {{ quote $one.image }}
-          command: {{ append (concat (list "cp" "-RL") $one.paths) "/cairn-jars/" | toJson }}
-          resources: {{ toJson $.Values.commands.resources }}
-          {{- include "cairn.restricted" $ | nindent 10 }}
-          volumeMounts: [{name: jars-{{ $index }}, mountPath: /cairn-jars}]
+  template: {{- $pod | nindent 4 }}
+
+{{- /* The hook's pod. The argument is a list of the root and the jobs that have an image. */}}
+{{- define "cairn.hookPod" -}}
+{{- $images := last . -}}
+{{- with $root := first . -}}
+{{- $prefix := include "cairn.prefix" . -}}
+{{- $own := .Values.commands -}}
+metadata: {{- include "cairn.commandMetadata" . | nindent 2 }}
+spec:
+  restartPolicy: Never
+  automountServiceAccountToken: false
+  {{- include "cairn.pod" . | nindent 2 }}
+  {{- with include "cairn.placement" (list . $own) }}{{ trim . | nindent 2 }}{{ end }}
+  {{- if or $images $own.initContainers }}
+  initContainers:
+    {{- with $own.initContainers }}{{ toYaml . | nindent 4 }}{{ end }}
+    {{- range $index, $one := $images }}
+    - name: jars-{{ $index }}
+      image: {{ quote $one.image }}
+      command: {{ append (concat (list "cp" "-RL") $one.paths) "/cairn-jars/" | toJson }}
+      resources: {{ toJson $own.resources }}
+      {{- include "cairn.restricted" $root | nindent 6 }}
+      volumeMounts: [{name: jars-{{ $index }}, mountPath: /cairn-jars}]
+    {{- end }}
+  {{- end }}
+  containers:
+    - args:
+        - job
+        - apply
+        - --file=/jobs
+        - --prune
+        - --await-agents={{ .Values.agent.autoscaled | ternary 1 (int .Values.agent.replicas) }}
+        {{- range (.Values.hook).extraArgs }}
+        - {{ quote . }}
         {{- end }}
-      {{- end }}
-      containers:
-        - args:
-            - job
-            - apply
-            - --file=/jobs
-            - --prune
-            - --await-agents={{ .Values.agent.autoscaled | ternary 1 (int .Values.agent.replicas) }}
-          {{- include "cairn.container" . | nindent 10 }}
-          env: [{name: CAIRN_CONFIG, value: /client/client.yaml}]
-          resources: {{ toJson .Values.commands.resources }}
-          volumeMounts:
-            - {name: jobs, mountPath: /jobs, readOnly: true}
-            - {name: client, mountPath: /client, readOnly: true}
-            {{- include "cairn.mounts" . | nindent 12 }}
-            {{- range $index, $one := $images }}
-            - {name: jars-{{ $index }}, mountPath: /jars/{{ $one.name }}, readOnly: true}
-            {{- end }}
-      volumes:
-        - {name: jobs, configMap: {name: {{ $prefix }}jobs}}
-        {{- include "cairn.operatorVolume" . | nindent 8 }}
-        {{- include "cairn.volumes" . | nindent 8 }}
+      {{- include "cairn.container" . | nindent 6 }}
+      env:
+        - {name: CAIRN_CONFIG, value: /client/client.yaml}
+        {{- with $own.env }}{{ toYaml . | nindent 8 }}{{ end }}
+      resources: {{ toJson $own.resources }}
+      volumeMounts:
+        - {name: jobs, mountPath: /jobs, readOnly: true}
+        - {name: client, mountPath: /client, readOnly: true}
+        {{- include "cairn.mounts" . | nindent 8 }}
+        {{- with $own.volumeMounts }}{{ toYaml . | nindent 8 }}{{ end }}
         {{- range $index, $one := $images }}
-        - {name: jars-{{ $index }}, emptyDir: {}}
+        - {name: jars-{{ $index }}, mountPath: /jars/{{ $one.name }}, readOnly: true}
         {{- end }}
+  volumes:
+    - {name: jobs, configMap: {name: {{ $prefix }}jobs}}
+    {{- include "cairn.operatorVolume" . | nindent 4 }}
+    {{- include "cairn.volumes" . | nindent 4 }}
+    {{- with $own.volumes }}{{ toYaml . | nindent 4 }}{{ end }}
+    {{- range $index, $one := $images }}
+    - {name: jars-{{ $index }}, emptyDir: {}}
+    {{- end }}
+{{- end }}
+{{- end }}

@@ -7,6 +7,12 @@ Argo CD, must name existing Secrets instead.
 {{- if ne (empty .Values.authority.existingSecret) (empty .Values.authority.existingConfigMap) }}
 {{- fail "set both authority.existingSecret and authority.existingConfigMap, or neither" }}
 {{- end }}
+{{- if and .Values.authority.existingConfigMap .Values.authority.alsoTrusted }}
+{{- fail "authority.alsoTrusted has no effect with authority.existingConfigMap; put the certificates into that ConfigMap" }}
+{{- end }}
+{{- if contains "PRIVATE KEY" (.Values.authority.alsoTrusted | default "") }}
+{{- fail "authority.alsoTrusted holds a private key, which every job could read; give only certificates" }}
+{{- end }}
 {{- if and .Values.tokens.existingSecret .Values.tokens.extra }}
 {{- fail "tokens.extra has no effect with tokens.existingSecret; put the lines into that Secret" }}
 {{- end }}
@@ -35,7 +41,9 @@ metadata:
   labels: {{- include "cairn.labels" (list . "coordinator") | nindent 4 }}
   annotations: {helm.sh/resource-policy: keep}
 data:
-  ca.crt: {{ get $data "tls.crt" | b64dec | quote }}
+  {{- $trusted := get $data "tls.crt" | b64dec }}
+  {{- with .Values.authority.alsoTrusted }}{{ $trusted = printf "%s\n%s\n" (trim $trusted) (trim .) }}{{ end }}
+  ca.crt: {{ quote $trusted }}
 {{- end }}
 {{- if not .Values.tokens.existingSecret }}
 {{- $name := include "cairn.tokenSecret" . }}

@@ -55,7 +55,7 @@ class KubernetesIT {
   }
 
   /** Returns the first block of shell commands under a heading of the manual. */
-  private static String commandsUnder(String heading) throws IOException {
+  static String commandsUnder(String heading) throws IOException {
     String page = Files.readString(Path.of("../docs/kubernetes.md"));
     int begin = page.indexOf("```sh\n", page.indexOf("# " + heading + "\n")) + "```sh\n".length();
     return page.substring(begin, page.indexOf("```", begin));

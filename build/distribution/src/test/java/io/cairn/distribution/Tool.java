@@ -16,10 +16,15 @@ import java.util.stream.Stream;
 record Tool(Path program) {
   private static final Duration BOUND = Duration.ofMinutes(2);
 
+  /** Where {@code .ci/manifests} installs helm if the machine lacks it. */
+  private static final Path FETCHED = Path.of("../../target/helm/bin").toAbsolutePath();
+
   /** Where the machine lacks it, the test is skipped and says so. */
   static Tool named(String name) {
     List<Path> found =
-        Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+        Stream.of(
+                (System.getenv("PATH") + File.pathSeparator + FETCHED)
+                    .split(File.pathSeparator, -1))
             .map(directory -> Path.of(directory, name))
             .filter(program -> program.toFile().canExecute())
             .toList();

@@ -1,0 +1,271 @@
+package io.cairn.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
+
+/** What the Helm chart renders without a cluster, with the values of the manual for Argo CD. */
+class HelmChartTest {
+  private static final Path CHART = Path.of("../../deploy/helm").toAbsolutePath();
+  private static final Path MANUAL = Path.of("../../docs/kubernetes.md");
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String EVERYTHING =
+      """
+      store: s3a://bucket/cairn
+      monitoring: {enabled: true}
+      backup: {target: "s3a://backups/cairn"}
+      jobs: {revenue: {image: "revenue:1", jar: /app/revenue.jar, class: acme.Revenue}}
+      """;
+
+  @TempDir private Path scratch;
+  private Tool helm;
+
+  @BeforeEach
+  void writeValues() throws IOException {
+    helm = Tool.named("helm");
+    Files.writeString(scratch.resolve("base.yaml"), EVERYTHING + forArgo("yaml"));
+  }
+
+  private static String forArgo(String language) throws IOException {
+    String page = Files.readString(MANUAL);
+    String fence = "```" + language + "\n";
+    int begin = page.indexOf(fence, page.indexOf("# Argo CD\n")) + fence.length();
+    return page.substring(begin, page.indexOf("```", begin));
+  }
+
+  /** Returns the objects by their kind and name. */
+  private Map<String, JsonNode> render(Path chart, String release, String values) throws Exception {
+    Files.writeString(scratch.resolve("values.yaml"), values);
+    String text =
+        helm.run(
+            scratch,
+            "template",
+            release,
+            chart.toString(),
+            "-nstreams",
+            "-fbase.yaml",
+            "-fvalues.yaml");
+    Map<String, JsonNode> objects = new TreeMap<>();
+    for (Object document : new Yaml().loadAll(text)) {
+      JsonNode object = JSON.valueToTree(document);
+      objects.put(
+          object.path("kind").asText() + " " + object.at("/metadata/name").asText(), object);
+    }
+    return objects;
+  }
+
+  private Map<String, JsonNode> render(String values) throws Exception {
+    return render(CHART, "cairn", values);
+  }
+
+  private static List<JsonNode> pods(Map<String, JsonNode> objects) {
+    List<JsonNode> pods = new ArrayList<>();
+    objects.values().forEach(object -> pods.addAll(object.findValues("template")));
+    assertEquals(4, pods.size());
+    return pods;
+  }
+
+  private static JsonNode yaml(String text) {
+    return JSON.valueToTree(new Yaml().load(text));
+  }
+
+  private Path copyOfChart(String place) throws Exception {
+    Path copy = scratch.resolve(place);
+    Files.createDirectories(copy.getParent());
+    Tool.named("cp").run(scratch, "-r", CHART.toString(), copy.toString());
+    return copy;
+  }
+
+  /** With {@code --reuse-values}, Helm replaces the chart's defaults in this way. */
+  @Test
+  void theDefaultsOfAnEarlierReleaseGiveTheSameObjects() throws Exception {
+    Path reused = copyOfChart("reused");
+    Files.writeString(
+        reused.resolve("values.yaml"),
+        Files.readString(Path.of("src/test/resources/chart-values-0.4.0.yaml")));
+    assertEquals(render(""), render(reused, "cairn", ""));
+  }
+
+  @Test
+  void everyPodGetsItsPlacementLabelsAndSecurityContext() throws Exception {
+    Map<String, JsonNode> objects =
+        render(
+            """
+            commonLabels: {team: data, tier: all}
+            podSecurityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}
+            containerSecurityContext: {readOnlyRootFilesystem: false}
+            coordinator: &pod
+              nodeSelector: {pool: streams}
+              tolerations: [{key: dedicated, operator: Exists}]
+              priorityClassName: high
+              podLabels: {tier: pod}
+              initContainers: [{name: first, image: first}]
+              affinity:
+                podAntiAffinity:
+                  requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: rack}]
+            agent: *pod
+            commands: *pod
+            """);
+    objects.forEach(
+        (name, o) -> assertEquals("data", o.at("/metadata/labels/team").asText(), name));
+    for (JsonNode pod : pods(objects)) {
+      assertEquals("data", pod.at("/metadata/labels/team").asText());
+      assertEquals("pod", pod.at("/metadata/labels/tier").asText());
+      JsonNode spec = pod.path("spec");
+      assertEquals(yaml("{pool: streams}"), spec.path("nodeSelector"));
+      assertEquals("dedicated", spec.at("/tolerations/0/key").asText());
+      assertEquals("high", spec.path("priorityClassName").asText());
+      assertEquals("first", spec.at("/initContainers/0/name").asText());
+      assertEquals(
+          pod.at("/metadata/labels/app").asText().equals("cairn-coordinator")
+              ? List.of("rack", "kubernetes.io/hostname")
+              : List.of("rack"),
+          spec.path("affinity").findValuesAsText("topologyKey"));
+      assertEquals(
+          yaml(
+              "{runAsNonRoot: true, fsGroupChangePolicy: OnRootMismatch,"
+                  + " seccompProfile: {type: RuntimeDefault}}"),
+          spec.path("securityContext"));
+      assertEquals(
+          yaml(
+              "{allowPrivilegeEscalation: false, readOnlyRootFilesystem: false,"
+                  + " capabilities: {drop: [ALL]}}"),
+          spec.at("/containers/0/securityContext"));
+    }
+  }
+
+  @Test
+  void sidecarsProbesAnIngressAndNoClusterWideObject() throws Exception {
+    Map<String, JsonNode> objects =
+        render(
+            """
+            rbac: {create: false}
+            ingress: {enabled: true, host: cairn.example, tlsSecret: public}
+            agent:
+              sidecars: [{name: proxy, image: proxy}]
+              probes: {startup: {enabled: false}, liveness: {failureThreshold: 7}}
+              topologySpreadConstraints: [{topologyKey: rack, maxSkew: 2}]
+            """);
+    JsonNode agent = objects.get("StatefulSet cairn-agent").at("/spec/template/spec");
+    assertEquals("proxy", agent.at("/containers/1/name").asText());
+    assertFalse(agent.at("/containers/0").has("startupProbe"));
+    assertEquals(7, agent.at("/containers/0/livenessProbe/failureThreshold").asInt());
+    assertEquals(30, agent.at("/containers/0/livenessProbe/periodSeconds").asInt());
+    assertEquals(
+        yaml("[{topologyKey: rack, maxSkew: 2, labelSelector: {matchLabels: {app: cairn-agent}}}]"),
+        agent.path("topologySpreadConstraints"));
+    JsonNode ingress = objects.get("Ingress cairn-admin").path("spec");
+    assertEquals(yaml("[{hosts: [cairn.example], secretName: public}]"), ingress.path("tls"));
+    assertTrue(
+        objects.containsKey("Service " + ingress.findValue("service").path("name").asText()));
+    assertTrue(objects.get("ConfigMap cairn-coordinator").toString().contains("- cairn.example"));
+    assertFalse(objects.keySet().toString().contains("ClusterRole"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "cairn.prod | {} | choose another release name",
+        "1cairn | {} | choose another release name",
+        "cairn | agent: {podLabels: {app: mine}} | sets the label app itself",
+        "cairn | ingress: {enabled: true} | set ingress.host",
+        "cairn | enabled: false | condition of a dependency"
+      })
+  void whatCannotWorkIsRefused(String release, String values, String advice) {
+    String said =
+        assertThrows(AssertionError.class, () -> render(CHART, release, values)).getMessage();
+    assertTrue(said.contains(advice), said);
+  }
+
+  @Test
+  void theChartIsAConditionalDependency() throws Exception {
+    Path parent = copyOfChart("parent/charts/cairn").getParent().getParent();
+    Files.writeString(
+        parent.resolve("Chart.yaml"),
+        """
+        {apiVersion: v2, name: parent, version: 1.0.0,
+         dependencies: [{name: cairn, version: ">0.0.0-0", condition: cairn.enabled}]}
+        """);
+    String values = Files.readString(scratch.resolve("base.yaml")).indent(2);
+    assertEquals(render(""), render(parent, "cairn", "cairn:\n  enabled: true\n" + values));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"jobs: {revenue: {image: 'revenue:2'}}", "hook: {extraArgs: [--no-check]}"})
+  void aChangeOfTheHookChangesAnObjectThatIsNoHook(String values) throws Exception {
+    assertNotEquals(
+        render("").get("ConfigMap cairn-jobs"), render(values).get("ConfigMap cairn-jobs"));
+  }
+
+  @Test
+  void theManualCreatesEachKeyOfTheTokensThatIsUsed() throws Exception {
+    List<String> keys = new ArrayList<>();
+    for (JsonNode object : render("").values()) {
+      for (String field : List.of("secret", "credentials")) {
+        object.findValues(field).stream()
+            .filter(use -> use.toString().matches(".*[nN]ame\":\"tokens\".*"))
+            .forEach(use -> keys.addAll(use.findValuesAsText("key")));
+      }
+    }
+    assertTrue(keys.containsAll(List.of("tokens", "operator", "prometheus")), keys::toString);
+    for (String key : keys) {
+      assertTrue(forArgo("sh").contains("--from-file=" + key), key);
+    }
+  }
+
+  @Test
+  void alertsAreOfTheirOwnReleaseAndGiveAdviceForPods() throws Exception {
+    JsonNode rules = render("").get("PrometheusRule cairn-rules").path("spec");
+    for (JsonNode alert : rules.findParents("alert")) {
+      assertEquals("streams", alert.at("/labels/namespace").asText(), alert::toString);
+      String next = alert.at("/annotations/next").asText();
+      assertFalse(next.matches("cairn .*|.*(systemctl|agentSecret|cairn tls|CAIRN_).*"), next);
+    }
+    JSON.writeValue(scratch.resolve("rules.json").toFile(), rules);
+    Files.writeString(
+        scratch.resolve("test.yaml"),
+        """
+        rule_files: [rules.json]
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: 'up{job="cairn-coordinators",cluster="streams/cairn"}', values: 1x5 stale}
+              - {series: 'cairn_raft_led{cluster="streams/cairn"}', values: 0x5 stale}
+              - {series: 'up{job="cairn-coordinators",cluster="other/cairn"}', values: 0x20}
+              - {series: 'cairn_raft_led{cluster="other/cairn"}', values: 0x20}
+            promql_expr_test:
+              - expr: &firing count by (alertname, namespace) (ALERTS{alertstate="firing"})
+                eval_time: 4m
+                exp_samples:
+                  - labels: '{alertname="CairnNoLeader",namespace="streams"}'
+                    value: 1
+              - expr: *firing
+                eval_time: 15m
+                exp_samples:
+                  - labels: '{alertname="CairnNotWatched",namespace="streams"}'
+                    value: 1
+        """);
+    Tool.named("promtool").run(scratch, "test", "rules", "test.yaml");
+  }
+}
