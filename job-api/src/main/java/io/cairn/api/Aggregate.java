@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,4 +53,13 @@ public interface Aggregate<T, A, V extends @Nullable Object> {
 
   /** Returns the serializer of the accumulator. */
   Serializer<A> serializer();
+
+  /**
+   * Returns the name of each value that the accumulator holds, such as {@code count}. Checkpoints
+   * keep the names, so that a new version of a job cannot take a minimum for a maximum.
+   */
+  @Internal
+  default List<String> storedNames() {
+    return List.of((AggregateNames.CUSTOM + " " + getClass().getSimpleName()).strip());
+  }
 }

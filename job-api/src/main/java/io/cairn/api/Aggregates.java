@@ -37,12 +37,21 @@ public final class Aggregates {
 
   /** Returns the number of records. */
   public static <T> Aggregate<T, Long, Long> count() {
-    return sum(record -> 1);
+    return sum("count", record -> 1);
   }
 
   /** Returns the sum of a {@code long} value of the records. The sum wraps around on overflow. */
   public static <T> Aggregate<T, Long, Long> sum(ToLongFunction<? super T> number) {
+    return sum("sum", number);
+  }
+
+  private static <T> Aggregate<T, Long, Long> sum(String name, ToLongFunction<? super T> number) {
     return new Aggregate<>() {
+      @Override
+      public List<String> storedNames() {
+        return List.of(name);
+      }
+
       @Override
       public Long begin() {
         return 0L;
@@ -102,6 +111,11 @@ public final class Aggregates {
     Serializer<Mean> means = Serializers.records(Mean.class);
     return new Aggregate<T, Mean, Double>() {
       @Override
+      public List<String> storedNames() {
+        return List.of("average");
+      }
+
+      @Override
       public Mean begin() {
         return new Mean(0, 0);
       }
@@ -142,7 +156,7 @@ public final class Aggregates {
   /** Does the same as {@link #min(Function, Class)} with a serializer instead of a class. */
   public static <T, V extends Comparable<? super V>> Aggregate<T, ?, @Nullable V> min(
       Function<? super T, ? extends @Nullable V> value, Serializer<V> serializer) {
-    return new Extreme<T, V>(value, Comparator.naturalOrder(), serializer);
+    return new Extreme<T, V>("min", value, Comparator.naturalOrder(), serializer);
   }
 
   /** Returns the minimum of a {@code long} value of the records. */
@@ -174,7 +188,7 @@ public final class Aggregates {
   /** Does the same as {@link #minBy(Function, Class)} with a serializer instead of a class. */
   public static <T, V extends Comparable<? super V>> Aggregate<T, ?, @Nullable T> minBy(
       Function<? super T, ? extends @Nullable V> value, Serializer<T> serializer) {
-    return firstBy(value, Comparator.<V>naturalOrder(), serializer);
+    return firstBy("minBy", value, Comparator.<V>naturalOrder(), serializer);
   }
 
   /**
@@ -191,7 +205,7 @@ public final class Aggregates {
   /** Does the same as {@link #max(Function, Class)} with a serializer instead of a class. */
   public static <T, V extends Comparable<? super V>> Aggregate<T, ?, @Nullable V> max(
       Function<? super T, ? extends @Nullable V> value, Serializer<V> serializer) {
-    return new Extreme<T, V>(value, Comparator.reverseOrder(), serializer);
+    return new Extreme<T, V>("max", value, Comparator.reverseOrder(), serializer);
   }
 
   /** Returns the maximum of a {@code long} value of the records. */
@@ -223,14 +237,16 @@ public final class Aggregates {
   /** Does the same as {@link #maxBy(Function, Class)} with a serializer instead of a class. */
   public static <T, V extends Comparable<? super V>> Aggregate<T, ?, @Nullable T> maxBy(
       Function<? super T, ? extends @Nullable V> value, Serializer<T> serializer) {
-    return firstBy(value, Comparator.<V>reverseOrder(), serializer);
+    return firstBy("maxBy", value, Comparator.<V>reverseOrder(), serializer);
   }
 
   private static <T, V> Aggregate<T, ?, @Nullable T> firstBy(
+      String name,
       Function<? super T, ? extends @Nullable V> value,
       Comparator<V> order,
       Serializer<T> serializer) {
     return new Extreme<T, T>(
+        name,
         record -> value.apply(record) == null ? null : record,
         Comparator.comparing(value, order),
         serializer);
@@ -246,6 +262,11 @@ public final class Aggregates {
       int most, Comparator<? super T> order, Serializer<T> serializer) {
     Serializer<List<T>> lists = Serializers.listOf(serializer);
     return new Aggregate<>() {
+      @Override
+      public List<String> storedNames() {
+        return List.of(AggregateNames.TOP + most);
+      }
+
       @Override
       public List<T> begin() {
         return List.of();
@@ -266,7 +287,8 @@ public final class Aggregates {
 
       @Override
       public List<T> result(List<T> accumulator) {
-        return accumulator;
+        // An earlier version of the job may have kept more records.
+        return accumulator.size() > most ? accumulator.subList(0, most) : accumulator;
       }
 
       @Override

@@ -99,8 +99,12 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
         keyBy.isPresent() ? OperatorState.Redistribution.UNION : OperatorState.Redistribution.SPLIT;
     OperatorState<T> list = context.operatorState(IN_FLIGHT, serializer, sharing);
     state = list;
+    // The previous version may have had another key or none, so its redistribution counts.
+    boolean isShared = context.sharesRestored(IN_FLIGHT).orElse(keyBy.isPresent());
+    int index = 0;
     for (T record : list.get()) {
-      if (keyBy.isEmpty() || isMine(context, keyBy.get(), record)) {
+      boolean isTurn = index++ % context.parallelism() == context.instance();
+      if (!isShared || keyBy.map(key -> isMine(context, key, record)).orElse(isTurn)) {
         waiting.add(new Request<>(record, watermark));
       }
     }

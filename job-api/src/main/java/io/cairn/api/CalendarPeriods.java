@@ -5,9 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +32,21 @@ final class CalendarPeriods {
    */
   private static final int CACHE_SLOTS = 256;
 
-  private final ZoneId zone;
-  private final int mostDays;
-  private final ToLongFunction<LocalDate> numberOfDate;
-  private final LongFunction<LocalDate> firstDateOfNumber;
+  private static final String ZONE = "time zone";
+  private static final String FIRST_DAY = "first day of the week";
+  private static final String DAYS = "calendar days";
+  private static final String WEEKS = "calendar weeks";
+  private static final String MONTHS = "calendar months";
+  private static final String RECOGNIZED = "stored panes";
+  private static final String OFFSET = "offset";
+
+  private final Map<String, String> parameters;
+  private final long longestMillis;
+
+  /** Gives the number of the period of a timestamp, or of the period before it. */
+  private final LongUnaryOperator numberNear;
+
+  private final LongUnaryOperator startOf;
 
   /**
    * The cache needs no lock, because periods are immutable and a cache miss only means that the
@@ -44,23 +58,38 @@ final class CalendarPeriods {
   record Period(long number, PaneBounds bounds) {}
 
   private CalendarPeriods(
+      Map<String, String> parameters,
+      long longestMillis,
+      LongUnaryOperator numberNear,
+      LongUnaryOperator startOf) {
+    this.parameters = parameters;
+    this.longestMillis = longestMillis;
+    this.numberNear = numberNear;
+    this.startOf = startOf;
+  }
+
+  private static CalendarPeriods of(
+      Map<String, String> parameters,
       ZoneId zone,
       int mostDays,
       ToLongFunction<LocalDate> numberOfDate,
       LongFunction<LocalDate> firstDateOfNumber) {
-    this.zone = Objects.requireNonNull(zone, "calendar windows need a time zone");
-    this.mostDays = mostDays;
-    this.numberOfDate = numberOfDate;
-    this.firstDateOfNumber = firstDateOfNumber;
+    parameters.put(ZONE, Objects.requireNonNull(zone, "calendar windows need a time zone").getId());
+    return new CalendarPeriods(
+        parameters,
+        LARGEST_CLOCK_CHANGE.plusDays(mostDays).toMillis(),
+        time -> numberOfDate.applyAsLong(LocalDate.ofInstant(Instant.ofEpochMilli(time), zone)),
+        number -> firstDateOfNumber.apply(number).atStartOfDay(zone).toEpochSecond() * 1000);
   }
 
   static CalendarPeriods days(ZoneId zone) {
-    return new CalendarPeriods(zone, 1, LocalDate::toEpochDay, LocalDate::ofEpochDay);
+    return of(kind(DAYS), zone, 1, LocalDate::toEpochDay, LocalDate::ofEpochDay);
   }
 
   static CalendarPeriods weeks(ZoneId zone, DayOfWeek firstDay) {
     long origin = LocalDate.EPOCH.with(firstDay).toEpochDay();
-    return new CalendarPeriods(
+    return of(
+        ParameterHistory.values(Windows.KIND, WEEKS, FIRST_DAY, firstDay.name()),
         zone,
         7,
         date -> Math.floorDiv(date.toEpochDay() - origin, 7),
@@ -68,16 +97,63 @@ final class CalendarPeriods {
   }
 
   static CalendarPeriods months(ZoneId zone) {
-    return new CalendarPeriods(
+    return of(
+        kind(MONTHS),
         zone,
         31,
         date -> 12L * (date.getYear() - 1970) + date.getMonthValue() - 1,
         LocalDate.EPOCH::plusMonths);
   }
 
+  /**
+   * Returns periods of equal length that stand in for windows whose definition was not recorded.
+   * Stored panes keep their own bounds, as they do if the rules of a zone differ.
+   */
+  static CalendarPeriods recognized(long lengthMillis, long startMillis) {
+    long offset = Math.floorMod(startMillis, lengthMillis);
+    Map<String, String> parameters = kind(RECOGNIZED);
+    parameters.put(Windows.SIZE, Millis.text(lengthMillis));
+    parameters.put(OFFSET, Millis.text(offset));
+    return new CalendarPeriods(
+        parameters,
+        lengthMillis,
+        time -> Math.floorDiv(time - offset, lengthMillis),
+        number -> number * lengthMillis + offset);
+  }
+
+  private static Map<String, String> kind(String name) {
+    return ParameterHistory.values(Windows.KIND, name);
+  }
+
+  /** Returns the periods that have these {@link #parameters}. */
+  static CalendarPeriods of(UnaryOperator<String> parameters) {
+    return switch (parameters.apply(Windows.KIND)) {
+      case DAYS -> days(ZoneId.of(parameters.apply(ZONE)));
+      case WEEKS ->
+          weeks(ZoneId.of(parameters.apply(ZONE)), DayOfWeek.valueOf(parameters.apply(FIRST_DAY)));
+      case MONTHS -> months(ZoneId.of(parameters.apply(ZONE)));
+      case RECOGNIZED ->
+          recognized(
+              Millis.parse(parameters.apply(Windows.SIZE)), Millis.parse(parameters.apply(OFFSET)));
+      default ->
+          throw new IllegalArgumentException(
+              "the state has windows of the unknown kind '%s': use a newer release"
+                  .formatted(parameters.apply(Windows.KIND)));
+    };
+  }
+
+  /** Returns what defines these periods, for a {@link ParameterHistory}. */
+  Map<String, String> parameters() {
+    return parameters;
+  }
+
+  boolean isRecognized() {
+    return RECOGNIZED.equals(parameters.get(Windows.KIND));
+  }
+
   /** Returns an upper limit for the length of a period. */
   long longestMillis() {
-    return LARGEST_CLOCK_CHANGE.plusDays(mostDays).toMillis();
+    return longestMillis;
   }
 
   /** Returns the period that contains a timestamp. */
@@ -100,18 +176,16 @@ final class CalendarPeriods {
   }
 
   private Period lookUp(long timestamp) {
-    Instant instant = Instant.ofEpochMilli(timestamp);
-    long number = numberOfDate.applyAsLong(LocalDate.ofInstant(instant, zone));
+    long number = numberNear.applyAsLong(timestamp);
     // If daylight saving sets the clock back across midnight, the old date occurs again after the
     // new day has begun. Such a time belongs to the new day.
-    while (startSecond(number + 1) <= instant.getEpochSecond()) {
+    while (startOf.applyAsLong(number + 1) <= timestamp) {
       number++;
     }
-    return new Period(
-        number, new PaneBounds(startSecond(number) * 1000, startSecond(number + 1) * 1000));
+    return new Period(number, boundsOf(number));
   }
 
-  private long startSecond(long number) {
-    return firstDateOfNumber.apply(number).atStartOfDay(zone).toEpochSecond();
+  PaneBounds boundsOf(long number) {
+    return new PaneBounds(startOf.applyAsLong(number), startOf.applyAsLong(number + 1));
   }
 }

@@ -61,6 +61,11 @@ final class CombinedAggregate<T, V> implements Aggregate<T, Object[], V> {
   }
 
   @Override
+  public List<String> storedNames() {
+    return members.stream().flatMap(member -> member.storedNames().stream()).toList();
+  }
+
+  @Override
   public Object[] begin() {
     Object[] accumulators = new Object[members.size()];
     for (int i = 0; i < accumulators.length; i++) {

@@ -1,6 +1,7 @@
 package io.cairn.api;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +13,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The accumulator is stored as one byte that is 1 if there is a value, and then the value.
  */
 final class Extreme<T, V> implements Aggregate<T, Optional<V>, @Nullable V> {
+  private final String name;
   private final Function<? super T, ? extends @Nullable V> valueOf;
   private final Comparator<? super V> order;
   private final Serializer<Optional<V>> serializer;
 
   Extreme(
+      String name,
       Function<? super T, ? extends @Nullable V> valueOf,
       Comparator<? super V> order,
       Serializer<V> values) {
+    this.name = name;
     this.valueOf = valueOf;
     this.order = order;
     this.serializer =
@@ -32,6 +36,11 @@ final class Extreme<T, V> implements Aggregate<T, Optional<V>, @Nullable V> {
               }
             },
             in -> in.readBoolean() ? Optional.of(values.read(in)) : Optional.empty());
+  }
+
+  @Override
+  public List<String> storedNames() {
+    return List.of(name);
   }
 
   @Override

@@ -1,7 +1,11 @@
 package io.cairn.api;
 
+import io.cairn.api.EarlierSpans.Span;
+import io.cairn.api.ParameterStore.Generation;
+import io.cairn.api.SpanRecords.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -11,15 +15,23 @@ import org.jspecify.annotations.Nullable;
  * as long as the join's interval. The matches of a record therefore lie in at most two spans of the
  * other stream. A span is dropped as a whole once any record that could match its records would be
  * late.
+ *
+ * <p>After a change of the interval, the records in {@link EarlierSpans} match under the new one.
  */
 final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   /** The minimum length of a span. Shorter spans would only create more entries in the state. */
   private static final long LEAST_SPAN_MILLIS = 1_000;
 
+  private static final String FROM = "lower bound";
+  private static final String TO = "upper bound";
+
   private final JoinedStreams.Plan<L, R, O> plan;
   private final long from;
   private final long to;
   private final long spanMillis;
+  private long base;
+  private @Nullable EarlierSpans<Row<Kept<L>>> earlierFirsts;
+  private @Nullable EarlierSpans<Row<Kept<R>>> earlierSeconds;
   private @Nullable Opened<L, R> opened;
 
   /**
@@ -43,12 +55,45 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
 
   @Override
   public void open(KeyedContext context) {
-    opened =
+    ParameterHistory history =
+        plan.history(
+            context,
+            "interval join",
+            ParameterHistory.values(FROM, Millis.text(from), TO, Millis.text(to)));
+    history.requireSame(
+        JoinedStreams.JoinType.PARAMETER, "the stored records do not say what has been emitted");
+    Opened<L, R> state =
         new Opened<>(
             new SpanRecords<>(context, "first", Kept.serializer(plan.firsts())),
             new SpanRecords<>(context, "second", Kept.serializer(plan.seconds())),
             JoinClock.of(context, plan),
             plan.isOuter() ? context.eventTimers() : null);
+    history.reportIfUnknown(
+        "interval and kind of join",
+        "the declared interval applies to the stored records, but the kind must be the same");
+    EarlierSpans.assumeChanged(
+        history,
+        Math.max(state.firsts().state().newestSpan(), state.seconds().state().newestSpan()));
+    history.record(
+        "it applies to the records that are still kept",
+        ParameterHistory.decisive(List.of(IntervalJoin::firstKept, IntervalJoin::secondKept)));
+    base = EarlierSpans.base(history.number());
+    earlierFirsts = state.firsts().earlier(history, Kept::at, IntervalJoin::firstKept);
+    earlierSeconds = state.seconds().earlier(history, Kept::at, IntervalJoin::secondKept);
+    opened = state;
+  }
+
+  /** Returns the earliest record of the first stream that could still match at a change. */
+  private static long firstKept(Generation ended) {
+    return Millis.plus(ended.endedMillis(), -bound(ended, TO));
+  }
+
+  private static long secondKept(Generation ended) {
+    return Millis.plus(ended.endedMillis(), bound(ended, FROM));
+  }
+
+  private static long bound(Generation of, String name) {
+    return Millis.parse(Objects.requireNonNull(of.values().get(name)));
   }
 
   private Opened<L, R> opened() {
@@ -59,7 +104,7 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   }
 
   private long spanOf(long millis) {
-    return Math.floorDiv(millis, spanMillis);
+    return base + Math.floorDiv(millis, spanMillis);
   }
 
   @Override
@@ -71,16 +116,13 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     }
     forget(state);
     List<Kept<R>> others = new ArrayList<>();
+    if (earlierSeconds != null) {
+      for (Span span : earlierSeconds.within(at + from, at + to)) {
+        findSeconds(span.number(), Math.max(at + from, span.horizon()), at + to, others);
+      }
+    }
     for (long span = spanOf(at + from); span <= spanOf(at + to); span++) {
-      state
-          .seconds()
-          .forEach(
-              span,
-              other -> {
-                if (other.at() >= at + from && other.at() <= at + to) {
-                  others.add(other);
-                }
-              });
+      findSeconds(span, at + from, at + to, others);
     }
     state.firsts().add(spanOf(at), new Kept<>(at, !others.isEmpty(), record));
     if (state.unmatched() != null && others.isEmpty()) {
@@ -92,6 +134,18 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     }
   }
 
+  private void findSeconds(long span, long earliest, long latest, List<Kept<R>> found) {
+    opened()
+        .seconds()
+        .forEach(
+            span,
+            other -> {
+              if (other.at() >= earliest && other.at() <= latest) {
+                found.add(other);
+              }
+            });
+  }
+
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
     Opened<L, R> state = opened();
@@ -101,21 +155,13 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     }
     forget(state);
     List<Kept<L>> others = new ArrayList<>();
+    if (earlierFirsts != null) {
+      for (Span span : earlierFirsts.within(at - to, at - from)) {
+        matchFirsts(span.number(), Math.max(at - to, span.horizon()), at - from, others);
+      }
+    }
     for (long span = spanOf(at - to); span <= spanOf(at - from); span++) {
-      state
-          .firsts()
-          .replaceAll(
-              span,
-              other -> {
-                boolean matches = other.at() >= at - to && other.at() <= at - from;
-                if (!matches || (plan.isSemi() && other.matched())) {
-                  return other;
-                }
-                others.add(other);
-                return other.matched() || !(plan.isOuter() || plan.isSemi())
-                    ? other
-                    : other.asMatched();
-              });
+      matchFirsts(span, at - to, at - from, others);
     }
     state.seconds().add(spanOf(at), new Kept<>(at, true, record));
     for (Kept<L> other : others) {
@@ -124,8 +170,28 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     }
   }
 
+  private void matchFirsts(long span, long earliest, long latest, List<Kept<L>> found) {
+    opened()
+        .firsts()
+        .replaceAll(
+            span,
+            other -> {
+              boolean matches = other.at() >= earliest && other.at() <= latest;
+              if (!matches || (plan.isSemi() && other.matched())) {
+                return other;
+              }
+              found.add(other);
+              return other.matched() || !(plan.isOuter() || plan.isSemi())
+                  ? other
+                  : other.asMatched();
+            });
+  }
+
   @Override
   public void onTimer(K key, long atMillis, Output<O> out) throws Exception {
+    if (earlierFirsts != null) {
+      emitEarlierUnmatched(earlierFirsts, atMillis, out);
+    }
     long at = atMillis - to - 1;
     List<L> unmatched = new ArrayList<>();
     opened()
@@ -145,6 +211,42 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     }
   }
 
+  /**
+   * Emits the key's records from before a change that can no longer find a match. Their timers were
+   * set for another interval, so a timer is set again for the next of them.
+   */
+  private void emitEarlierUnmatched(
+      EarlierSpans<Row<Kept<L>>> earlier, long atMillis, Output<O> out) throws Exception {
+    Timers timers = Objects.requireNonNull(opened().unmatched());
+    boolean ended = timers.nowMillis() == Long.MAX_VALUE; // A new timer would not fire.
+    List<Kept<L>> unmatched = new ArrayList<>();
+    long[] next = {Long.MAX_VALUE};
+    for (Span span : earlier.within(Long.MIN_VALUE, Long.MAX_VALUE)) {
+      opened()
+          .firsts()
+          .replaceAll(
+              span.number(),
+              each -> {
+                if (each.matched()) {
+                  return each;
+                } else if (!ended && each.at() + to >= atMillis) {
+                  next[0] = Math.min(next[0], each.at() + to + 1);
+                  return each;
+                }
+                unmatched.add(each);
+                return each.asMatched();
+              });
+    }
+    if (next[0] != Long.MAX_VALUE) {
+      timers.set(next[0]);
+    }
+    for (Kept<L> each : unmatched) {
+      // The timer of a longer interval fires after the result was due, which must not make it late.
+      opened().clock().timestamp().set(Math.max(each.at() + Math.max(0, to), atMillis - 1));
+      out.emit(plan.result().apply(each.value(), Optional.empty()));
+    }
+  }
+
   private void forget(Opened<L, R> state) {
     long passed = state.clock().time().passed();
     if (EventClock.isKnown(passed)) {
@@ -152,6 +254,12 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
       // until its timer has fired.
       state.firsts().forgetBefore(spanOf(passed - Math.max(0, to)));
       state.seconds().forgetBefore(spanOf(passed + from));
+      if (earlierFirsts != null && earlierSeconds != null) {
+        earlierFirsts.forgetBefore(
+            passed - Math.max(0, to),
+            plan.isOuter() ? row -> !row.records().stream().allMatch(Kept::matched) : null);
+        earlierSeconds.forgetBefore(passed + from);
+      }
     }
   }
 }

@@ -47,8 +47,13 @@ record JoinClock<L, R>(
     if (moment >= time.lateBefore()) {
       return false;
     }
-    late.add(record, ofFirst(record), plan.late().map(JoinedStreams.Late::first), out);
+    setFirstAside(record, out);
     return true;
+  }
+
+  /** Handles a record of the first stream that is late. */
+  void setFirstAside(L record, Output<?> out) throws Exception {
+    late.add(record, ofFirst(record), plan.late().map(JoinedStreams.Late::first), out);
   }
 
   /** Does the same as {@link #isFirstLate} for a record of the second stream. */
@@ -56,7 +61,12 @@ record JoinClock<L, R>(
     if (moment >= time.lateBefore()) {
       return false;
     }
-    late.add(record, ofSecond(record), plan.late().map(JoinedStreams.Late::second), out);
+    setSecondAside(record, out);
     return true;
+  }
+
+  /** Handles a record of the second stream that is late. */
+  void setSecondAside(R record, Output<?> out) throws Exception {
+    late.add(record, ofSecond(record), plan.late().map(JoinedStreams.Late::second), out);
   }
 }

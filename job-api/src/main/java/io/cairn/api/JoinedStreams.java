@@ -2,7 +2,10 @@ package io.cairn.api;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 
@@ -61,6 +64,21 @@ public final class JoinedStreams<K, L, R> {
       return joinType == JoinType.SEMI;
     }
 
+    /** Reads the restored parameters of a join that stores both streams by span. */
+    ParameterHistory history(KeyedContext context, String operator, Map<String, String> values) {
+      values.put(ParameterHistory.OPERATOR, operator);
+      values.put(JoinType.PARAMETER, joinType.text());
+      Set<String> stored = context.parameters().schemas().keySet();
+      var history =
+          new ParameterHistory(
+              context,
+              new ParameterHistory.Subject("first", false),
+              stored.contains("first") || stored.contains("second"),
+              values);
+      history.requireSame(ParameterHistory.OPERATOR, "the records are stored in another form");
+      return history;
+    }
+
     void emit(L first, List<R> others, Output<O> out) throws Exception {
       for (R other : isSemi() && !others.isEmpty() ? others.subList(0, 1) : others) {
         out.emit(result.apply(first, Optional.of(other)));
@@ -77,7 +95,13 @@ public final class JoinedStreams<K, L, R> {
      */
     LEFT_OUTER,
     /** A semi-join has one result for each record of the first stream that has any match. */
-    SEMI
+    SEMI;
+
+    static final String PARAMETER = "kind of join";
+
+    String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
   }
 
   JoinedStreams(KeyedStream<K, L> first, KeyedStream<K, R> second, JoinRule rule, long spanMillis) {

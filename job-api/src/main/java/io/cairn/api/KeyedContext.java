@@ -69,10 +69,7 @@ public interface KeyedContext extends TaskContext {
    */
   default <M, V> MapState<M, V> map(
       String name, Serializer<M> keySerializer, Serializer<V> serializer, Ttl ttl) {
-    return new TtlMapState<>(
-        spans(name, keySerializer, Serializers.pairOf(Serializers.longs(), serializer)),
-        ttl.clock(this),
-        ttl.millis());
+    return new TtlMapState<>(this, name, keySerializer, serializer, ttl);
   }
 
   /**
@@ -97,6 +94,12 @@ public interface KeyedContext extends TaskContext {
   default <M, V> SpanState<M, V> spans(
       String name, Serializer<M> keySerializer, Serializer<V> serializer) {
     throw new UnsupportedOperationException("this context does not support span state: " + name);
+  }
+
+  /** Returns the store for the parameters under which the task's states are written. */
+  @Internal
+  default ParameterStore parameters() {
+    throw new UnsupportedOperationException("this context stores no parameters");
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.cairn.api;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps all panes of a key in one list, ordered by time. A <em>pane</em> is a slice of time with
@@ -36,7 +37,7 @@ final class PaneList<T, A> implements Panes<T, A> {
     PaneBounds own = rules.windows().paneOf(timestamp);
     long start = own.start();
     long end = own.end();
-    for (int i = firstEndingAfter(start); i < panes.size() && panes.get(i).start() < end; i++) {
+    for (int i = indexEndingAfter(start); i < panes.size() && panes.get(i).start() < end; i++) {
       start = Math.min(start, panes.get(i).start());
       end = Math.max(end, panes.get(i).end());
     }
@@ -50,7 +51,7 @@ final class PaneList<T, A> implements Panes<T, A> {
    * must never merge two days into one pane, or split one day into two.
    */
   private PaneBounds calendarBoundsFor(long timestamp) {
-    int next = firstEndingAfter(timestamp);
+    int next = indexEndingAfter(timestamp);
     if (next < panes.size() && panes.get(next).start() <= timestamp) {
       return new PaneBounds(panes.get(next).start(), panes.get(next).end());
     }
@@ -74,7 +75,15 @@ final class PaneList<T, A> implements Panes<T, A> {
     return pane.start() + (pane.end() - pane.start()) / 2;
   }
 
-  private int firstEndingAfter(long time) {
+  @Override
+  public @Nullable PaneBounds firstEndingAfter(long time) {
+    int index = indexEndingAfter(time);
+    return index == panes.size()
+        ? null
+        : new PaneBounds(panes.get(index).start(), panes.get(index).end());
+  }
+
+  private int indexEndingAfter(long time) {
     int index = 0;
     while (index < panes.size() && panes.get(index).end() <= time) {
       index++;
@@ -85,7 +94,7 @@ final class PaneList<T, A> implements Panes<T, A> {
   @Override
   public boolean add(PaneBounds pane, T record, long now) {
     Aggregate<? super T, A, ?> aggregate = rules.aggregate();
-    int from = firstEndingAfter(pane.start());
+    int from = indexEndingAfter(pane.start());
     int to = from;
     while (to < panes.size() && panes.get(to).start() < pane.end()) {
       to++;

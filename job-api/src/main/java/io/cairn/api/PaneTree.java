@@ -194,6 +194,14 @@ final class PaneTree<T, A> implements Panes<T, A> {
   }
 
   @Override
+  public @Nullable PaneBounds firstEndingAfter(long time) {
+    OptionalLong pane = empty ? OptionalLong.empty() : firstPaneFrom(numberOf(time));
+    return pane.isEmpty()
+        ? null
+        : new PaneBounds(pane.getAsLong() * paneMillis, (pane.getAsLong() + 1) * paneMillis);
+  }
+
+  @Override
   public long nextDue(long after) {
     return empty ? Long.MAX_VALUE : Math.min(nextEnd(after), firstPaneOverAt());
   }

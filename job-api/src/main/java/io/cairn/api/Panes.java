@@ -1,5 +1,7 @@
 package io.cairn.api;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The panes of the current key, as {@link WindowOperator} uses them. A <em>pane</em> is a slice of
  * time with the accumulator of its records, and a window consists of one or more panes. {@link
@@ -27,6 +29,9 @@ sealed interface Panes<T, A> permits PaneList, PaneTree {
    * @return whether this pane needs a timer earlier than any other pane of the key does
    */
   boolean add(PaneBounds pane, T record, long now);
+
+  /** Returns the bounds of the first pane that ends after the given time, if there is one. */
+  @Nullable PaneBounds firstEndingAfter(long time);
 
   /**
    * Returns the end of the first window that has a pane and ends after the given time, or {@link

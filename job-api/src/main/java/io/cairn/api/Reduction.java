@@ -17,6 +17,11 @@ final class Reduction<T> implements Aggregate<T, List<T>, T> {
   }
 
   @Override
+  public List<String> storedNames() {
+    return List.of("reduce");
+  }
+
+  @Override
   public List<T> begin() {
     return List.of();
   }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ final class SpanRecords<T> {
    * @param full the number of the span's other rows, which are all full. Only row 0 keeps this
    *     count.
    */
-  private record Row<T>(int full, List<T> records) {}
+  record Row<T>(int full, List<T> records) {}
 
   SpanRecords(KeyedContext context, String name, Serializer<T> serializer) {
     rows = context.spans(name, Serializers.integers(), rows(serializer));
@@ -113,6 +114,22 @@ final class SpanRecords<T> {
     for (int row = newest == null ? -1 : newest.full(); row >= 0; row--) {
       rows.remove(span, row);
     }
+  }
+
+  SpanState<?, ?> state() {
+    return rows;
+  }
+
+  /** Returns the spans from before a change of the parameters; see {@link EarlierSpans#of}. */
+  @Nullable EarlierSpans<Row<T>> earlier(
+      ParameterHistory history,
+      ToLongFunction<T> time,
+      ToLongFunction<ParameterStore.Generation> horizon) {
+    return EarlierSpans.of(
+        rows,
+        history,
+        new EarlierSpans.Entries<>(
+            row -> row.records().stream().mapToLong(time), horizon, () -> Long.MAX_VALUE));
   }
 
   void forgetBefore(long span) {

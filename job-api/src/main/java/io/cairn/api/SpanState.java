@@ -1,6 +1,7 @@
 package io.cairn.api;
 
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,4 +36,25 @@ public interface SpanState<M, V> {
    * call it only if no key needs those spans.
    */
   void forgetBefore(long span);
+
+  /**
+   * Exempts the spans before the given one from {@link #forgetBefore}. They were numbered under
+   * other parameters, and only {@link #drop} removes them. Call it in {@code open}.
+   */
+  void beginAt(long span);
+
+  /** Returns the latest span that had a row when the state was opened, or Long.MIN_VALUE. */
+  long newestSpan();
+
+  /** Returns the spans of a key group that have rows and lie before a span, in ascending order. */
+  long[] spansBefore(int keyGroup, long span);
+
+  /** Tests the values of all keys in a span of a key group, and stops at the first match. */
+  boolean anyMatch(int keyGroup, long span, Predicate<? super V> test);
+
+  /**
+   * Deletes the spans of a key group from one number to before another, at the next snapshot. They
+   * must not be used again.
+   */
+  void drop(int keyGroup, long from, long until);
 }

@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,11 @@ record Sum<T, N>(
     BinaryOperator<N> plus,
     Serializer<N> serializer)
     implements Aggregate<T, N, N> {
+
+  @Override
+  public List<String> storedNames() {
+    return List.of("sum");
+  }
 
   @Override
   public N begin() {

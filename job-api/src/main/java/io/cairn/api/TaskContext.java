@@ -181,6 +181,16 @@ public interface TaskContext {
   }
 
   /**
+   * Returns whether other tasks have restored the same elements of a declared list as this one,
+   * which happens if a list with the redistribution {@code UNION} is rescaled. The result is empty
+   * if the checkpoint does not tell.
+   */
+  @Internal
+  default Optional<Boolean> sharesRestored(String list) {
+    return Optional.empty();
+  }
+
+  /**
    * Declares a state of byte blocks, and returns it with the blocks from the restored checkpoint.
    * Call it in {@code open}, once for each name.
    *

@@ -1,12 +1,12 @@
 package io.cairn.api;
 
 import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /**
  * The time to live (TTL) of keyed state: how long an entry stays visible after it was last written.
  * Pass it to {@link KeyedContext#value(String, Serializer, Ttl)} or {@link KeyedContext#map(String,
- * Serializer, Serializer, Ttl)}. This class is immutable.
+ * Serializer, Serializer, Ttl)}. A new version of a job may change the duration, which then applies
+ * to the entries that have not expired. This class is immutable.
  */
 public final class Ttl {
   private final long millis;
@@ -35,11 +35,7 @@ public final class Ttl {
     return millis;
   }
 
-  LongSupplier clock(KeyedContext context) {
-    if (processingTime) {
-      return context.clock();
-    }
-    EventClock time = context.eventClock();
-    return time::lateBefore;
+  boolean isEventTime() {
+    return !processingTime;
   }
 }

@@ -1,5 +1,7 @@
 package io.cairn.api;
 
+import io.cairn.api.JoinWindows.Definition;
+import io.cairn.api.JoinedStreams.JoinType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The records are stored by <em>pane</em>, which is a slice of time. A sliding window consists
  * of several panes, which it shares with the windows that overlap it. Any other window is a single
- * pane. See {@link Windows}.
+ * pane. See {@link Windows}. After a change of the windows, {@link JoinWindows} says which
+ * definitions a record and a timer belong to.
  */
 final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private final JoinedStreams.Plan<L, R, O> plan;
@@ -21,7 +24,11 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private @Nullable Opened<L, R> opened;
 
   private record Opened<L, R>(
-      SpanRecords<L> firsts, SpanRecords<R> seconds, JoinClock<L, R> clock, Timers ends) {}
+      SpanRecords<L> firsts,
+      SpanRecords<R> seconds,
+      JoinClock<L, R> clock,
+      Timers ends,
+      JoinWindows windows) {}
 
   WindowJoin(JoinedStreams.Plan<L, R, O> plan, Windows windows) {
     this.plan = plan;
@@ -30,13 +37,26 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
 
   @Override
   public void open(KeyedContext context) {
-    context.declareWindowLength(Duration.ofMillis(windows.sizeMillis()));
-    opened =
-        new Opened<>(
-            new SpanRecords<>(context, "first", plan.firsts()),
-            new SpanRecords<>(context, "second", plan.seconds()),
-            JoinClock.of(context, plan),
-            context.eventTimers());
+    ParameterHistory history = plan.history(context, "window join", windows.parameters());
+    checkJoinType(context, history);
+    SpanRecords<L> firsts = new SpanRecords<>(context, "first", plan.firsts());
+    SpanRecords<R> seconds = new SpanRecords<>(context, "second", plan.seconds());
+    Timers ends = context.eventTimers();
+    JoinWindows all = new JoinWindows(history, windows, List.of(firsts.state(), seconds.state()));
+    context.declareWindowLength(Duration.ofMillis(all.longestMillis()));
+    opened = new Opened<>(firsts, seconds, JoinClock.of(context, plan), ends, all);
+  }
+
+  private void checkJoinType(KeyedContext context, ParameterHistory history) {
+    history.ignore(JoinType.PARAMETER);
+    for (String former : history.formerValues(JoinType.PARAMETER)) {
+      if (former.equals(JoinType.SEMI.text())) {
+        throw history.refusal(
+            JoinType.PARAMETER, former, "a semi-join keeps only some records of the second stream");
+      }
+      String change = history.change(JoinType.PARAMETER, former) + "; it applies to open windows";
+      context.report(plan.isSemi() ? CheckFinding.irreversible(change) : CheckFinding.note(change));
+    }
   }
 
   private Opened<L, R> opened() {
@@ -49,58 +69,71 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void process(K key, L record, Output<O> out) throws Exception {
     Opened<L, R> state = opened();
-    PaneBounds pane = windows.paneOf(state.clock().ofFirst(record));
-    if (!state.clock().isFirstLate(lastEnd(pane) - 1, record, out)) {
-      if (state.firsts().add(spanOf(pane), record)) {
-        state.ends().set(nextEnd(pane, state.clock().time().lateBefore()));
+    long at = state.clock().ofFirst(record);
+    long watermark = state.clock().time().lateBefore();
+    boolean taken = false;
+    for (Definition one : state.windows().definitions()) {
+      PaneBounds pane = one.windows().paneOf(at);
+      if (one.takes(at, pane, watermark)) {
+        taken = true;
+        if (state.firsts().add(one.spanToWrite(pane), record)) {
+          state.ends().set(nextEnd(one, pane, Math.max(watermark, one.endsAfter())));
+        }
       }
+    }
+    if (taken) {
       forgetOld(state);
+    } else {
+      state.clock().setFirstAside(record, out);
     }
   }
 
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
     Opened<L, R> state = opened();
-    PaneBounds pane = windows.paneOf(state.clock().ofSecond(record));
-    if (!state.clock().isSecondLate(lastEnd(pane) - 1, record, out)) {
-      if (!plan.isSemi()
-          // A semi-join needs only one record of the second stream in each pane.
-          || state.seconds().isEmpty(spanOf(pane))) {
-        boolean unused = state.seconds().add(spanOf(pane), record);
+    long at = state.clock().ofSecond(record);
+    boolean taken = false;
+    for (Definition one : state.windows().definitions()) {
+      PaneBounds pane = one.windows().paneOf(at);
+      if (one.takes(at, pane, state.clock().time().lateBefore())) {
+        taken = true;
+        // A semi-join needs only one record of the second stream in each pane.
+        if (!plan.isSemi() || state.seconds().isEmpty(one.spanOf(pane))) {
+          boolean unused = state.seconds().add(one.spanToWrite(pane), record);
+        }
       }
+    }
+    if (taken) {
       forgetOld(state);
+    } else {
+      state.clock().setSecondAside(record, out);
     }
   }
 
   private void forgetOld(Opened<L, R> state) {
     long passed = state.clock().time().passed();
     if (EventClock.isKnown(passed)) {
-      CalendarPeriods calendar = windows.calendar();
-      long over =
-          calendar != null
-              ? calendar.numberEndingNear(passed)
-              : spanOf(windows.paneOf(passed - windows.sizeMillis()));
-      state.firsts().forgetBefore(over);
-      state.seconds().forgetBefore(over);
+      state.windows().forgetBefore(passed);
     }
   }
 
   @Override
   public void onTimer(K key, long atMillis, Output<O> out) throws Exception {
     Opened<L, R> state = opened();
-    CalendarPeriods calendar = windows.calendar();
-    if (calendar != null) {
-      joinPeriod(state, calendar.numberEndingNear(atMillis), atMillis, out);
-      return;
-    }
-    boolean ended = state.ends().nowMillis() == Long.MAX_VALUE;
-    long next = join(state, atMillis, ended, out);
-    while (ended && next != Long.MAX_VALUE) {
-      next =
-          join(state, next, true, out); // After the end of the input, a new timer would not fire.
-    }
-    if (next != Long.MAX_VALUE) {
-      state.ends().set(next);
+    for (Definition one : state.windows().endingAt(atMillis)) {
+      CalendarPeriods calendar = one.windows().calendar();
+      if (calendar != null) {
+        joinPeriod(state, one.spanEndingNear(calendar, atMillis), atMillis, out);
+        continue;
+      }
+      boolean ended = state.ends().nowMillis() == Long.MAX_VALUE;
+      long next = join(one, atMillis, ended, out);
+      while (ended && next != Long.MAX_VALUE) {
+        next = join(one, next, true, out); // After the end of the input, a timer would not fire.
+      }
+      if (next != Long.MAX_VALUE) {
+        state.ends().set(next);
+      }
     }
   }
 
@@ -113,21 +146,30 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
    * @return the end of the next window that shares a record of the first stream with this window,
    *     or {@link Long#MAX_VALUE} if there is none
    */
-  private long join(Opened<L, R> state, long end, boolean clears, Output<O> out) throws Exception {
+  private long join(Definition of, long end, boolean clears, Output<O> out) throws Exception {
+    Opened<L, R> state = opened();
+    long paneMillis = of.windows().paneMillis();
     List<L> firsts = new ArrayList<>();
     List<R> seconds = new ArrayList<>();
     long next = Long.MAX_VALUE;
-    for (long start = end - windows.sizeMillis(); start < end; start += windows.paneMillis()) {
-      PaneBounds pane = new PaneBounds(start, start + windows.paneMillis());
-      int before = firsts.size();
-      state.firsts().forEach(spanOf(pane), firsts::add);
-      state.seconds().forEach(spanOf(pane), seconds::add);
-      if (firsts.size() > before) {
-        next = Math.min(next, nextEnd(pane, end));
+    // After its last window, a definition has only the panes that were far ahead at the change.
+    long first = end - of.windows().sizeMillis();
+    for (long start = first; start < end; start += paneMillis) {
+      if (end > of.lastEnd() && start < of.lastEnd()) {
+        continue;
       }
-      if (clears && lastEnd(pane) == end) {
-        state.firsts().clear(spanOf(pane));
-        state.seconds().clear(spanOf(pane));
+      PaneBounds pane = new PaneBounds(start, start + paneMillis);
+      long span = of.spanOf(pane);
+      int before = firsts.size();
+      state.firsts().forEach(span, firsts::add);
+      state.seconds().forEach(span, seconds::add);
+      long following = end == of.lastEnd() ? Long.MAX_VALUE : nextEnd(of, pane, end);
+      if (firsts.size() > before) {
+        next = Math.min(next, following);
+      }
+      if (clears && following == Long.MAX_VALUE) {
+        state.firsts().clear(span);
+        state.seconds().clear(span);
       }
     }
     emit(firsts, seconds, end, out);
@@ -162,18 +204,7 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     }
   }
 
-  private long spanOf(PaneBounds pane) {
-    CalendarPeriods calendar = windows.calendar();
-    return calendar != null
-        ? calendar.periodOf(pane.start()).number()
-        : Math.floorDiv(pane.start(), windows.paneMillis());
-  }
-
-  private long lastEnd(PaneBounds pane) {
-    return windows.lastEnd(pane.start(), pane.end());
-  }
-
-  private long nextEnd(PaneBounds pane, long after) {
-    return windows.nextEnd(pane.start(), pane.end(), after);
+  private static long nextEnd(Definition of, PaneBounds pane, long after) {
+    return of.windows().nextEnd(pane.start(), pane.end(), after);
   }
 }

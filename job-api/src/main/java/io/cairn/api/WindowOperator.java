@@ -13,9 +13,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Each key has a timer for its next <em>event</em>, which is the end of a window or the removal
  * of a pane. When a record extends a session window, the timer is not moved. It then fires too
  * early, finds nothing to do, and is set again.
+ *
+ * <p>While windows of an earlier definition may be open, {@link ChangingWindows} takes the place of
+ * the panes.
  */
 final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, MergingOperator {
   private static final String EARLY = "early";
+  private static final String NAMED_TIMERS = "cairn.timers.clock.named";
 
   private final WindowedStream.Rules<T> rules;
   private final Windows windows;
@@ -33,6 +37,7 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, Mer
    */
   private record Opened<T, A>(
       PaneStore<T, A> panes,
+      WindowHistory<T, A> history,
       Timers timers,
       @Nullable Timer early,
       LateRecords late,
@@ -52,11 +57,15 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, Mer
 
   @Override
   public void open(KeyedContext context) {
-    context.declareWindowLength(
-        Duration.ofMillis(windows.sizeMillis()).plusMillis(rules.lateMillis()));
+    WindowHistory<T, A> history = new WindowHistory<>(context, paneRules);
+    context.declareWindowLength(Duration.ofMillis(history.longestMillis()));
+    if (context.parameters().schemas().containsKey(NAMED_TIMERS)) {
+      var unused = context.timers(); // An earlier version may have left timers for early results.
+    }
     opened =
         new Opened<>(
-            new PaneStore<>(context, paneRules),
+            history.current(),
+            history,
             windows.isProcessingTime() ? context.timers() : context.eventTimers(),
             rules.earlyMillis() == 0 ? null : context.timer(EARLY),
             new LateRecords(context),
@@ -75,6 +84,10 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, Mer
     Opened<T, A> state = opened();
     long now = state.timers().nowMillis();
     long timestamp = windows.isProcessingTime() ? now : timestampOf(record);
+    if (state.history().isChanging()) {
+      processWhileChanging(key, record, timestamp, out);
+      return;
+    }
     Panes<T, A> panes = state.panes().load();
     PaneBounds pane = panes.boundsFor(timestamp);
     if (paneRules.overAt(pane.start(), pane.end()) <= now) {
@@ -88,6 +101,24 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, Mer
     if (rules.lateMillis() > 0 && now >= pane.start()) {
       emitUpdates(key, pane, panes, now, out);
     }
+    setEarlyTimer(state);
+  }
+
+  private void processWhileChanging(K key, T record, long timestamp, Output<R> out)
+      throws Exception {
+    Opened<T, A> state = opened();
+    long now = state.timers().nowMillis();
+    ChangingWindows<T, A> all = state.history().load();
+    boolean counts = all.add(record, timestamp, now, state.timers(), results(key, out));
+    all.save(now);
+    if (counts) {
+      setEarlyTimer(state);
+    } else {
+      state.late().add(record, timestamp, rules.lateTo(), out);
+    }
+  }
+
+  private void setEarlyTimer(Opened<T, A> state) {
     Timer early = state.early();
     if (early != null && early.atMillis().isEmpty()) {
       early.set(early.nowMillis() + rules.earlyMillis());
@@ -115,6 +146,10 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, Mer
 
   @Override
   public void onTimer(K key, long atMillis, Output<R> out) throws Exception {
+    if (opened().history().isChanging()) {
+      fireWhileChanging(key, atMillis, out);
+      return;
+    }
     Panes<T, A> panes = opened().panes().load();
     if (opened().timers().nowMillis() == Long.MAX_VALUE) {
       fireAll(key, panes, atMillis, out);
@@ -127,11 +162,32 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, Mer
     }
   }
 
+  private void fireWhileChanging(K key, long atMillis, Output<R> out) throws Exception {
+    ChangingWindows<T, A> all = opened().history().load();
+    if (opened().timers().nowMillis() == Long.MAX_VALUE) {
+      all.fireAll(atMillis, results(key, out));
+      return;
+    }
+    all.fire(atMillis, results(key, out));
+    all.save(atMillis);
+    long next = all.nextDue(atMillis);
+    if (next != Long.MAX_VALUE) {
+      opened().timers().set(next);
+    }
+  }
+
   /** Emits an early result for each window of the key that has not ended. */
   @Override
   public void onTimer(K key, String timer, long atMillis, Output<R> out) throws Exception {
-    Panes<T, A> panes = opened().panes().load();
     long now = opened().timers().nowMillis();
+    if (opened().early() == null) {
+      return;
+    }
+    if (opened().history().isChanging()) {
+      opened().history().load().emitEarly(now, results(key, out));
+      return;
+    }
+    Panes<T, A> panes = opened().panes().load();
     for (long end = panes.nextEnd(now); end != Long.MAX_VALUE; end = panes.nextEnd(end)) {
       emit(key, end, panes, out);
     }
@@ -161,9 +217,16 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, Mer
    */
   @Override
   public void endOfInput(Keys<K> keys, Output<R> out) throws Exception {
-    if (windows.isProcessingTime()) {
+    WindowHistory<T, A> history = opened().history();
+    if (windows.isProcessingTime() && history.isChanging()) {
+      // The timers up to now have fired, so the next event is at least a millisecond later.
+      long from = opened().timers().nowMillis() + 1;
+      for (String state : history.states()) {
+        keys.forEach(state, key -> history.load().fireAll(from, results(key, out)));
+      }
+    } else if (windows.isProcessingTime()) {
       keys.forEach(
-          PaneStore.LISTS,
+          opened().panes().name(),
           key -> {
             Panes<T, A> panes = opened().panes().load();
             fireAll(key, panes, panes.nextDue(opened().timers().nowMillis()), out);
@@ -173,7 +236,15 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R>, Mer
   }
 
   private void emit(K key, long end, Panes<T, A> panes, Output<R> out) throws Exception {
-    Pane<A> window = panes.window(end);
+    emit(key, panes.window(end), out);
+  }
+
+  private ChangingWindows.Results<A> results(K key, Output<R> out) {
+    return window -> emit(key, window, out);
+  }
+
+  private void emit(K key, Pane<A> window, Output<R> out) throws Exception {
+    long end = window.end();
     opened().timestamp().set(end - 1);
     out.emit(
         result.of(key, Window.ofMillis(window.start(), end), aggregate.result(window.value())));

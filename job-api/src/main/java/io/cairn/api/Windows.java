@@ -3,6 +3,10 @@ package io.cairn.api;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +27,19 @@ import org.jspecify.annotations.Nullable;
  * and stores one accumulator for each pane. For sliding windows, the length of a pane is the
  * greatest common divisor of the window size and the step. For all other kinds of windows, a pane
  * is a whole window.
+ *
+ * <p>If a new version of a job changes its windows, those that are open finish under their old
+ * definition. The first new windows may be shorter than the others.
  */
 public final class Windows {
+  static final String KIND = "kind of window";
+  static final String SIZE = "window size";
+  private static final String STEP = "step";
+  private static final String GAP = "gap";
+  private static final String TUMBLING = "tumbling";
+  private static final String SLIDING = "sliding";
+  private static final String SESSION = "session";
+
   private final long sizeMillis;
 
   /** The time from the start of a window to the start of the next, or 0 if that is not fixed. */
@@ -128,6 +143,74 @@ public final class Windows {
 
   private static Windows of(CalendarPeriods calendar) {
     return new Windows(calendar.longestMillis(), 0, calendar, false);
+  }
+
+  /** Returns the windows that have these {@link #parameters}. */
+  static Windows of(Map<String, String> parameters) {
+    UnaryOperator<String> value = name -> Objects.requireNonNull(parameters.get(name), name);
+    boolean processingTime =
+        !value.apply(ParameterHistory.TIME).equals(ParameterHistory.EVENT_TIME);
+    Windows windows =
+        switch (value.apply(KIND)) {
+          case TUMBLING -> tumbling(duration(value.apply(SIZE)));
+          case SLIDING -> sliding(duration(value.apply(SIZE)), duration(value.apply(STEP)));
+          case SESSION -> session(duration(value.apply(GAP)));
+          default -> of(CalendarPeriods.of(value));
+        };
+    return processingTime ? windows.processingTime() : windows;
+  }
+
+  private static Duration duration(String text) {
+    return Duration.ofMillis(Millis.parse(text));
+  }
+
+  /** Returns a mutable map of what defines these windows, for a {@link ParameterHistory}. */
+  Map<String, String> parameters() {
+    String size = Millis.text(sizeMillis);
+    Map<String, String> values;
+    if (calendar != null) {
+      values = new LinkedHashMap<>(calendar.parameters());
+    } else if (areSessions()) {
+      values = ParameterHistory.values(KIND, SESSION, GAP, size);
+    } else if (stepMillis == sizeMillis) {
+      values = ParameterHistory.values(KIND, TUMBLING, SIZE, size);
+    } else {
+      values = ParameterHistory.values(KIND, SLIDING, SIZE, size, STEP, Millis.text(stepMillis));
+    }
+    values.put(ParameterHistory.TIME, ParameterHistory.timeDomain(!processingTime));
+    return values;
+  }
+
+  /** Returns a description such as {@code tumbling, 1 h, event time}. */
+  @Override
+  public String toString() {
+    return String.join(", ", parameters().values());
+  }
+
+  /** Returns whether these windows could have made a stored pane. */
+  boolean couldHave(PaneBounds pane) {
+    return areSessions()
+        ? pane.end() - pane.start() >= sizeMillis
+        : paneOf(pane.start()).equals(pane);
+  }
+
+  /** Returns windows in the same time domain that stand in for those that made a stored pane. */
+  Windows recognized(PaneBounds pane) {
+    CalendarPeriods periods = CalendarPeriods.recognized(pane.end() - pane.start(), pane.start());
+    return new Windows(periods.longestMillis(), 0, periods, processingTime);
+  }
+
+  boolean isRecognized() {
+    return calendar != null && calendar.isRecognized();
+  }
+
+  /** Returns whether these are calendar windows, whose bounds are known without a stored pane. */
+  boolean hasPeriods() {
+    return calendar != null && !calendar.isRecognized();
+  }
+
+  long stepMillis() {
+    return stepMillis;
   }
 
   /**

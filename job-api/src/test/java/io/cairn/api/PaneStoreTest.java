@@ -44,7 +44,9 @@ class PaneStoreTest {
       new PaneStore<>(
           proxy(KeyedContext.class, (self, method, arguments) -> answer(arguments)),
           new PaneRules<>(
-              Windows.sliding(ofMillis(200), ofMillis(10)), 0, count, count.serializer()));
+              Windows.sliding(ofMillis(200), ofMillis(10)), 0, count, count.serializer()),
+          0,
+          false);
 
   private static <I> I proxy(Class<I> type, InvocationHandler handler) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));

@@ -21,7 +21,13 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.zone.ZoneRules;
+import java.time.zone.ZoneRulesProvider;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -140,11 +146,41 @@ class CalendarWindowsTest {
     }
   }
 
-  /** Another offset stands for another version of the time zone database. */
+  /** Provides a zone whose rules change, as they do with another time zone database. */
+  private static final class ChangingZone extends ZoneRulesProvider {
+    private static final String ID = "Test/Changing";
+    private static volatile ZoneOffset offset = ZoneOffset.UTC;
+
+    static {
+      registerProvider(new ChangingZone());
+    }
+
+    @SuppressWarnings("InvalidZoneId") // This class provides the zone.
+    static ZoneId at(ZoneOffset now) {
+      offset = now;
+      return ZoneId.of(ID);
+    }
+
+    @Override
+    protected Set<String> provideZoneIds() {
+      return Set.of(ID);
+    }
+
+    @Override
+    protected ZoneRules provideRules(String id, boolean forCaching) {
+      return forCaching ? null : offset.getRules();
+    }
+
+    @Override
+    protected NavigableMap<String, ZoneRules> provideVersions(String id) {
+      return new TreeMap<>(Map.of("1", offset.getRules()));
+    }
+  }
+
   @Test
   void otherRulesForTheZoneNeitherMergeNorSplitOpenDays() throws Exception {
     Function<ZoneOffset, Function<Stream<Sale>, Stream<Total>>> job =
-        offset -> totals(calendarDays(offset), windows -> windows.lateTo(LATE));
+        offset -> totals(calendarDays(ChangingZone.at(offset)), windows -> windows.lateTo(LATE));
     try (var run = run(job.apply(ZoneOffset.ofHours(1)))) {
       run.process(sale("2026-01-10T12:00Z", "1"), sale("2026-01-11T12:00Z", "2"));
       run.upgrade(job.apply(ZoneOffset.UTC));
@@ -190,10 +226,11 @@ class CalendarWindowsTest {
 
   @Test
   void aWindowJoinLosesNoPairUnderOtherRulesForTheZone() throws Exception {
-    try (var run = StreamRun.of(Sale.class, refundsOfTheSameDay(ZoneOffset.ofHours(1)))) {
+    try (var run =
+        StreamRun.of(Sale.class, refundsOfTheSameDay(ChangingZone.at(ZoneOffset.ofHours(1))))) {
       run.clockReaches(at("2027-01-01T00:00Z"));
       run.process(sale("2026-01-10T12:00Z", "1"), sale("2026-01-10T13:00Z", "-1"));
-      run.upgrade(refundsOfTheSameDay(ZoneOffset.UTC));
+      run.upgrade(refundsOfTheSameDay(ChangingZone.at(ZoneOffset.UTC)));
       run.timeReaches(at("2026-01-10T23:15Z"));
       run.process(sale("2026-01-10T23:30Z", "2"));
       run.timeReaches(at("2026-01-11T00:00Z"));

@@ -46,6 +46,9 @@ public final class FormatLevel {
   /** The level from which the log records that an agent has been told to stop. */
   public static final int STOPPING_AGENTS = 12;
 
+  /** The level from which a state may hold rows that were written under different parameters. */
+  public static final int PARAMETERS = 13;
+
   private FormatLevel() {}
 
   /**

@@ -65,6 +65,10 @@ final class CurrentKey {
     return prefix;
   }
 
+  int group() {
+    return (short) GROUP.get(prefix(), 0);
+  }
+
   KeyGroupRange range() {
     return range;
   }

@@ -9,9 +9,11 @@ import io.cairn.api.ValueState;
 import io.cairn.api.bare.RowStore;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -284,6 +286,40 @@ public final class KeyedStateStore implements AutoCloseable {
     } else {
       openDatabase().openFamily(name).forEachKey(currentKey, visitor);
     }
+  }
+
+  /** Works like {@link #forEachKey} for the first keys of an open state with one row per key. */
+  public void forFirstKeys(String name, int most, KeyVisitor visitor) {
+    try {
+      for (byte[] row : firstRows(openDatabase().openFamily(name), most)) {
+        byte[] key = Arrays.copyOfRange(row, CurrentKey.HEADER_BYTES, row.length);
+        currentKey.set(key, ByteBuffer.wrap(row).getShort());
+        visitor.visit(key, currentKey.group());
+      }
+    } finally {
+      currentKey.clear();
+    }
+  }
+
+  /** Returns whether a stored state has rows, whether or not it is open. */
+  public boolean hasRows(String name) {
+    boolean[] found = {false};
+    if (openDatabase().hasFamily(name)) {
+      openDatabase().read(name, family -> found[0] = !firstRows(family, 1).isEmpty());
+    }
+    return found[0];
+  }
+
+  private Set<byte[]> firstRows(StateFamily family, int most) {
+    byte[] from = StateFamily.groupPrefix(settings.range().first());
+    return family
+        .firstRows(from, StateFamily.groupPrefix(settings.range().last() + 1), most)
+        .keySet();
+  }
+
+  /** Returns the key group of the current key. */
+  public int currentKeyGroup() {
+    return currentKey.group();
   }
 
   /** Counts the keys of an open state by visiting them all. This is meant for tests and tools. */

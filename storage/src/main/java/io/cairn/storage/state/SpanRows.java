@@ -4,10 +4,16 @@ import io.cairn.api.KeyGroupRange;
 import io.cairn.api.Serializer;
 import io.cairn.api.SpanState;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +55,16 @@ final class SpanRows<M, V> implements SpanState<M, V> {
    */
   private final long[] swept;
 
+  private final long newestSpan;
+
+  /** The ranges of earlier spans that the next sweep deletes, by key group. */
+  private final Map<Integer, List<Range>> dropped = new HashMap<>();
+
+  /** The first span that {@link #forgetBefore} applies to. */
+  private long firstSpan = Long.MIN_VALUE;
+
+  private record Range(long from, long until) {}
+
   SpanRows(StateFamily family, CurrentKey currentKey, Serializer<M> keys, Serializer<V> values) {
     this.family = family;
     this.currentKey = currentKey;
@@ -59,7 +75,8 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     this.forgotten = new long[range.last() - firstGroup + 1];
     Arrays.fill(forgotten, Long.MIN_VALUE);
     this.swept = forgotten.clone();
-    this.written = family.writtenSpans(newestSpan(family, range));
+    this.newestSpan = newestSpan(family, range);
+    this.written = family.writtenSpans(newestSpan);
   }
 
   /** Returns the latest span that has a row. This needs one seek per non-empty key group. */
@@ -85,7 +102,7 @@ final class SpanRows<M, V> implements SpanState<M, V> {
 
   @Override
   public @Nullable V get(long span, M mapKey) {
-    if (span < forgotten[group()]) {
+    if (isObsolete(span, group())) {
       return null;
     }
     byte[] row = row(span, mapKey);
@@ -95,7 +112,7 @@ final class SpanRows<M, V> implements SpanState<M, V> {
 
   @Override
   public void put(long span, M mapKey, V value) {
-    if (span >= forgotten[group()]) {
+    if (!isObsolete(span, group())) {
       byte[] row = row(span, mapKey);
       written.add(span, RowHash.of(row));
       family.put(row, form.of(NOTHING, value, values));
@@ -113,7 +130,7 @@ final class SpanRows<M, V> implements SpanState<M, V> {
 
   @Override
   public void forEach(long span, BiConsumer<? super M, ? super V> action) {
-    if (span < forgotten[group()]) {
+    if (isObsolete(span, group())) {
       return;
     }
     byte[] prefix = prefix(span);
@@ -132,6 +149,68 @@ final class SpanRows<M, V> implements SpanState<M, V> {
       forgotten[group] = span;
       written.giveUp(span - 1);
     }
+  }
+
+  private boolean isObsolete(long span, int group) {
+    return span < forgotten[group] && span >= firstSpan;
+  }
+
+  @Override
+  public void beginAt(long span) {
+    firstSpan = span;
+  }
+
+  @Override
+  public long newestSpan() {
+    return newestSpan;
+  }
+
+  @Override
+  public long[] spansBefore(int keyGroup, long span) {
+    LongStream.Builder found = LongStream.builder();
+    family.scan(
+        start(keyGroup, Long.MIN_VALUE),
+        start(keyGroup, span),
+        false,
+        rows -> {
+          while (rows.isValid()) {
+            long one = ByteBuffer.wrap(rows.key()).getLong(Short.BYTES) ^ Long.MIN_VALUE;
+            found.add(one);
+            rows.seek(start(keyGroup, one + 1));
+          }
+        });
+    List<Range> gone = dropped.getOrDefault(keyGroup, List.of());
+    return found
+        .build()
+        .filter(one -> gone.stream().noneMatch(range -> range.from <= one && one < range.until))
+        .toArray();
+  }
+
+  @Override
+  public boolean anyMatch(int keyGroup, long span, Predicate<? super V> test) {
+    boolean[] found = {false};
+    byte[] prefix = start(keyGroup, span);
+    family.search(
+        prefix,
+        prefix,
+        (row, value) -> {
+          found[0] = test.test(SerializedForm.read(value, 0, values));
+          return !found[0];
+        });
+    return found[0];
+  }
+
+  @Override
+  public void drop(int keyGroup, long from, long until) {
+    List<Range> ranges = dropped.computeIfAbsent(keyGroup, group -> new ArrayList<>());
+    for (int index = ranges.size() - 1; index >= 0; index--) {
+      Range other = ranges.get(index);
+      if (from <= other.until && other.from <= until) {
+        ranges.set(index, new Range(Math.min(from, other.from), Math.max(until, other.until)));
+        return;
+      }
+    }
+    ranges.add(new Range(from, until));
   }
 
   /**
@@ -155,7 +234,7 @@ final class SpanRows<M, V> implements SpanState<M, V> {
               seen.clear();
               last[0] = group;
             }
-            if (span >= forgotten[group - firstGroup] && seen.add(ByteBuffer.wrap(key))) {
+            if (!isObsolete(span, group - firstGroup) && seen.add(ByteBuffer.wrap(key))) {
               currentKey.set(key, group);
               visitor.visit(key, group);
             }
@@ -168,17 +247,26 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   /** Deletes the rows of obsolete spans. The store calls this before each snapshot. */
   void sweep() {
     for (int group = 0; group < forgotten.length; group++) {
-      if (forgotten[group] > swept[group]) {
+      if (forgotten[group] > Math.max(swept[group], firstSpan)) {
         // An obsolete span is never read again, so its rows may stay in the caches.
         family.deleteUnread(
-            StateFamily.groupPrefix(firstGroup + group),
-            ByteBuffer.allocate(Short.BYTES + Long.BYTES)
-                .putShort((short) (firstGroup + group))
-                .putLong(forgotten[group] ^ Long.MIN_VALUE)
-                .array());
+            start(firstGroup + group, firstSpan), start(firstGroup + group, forgotten[group]));
         swept[group] = forgotten[group];
       }
     }
+    dropped.forEach(
+        (group, ranges) ->
+            ranges.forEach(
+                range -> family.deleteUnread(start(group, range.from), start(group, range.until))));
+    dropped.clear();
+  }
+
+  /** Returns the bytes with which the rows of a key group's span begin. */
+  private static byte[] start(int keyGroup, long span) {
+    return ByteBuffer.allocate(Short.BYTES + Long.BYTES)
+        .putShort((short) keyGroup)
+        .putLong(span ^ Long.MIN_VALUE)
+        .array();
   }
 
   private int group() {

@@ -275,10 +275,12 @@ final class StateDatabase implements AutoCloseable {
     }
   }
 
-  /**
-   * Opens a stored state that is not currently open, passes it to the reader, and closes it again.
-   */
+  /** Passes a stored state to the reader. If it is not open, it is opened only for that time. */
   void read(String name, Consumer<StateFamily> reader) {
+    if (families.containsKey(name)) {
+      reader.accept(openFamily(name));
+      return;
+    }
     try {
       StateFamily family =
           new StateFamily(db, handle(name), writeOptions, pressure, rowCacheBudget);

@@ -58,8 +58,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     this.keySerializer = keys.serializer();
     this.context = context;
     this.output = output;
-    this.maxAheadMillis = context.maxAheadMillis();
-    this.rewinds = context.rewindsWatermark();
+    this.maxAheadMillis = context.upstream().maxAheadMillis();
+    this.rewinds = context.upstream().rewindsWatermark();
   }
 
   @Override
@@ -130,6 +130,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
       rewinds = false;
       long limit = FutureTimestamps.limitAt(millis, maxAheadMillis);
       times.rewind(limit, millis, context.windowLength());
+      context.parameters().rewound(times);
     }
   }
 
@@ -152,6 +153,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   public long time(long millis) {
     if (EventClock.isKnown(millis)) {
       watermark = millis;
+      context.parameters().reached(millis);
     }
     if (times != null && WatermarkValues.isKnown(millis)) {
       times.reached(millis);

@@ -45,5 +45,11 @@ public final class OperatorStateNames {
   /** The list of the watermarks of a source's splits. See {@link SplitWatermarks}. */
   public static final String SPLIT_WATERMARKS = OperatorStateStore.RUNTIME_PREFIX + "parts";
 
+  /** The list of the parameters under which the states are written. See {@link TaskParameters}. */
+  public static final String PARAMETERS = OperatorStateStore.RUNTIME_PREFIX + "parameters";
+
+  /** The list that takes the place of {@link #PARAMETERS} while older agents may run the task. */
+  public static final String PARAMETER_HINTS = PARAMETERS + ".hints";
+
   private OperatorStateNames() {}
 }

@@ -49,7 +49,9 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
     }
     this.context = context;
     this.maxAheadMillis =
-        context instanceof StoreContext ofTask ? ofTask.maxAheadMillis() : Long.MAX_VALUE;
+        context instanceof StoreContext ofTask
+            ? ofTask.upstream().maxAheadMillis()
+            : Long.MAX_VALUE;
     this.state = state;
     this.output = output;
   }

@@ -41,7 +41,6 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +58,7 @@ public final class StoreContext implements KeyedContext {
   private final Map<String, HeldList<?>> lists = new TreeMap<>();
   private final Map<String, List<Serializer<?>>> serializers = new TreeMap<>();
   private final Findings findings;
+  private final TaskParameters parameters;
   private final RecordTimestamp recordTimestamp = new RecordTimestamp();
   private @Nullable KeyTimers timers;
   private @Nullable KeyTimers eventTimers;
@@ -79,6 +79,17 @@ public final class StoreContext implements KeyedContext {
     this.hadoopSettings = hadoopSettings;
     this.metrics = metrics;
     this.findings = new Findings(identity.node().id(), identity.spec().inherited());
+    this.parameters = new TaskParameters(identity, store, () -> openEventTimers().nextAtMillis());
+  }
+
+  @Override
+  public TaskParameters parameters() {
+    return parameters;
+  }
+
+  @Override
+  public Optional<Boolean> sharesRestored(String list) {
+    return parameters.sharesRestored(list);
   }
 
   @Override
@@ -174,6 +185,7 @@ public final class StoreContext implements KeyedContext {
   /** Sets the processing time that {@link #clock} returns from now on. */
   void now(long millis) {
     wallMillis = millis;
+    parameters.now(millis);
   }
 
   @Override
@@ -266,6 +278,7 @@ public final class StoreContext implements KeyedContext {
     if (lists.containsKey(name)) {
       throw new IllegalArgumentException("list '" + name + "' is declared twice");
     }
+    parameters.declareList(name, sharing);
     String stored = OperatorStateNames.LIST + name;
     HeldList<V> list =
         opened(name, () -> HeldList.open(stored, serializer, sharing, store.operatorState()));
@@ -280,11 +293,14 @@ public final class StoreContext implements KeyedContext {
     return opened(name, () -> store.blocks(name, schema));
   }
 
-  /** Writes the declared lists into the operator state store, before a snapshot. */
+  /**
+   * Writes the declared lists and the parameters into the operator state store, before a snapshot.
+   */
   public void keepLists() throws IOException {
     for (HeldList<?> list : lists.values()) {
       list.keep();
     }
+    parameters.keep();
   }
 
   @Override
@@ -340,22 +356,8 @@ public final class StoreContext implements KeyedContext {
     return identity.node().traits().time();
   }
 
-  /**
-   * Returns how far a timestamp may be ahead of the wall clock. This is the highest limit among the
-   * sources upstream of this task.
-   */
-  long maxAheadMillis() {
-    return sourceTimes().mapToLong(time -> time.watermarks().maxAheadMillis()).max().orElse(0);
-  }
-
-  /** Returns whether a restored watermark that is far ahead of the wall clock must be rewound. */
-  boolean rewindsWatermark() {
-    return sourceTimes().anyMatch(EventTime::rewinds);
-  }
-
-  private Stream<EventTime<?>> sourceTimes() {
-    return identity.plan().timedSourcesOf(identity.operator()).stream()
-        .flatMap(source -> source.traits().time().stream());
+  UpstreamSources upstream() {
+    return new UpstreamSources(identity);
   }
 
   @Override
@@ -474,6 +476,7 @@ public final class StoreContext implements KeyedContext {
     if (!declared.add(name)) {
       throw new IllegalArgumentException("state '" + name + "' is declared twice");
     }
+    parameters.checkDeclared(name);
     serializers.put(name, List.of(used));
   }
 
