@@ -18,6 +18,14 @@ final class Progress {
   private static final long LINE_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final int BAR_COLUMNS = 24;
 
+  /**
+   * The first bytes are slow, because they include opening the store. A step therefore needs this
+   * many bytes, or this share of its bytes, before its rate says anything about the time left.
+   */
+  private static final long RATE_BYTES = 16L << 20;
+
+  private static final double RATE_SHARE = 0.2;
+
   private final PrintWriter err;
   private final @Nullable LiveBlock block;
   private long shownNanos = System.nanoTime();
@@ -48,21 +56,28 @@ final class Progress {
       return;
     }
     shownNanos = now;
-    double leftMillis = (now - begunNanos) / 1e6 * (totalBytes - doneBytes) / doneBytes;
-    String line =
-        "%s [%s] %s of %s, %s left"
-            .formatted(
-                activity,
-                Words.bar(doneBytes, totalBytes, BAR_COLUMNS),
-                Words.bytes(doneBytes),
-                Words.bytes(totalBytes),
-                Words.span((long) leftMillis));
+    String line = line(activity, doneBytes, totalBytes, now - begunNanos);
     if (block == null) {
       err.println(line);
     } else {
       block.draw(List.of(line));
       drawn = true;
     }
+  }
+
+  static String line(String activity, long doneBytes, long totalBytes, long elapsedNanos) {
+    String line =
+        "%s [%s] %s of %s"
+            .formatted(
+                activity,
+                Words.bar(doneBytes, totalBytes, BAR_COLUMNS),
+                Words.bytes(doneBytes),
+                Words.bytes(totalBytes));
+    if (doneBytes < Math.min(RATE_BYTES, RATE_SHARE * totalBytes)) {
+      return line;
+    }
+    double leftMillis = elapsedNanos / 1e6 * (totalBytes - doneBytes) / doneBytes;
+    return line + ", " + Words.span((long) leftMillis) + " left";
   }
 
   /** Removes the bar from the terminal. */

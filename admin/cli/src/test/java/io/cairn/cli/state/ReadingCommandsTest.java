@@ -90,6 +90,14 @@ final class ReadingCommandsTest {
   }
 
   @Test
+  void topShowsTheStoredSizeOfAStateThatIsTooSmallForFilesOfItsOwn() throws IOException {
+    JsonNode largest = json("top", first, "accounts").at("/operators/0/states/0");
+
+    assertTrue(largest.path("bytes").asLong() > 0);
+    assertEquals(largest.path("bytes"), largest.path("storedBytes"));
+  }
+
+  @Test
   void topNamesTheLargestKeyEvenIfItsListIsTooLargeToRead() throws Exception {
     String item = "x".repeat(500_000);
     for (int i = 0; i < 210; i++) {

@@ -55,11 +55,17 @@ public final class StoredRows {
     return taskState().entries();
   }
 
-  /** Returns the size of the files that hold a column family. */
+  /**
+   * Returns the size of the files that hold a column family. A small state has no files of its own,
+   * so the size of its rows is returned.
+   */
   public long storedBytes(String family) throws IOException {
     long bytes = 0;
     for (Manifest.LiveFile one : live.getOrDefault(family, List.of())) {
       bytes += sst(one).length();
+    }
+    for (Map.Entry<Bytes, Bytes> row : small.getOrDefault(family, List.of())) {
+      bytes += row.getKey().length() + row.getValue().length();
     }
     return bytes;
   }
