@@ -28,6 +28,14 @@ public final class Confirmation {
   }
 
   /**
+   * Returns whether a person at a terminal could answer, and has not given {@code --yes}. Java 17
+   * cannot find that out, so {@code bin/cairn} sets the system property {@code cairn.interactive}.
+   */
+  public boolean canAsk() {
+    return !yes && Boolean.getBoolean("cairn.interactive");
+  }
+
+  /**
    * Asks the question, and returns normally if the user agrees.
    *
    * @throws CliException if the user declines, or if no answer can be read from standard input

@@ -152,19 +152,26 @@ final class DiffCommand implements Callable<Integer> {
     }
     for (JsonNode one : answer.path("operators")) {
       lines.add("");
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "%s: %s added, %,d changed, %,d removed, %,d unchanged",
-              one.path("operator").asText(),
-              Words.count(one.path("added").asLong(), "key"),
-              one.path("changed").asLong(),
-              one.path("removed").asLong(),
-              one.path("unchanged").asLong()));
-      if (!one.path("keys").isEmpty()) {
-        lines.add("");
-        lines.addAll(table(one.path("keys"), look).lines(look));
-      }
+      lines.addAll(changes(one, look));
+    }
+    return lines;
+  }
+
+  /** Returns the counts of one operator's changed keys, and the table of their examples. */
+  static List<String> changes(JsonNode operator, Look look) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        String.format(
+            Locale.ROOT,
+            "%s: %s added, %,d changed, %,d removed, %,d unchanged",
+            operator.path("operator").asText(),
+            Words.count(operator.path("added").asLong(), "key"),
+            operator.path("changed").asLong(),
+            operator.path("removed").asLong(),
+            operator.path("unchanged").asLong()));
+    if (!operator.path("keys").isEmpty()) {
+      lines.add("");
+      lines.addAll(table(operator.path("keys"), look).lines(look));
     }
     return lines;
   }

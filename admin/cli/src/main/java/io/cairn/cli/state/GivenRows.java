@@ -1,77 +1,65 @@
 package io.cairn.cli.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.agent.inspect.InspectException;
-import io.cairn.agent.inspect.OperatorReader;
 import io.cairn.agent.inspect.StateLayout;
-import io.cairn.agent.inspect.StoredOperator;
 import io.cairn.agent.inspect.rows.RowCursor;
 import io.cairn.agent.inspect.rows.RowSorter;
 import io.cairn.agent.inspect.values.BadValueException;
-import io.cairn.agent.inspect.values.Shape;
+import io.cairn.cli.state.file.CellReader;
+import io.cairn.cli.state.file.GivenValue;
 import io.cairn.cli.state.file.StateTable;
-import io.cairn.cli.terminal.Words;
-import io.cairn.encoding.bytes.ByteWriter;
-import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.state.KeyGroups;
-import io.cairn.storage.state.SnapshotBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of an imported file, sorted into the order in which they are stored. The file may be
- * larger than the memory. Only one thread may use an instance.
+ * The entries of an imported file, sorted by key, state and row. That is the order of {@code
+ * RowsByKey}. The file may be larger than the memory. Only one thread may use an instance.
  *
- * <p>Each entry is sorted by its task, its state, its key group and its row. Before the rows of a
- * key group come its <em>mentions</em>, which name the keys whose stored entries the file replaces.
- * Timers are stored in the order of time, so a merge alone could not find those of a key.
+ * <p>If the file sets only some fields of an entry, a <em>marker</em> precedes the entries of that
+ * key and state. It says in time that the key's other entries stay.
  */
 final class GivenRows implements Closeable {
-  /** The mentions of one key group are in memory, and take about 100 bytes each. */
-  private static final int MAX_KEYS_IN_GROUP = 1_500_000;
-
-  private static final byte MENTION = 0;
+  private static final byte MARKER = 0;
   private static final byte ENTRY = 1;
 
-  /** The length of the task's number and the state's number, with which a sorted key begins. */
-  private static final int SECTION_BYTES = 2 * Integer.BYTES;
+  /** A sorted value begins with the line's number and two flags. */
+  private static final int HEADER_BYTES = Long.BYTES + 2;
 
-  /** The position of the byte that says MENTION or ENTRY, which follows the key group. */
-  private static final int TAG_AT = SECTION_BYTES + Short.BYTES;
-
-  private final StoredOperator operator;
+  private final int keyGroups;
   private final StateTable table;
   private final List<StateLayout> states;
   private final RowSorter sorter;
-  private boolean mentions;
-  private boolean allowNull;
-  private byte[] lastMention = {};
   private long count;
   private @Nullable RowCursor sorted;
-  private boolean hasNext;
 
-  GivenRows(StoredOperator operator, StateTable table, Path scratch) {
-    this.operator = operator;
+  /** The owner of the next entry or marker, or null at the end. */
+  private byte @Nullable [] owner;
+
+  /**
+   * An entry of the file.
+   *
+   * @param line the number of its line or row
+   * @param row the key of the stored row that holds it
+   * @param index its place among the elements of a list
+   * @param bareKey whether its key is not marked as text, so that it may have lost leading zeros
+   * @param placed false for an element of a list whose index the file does not give
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared for equality.
+  record Entry(
+      long line, byte[] row, long index, GivenValue value, boolean bareKey, boolean placed) {}
+
+  GivenRows(int keyGroups, StateTable table, Path scratch) {
+    this.keyGroups = keyGroups;
     this.table = table;
     this.states = table.states();
     this.sorter = new RowSorter(scratch);
-  }
-
-  /** Says whether the keys must be remembered, and whether records may hold null. */
-  void begin(boolean withMentions, boolean withNulls) {
-    mentions = withMentions;
-    allowNull = withNulls;
-  }
-
-  Shape.Struct shape() {
-    return table.shape();
   }
 
   /** Returns the number of entries. */
@@ -80,158 +68,113 @@ final class GivenRows implements Closeable {
   }
 
   /**
-   * Adds a row of the file.
+   * Adds a row of the file, and returns its key.
    *
    * @throws BadValueException if the row does not fit the operator's state
    */
-  void add(JsonNode row, long number) throws IOException {
-    for (StateTable.Given given : table.entries(row, number, allowNull)) {
+  byte[] add(JsonNode row, long line, CellReader cells) throws IOException {
+    List<StateTable.Given> entries = table.entries(row, line, cells);
+    for (StateTable.Given given : entries) {
       StateLayout state = states.get(given.state());
-      int group = keyGroup(state, given);
-      byte[] mention = sortKey(given.state(), group, MENTION, given.key(), 0);
-      if (mentions && !Arrays.equals(mention, lastMention)) {
-        sorter.add(mention, new byte[0]);
-        lastMention = mention;
+      byte[] stored = state.row(keyGroup(state, given), given.key(), given.entry());
+      byte[] of = state.owner(stored);
+      if (given.value().isPartial() && given.placed() && state.kind() != StateLayout.Kind.VALUE) {
+        sorter.add(sortKey(of, given.state(), MARKER, new byte[0], 0), new byte[0]);
       }
-      byte[] stored = state.row(group, given.key(), given.entry());
       boolean list = state.kind() == StateLayout.Kind.LIST;
-      byte[] key = sortKey(given.state(), group, ENTRY, stored, list ? Long.BYTES : 0);
+      byte[] key = sortKey(of, given.state(), ENTRY, stored, list ? Long.BYTES : 0);
       if (list) {
         long index = ByteBuffer.wrap(given.entry().number()).getLong();
         ByteBuffer.wrap(key).putLong(key.length - Long.BYTES, index ^ Long.MIN_VALUE);
       }
-      byte[] value = given.entry().value();
-      sorter.add(
-          key, ByteBuffer.allocate(Long.BYTES + value.length).putLong(number).put(value).array());
+      byte[] value = given.value().pack(HEADER_BYTES);
+      ByteBuffer header = ByteBuffer.wrap(value).putLong(line);
+      header.put((byte) (given.bareKey() ? 1 : 0)).put((byte) (given.placed() ? 1 : 0));
+      sorter.add(key, value);
       count++;
     }
+    return entries.get(0).key();
   }
 
   private int keyGroup(StateLayout state, StateTable.Given given) {
     if (state.kind() != StateLayout.Kind.TABLE) {
-      return KeyGroups.ofKey(given.key(), operator.keyGroups());
+      return KeyGroups.ofKey(given.key(), keyGroups);
     }
     long group = ByteBuffer.wrap(given.entry().number()).getLong();
-    if (group < 0 || group >= operator.keyGroups()) {
+    if (group < 0 || group >= keyGroups) {
       throw new BadValueException("the job has no key group " + group);
     }
     return (int) group;
   }
 
-  private byte[] sortKey(int state, int group, byte tag, byte[] rest, int room) {
-    return ByteBuffer.allocate(TAG_AT + 1 + rest.length + room)
-        .putInt(KeyGroups.ownerOf(group, operator.keyGroups(), operator.tasks().size()))
+  private static byte[] sortKey(byte[] of, int state, byte tag, byte[] row, int room) {
+    return ByteBuffer.allocate(of.length + Integer.BYTES + 1 + row.length + room)
+        .put(of)
         .putInt(state)
-        .putShort((short) group)
         .put(tag)
-        .put(rest)
+        .put(row)
         .array();
   }
 
-  /** Returns the rows of one state of a task. Ask for them in order, and write all of them. */
-  Rows of(int instance, int state) throws IOException {
-    if (sorted == null) {
-      sorted = sorter.sorted();
-      hasNext = sorted.next();
-    }
-    byte[] section = ByteBuffer.allocate(SECTION_BYTES).putInt(instance).putInt(state).array();
-    return new Rows(sorted, section, states.get(state));
+  /** Ends the adding of rows, and moves to the first entry. */
+  void sort() throws IOException {
+    sorted = sorter.sorted();
+    advance();
   }
 
-  /** The rows of one state of one task. */
-  final class Rows {
-    private final RowCursor cursor;
-    private final byte[] section;
-    private final StateLayout state;
-    private final Set<Bytes> mentioned = new HashSet<>();
-    private int mentionedGroup = -1;
-
-    private Rows(RowCursor cursor, byte[] section, StateLayout state) {
-      this.cursor = cursor;
-      this.section = section;
-      this.state = state;
+  private void advance() throws IOException {
+    RowCursor cursor = Objects.requireNonNull(sorted);
+    if (cursor.next()) {
+      int keyLength = ByteBuffer.wrap(cursor.key()).getInt(Short.BYTES);
+      owner = Arrays.copyOf(cursor.key(), Short.BYTES + Integer.BYTES + keyLength);
+    } else {
+      owner = null;
     }
+  }
 
-    /**
-     * Returns whether the next row comes before a stored row. It also reads the mentions of the
-     * stored row's key group.
-     */
-    boolean hasRowBefore(byte[] stored) throws IOException {
-      while (hasNext && Arrays.equals(cursor.key(), 0, SECTION_BYTES, section, 0, SECTION_BYTES)) {
-        byte[] key = cursor.key();
-        if (key[TAG_AT] == ENTRY) {
-          return Arrays.compareUnsigned(key, TAG_AT + 1, rowEnd(key), stored, 0, stored.length) < 0;
-        }
-        int group = ByteBuffer.wrap(key).getShort(SECTION_BYTES);
-        if (group > StateLayout.keyGroup(stored)) {
-          return false;
-        }
-        mention(group, Arrays.copyOfRange(key, TAG_AT + 1, key.length));
-        hasNext = cursor.next();
-      }
+  /** Returns the {@linkplain StateLayout#owner owner} of the next entry, or null at the end. */
+  byte @Nullable [] owner() {
+    return owner;
+  }
+
+  private boolean isAt(byte[] of, int state, byte tag) {
+    if (!Arrays.equals(owner, of)) {
       return false;
     }
+    ByteBuffer key = ByteBuffer.wrap(Objects.requireNonNull(sorted).key()).position(of.length);
+    return key.getInt() == state && key.get() == tag;
+  }
 
-    private void mention(int group, byte[] key) {
-      if (group != mentionedGroup) {
-        mentioned.clear();
-        mentionedGroup = group;
-      }
-      mentioned.add(Bytes.copyOf(key));
-      if (mentioned.size() > MAX_KEYS_IN_GROUP) {
-        throw new InspectException(
-            "the file has more than %d keys in one key group; import it with --replace, or in parts"
-                .formatted(MAX_KEYS_IN_GROUP));
-      }
+  /** Returns whether the file sets only some fields of an entry of this key and state. */
+  boolean takeMarkers(byte[] of, int state) throws IOException {
+    boolean any = false;
+    for (; isAt(of, state, MARKER); advance()) {
+      any = true;
     }
+    return any;
+  }
 
-    /** Returns whether the file has entries for a key in this state. */
-    boolean replaces(int group, Bytes key) {
-      return group == mentionedGroup && mentioned.contains(key);
+  /** Takes the next entry if it belongs to this key and state, and otherwise returns null. */
+  @Nullable Entry take(byte[] of, int state) throws IOException {
+    if (!isAt(of, state, ENTRY)) {
+      return null;
     }
-
-    private int rowEnd(byte[] key) {
-      return key.length - (state.kind() == StateLayout.Kind.LIST ? Long.BYTES : 0);
-    }
-
-    /** Writes the next row. The elements of a list become one row. */
-    void writeNext(SnapshotBuilder out) throws IOException {
-      byte[] first = cursor.key();
-      int end = rowEnd(first);
-      byte[] row = Arrays.copyOfRange(first, TAG_AT + 1, end);
-      long firstNumber = ByteBuffer.wrap(cursor.value()).getLong();
-      ByteWriter value = new ByteWriter();
-      for (int entries = 0; hasNext && isOfRow(first, end); entries++) {
-        byte[] entry = cursor.value();
-        if (state.kind() == StateLayout.Kind.LIST) {
-          value.writeInt(entry.length - Long.BYTES);
-        } else if (entries > 0) {
-          throw new InspectException(
-              "the lines or rows %d and %d both set the same entry of %s for the key %s; remove one"
-                  .formatted(
-                      firstNumber,
-                      ByteBuffer.wrap(entry).getLong(),
-                      state.title(),
-                      table.showKey(state.key(row))));
-        }
-        value.write(entry, Long.BYTES, entry.length - Long.BYTES);
-        if (value.length() > OperatorReader.MAX_ROW_BYTES) {
-          throw new InspectException(
-              "the list %s of the key %s has more than %s, which is the limit of an import"
-                  .formatted(
-                      state.title(),
-                      table.showKey(state.key(row)),
-                      Words.bytes(OperatorReader.MAX_ROW_BYTES)));
-        }
-        hasNext = cursor.next();
-      }
-      out.put(state.name(), row, value.copy());
-    }
-
-    private boolean isOfRow(byte[] first, int end) {
-      byte[] key = cursor.key();
-      return key.length == first.length && Arrays.equals(key, 0, end, first, 0, end);
-    }
+    RowCursor cursor = Objects.requireNonNull(sorted);
+    byte[] key = cursor.key();
+    boolean list = states.get(state).kind() == StateLayout.Kind.LIST;
+    int end = key.length - (list ? Long.BYTES : 0);
+    ByteBuffer value = ByteBuffer.wrap(cursor.value());
+    long line = value.getLong();
+    boolean bareKey = value.get() != 0;
+    boolean placed = value.get() != 0;
+    advance();
+    return new Entry(
+        line,
+        Arrays.copyOfRange(key, of.length + Integer.BYTES + 1, end),
+        list ? ByteBuffer.wrap(key).getLong(end) ^ Long.MIN_VALUE : 0,
+        GivenValue.unpack(value),
+        bareKey,
+        placed);
   }
 
   @Override

@@ -9,9 +9,11 @@ import io.cairn.agent.inspect.OperatorReader;
 import io.cairn.agent.inspect.UnkeyedState;
 import io.cairn.cli.CliException;
 import io.cairn.cli.TypedPlace;
+import io.cairn.cli.admin.Confirmation;
 import io.cairn.cli.admin.DescribedJob;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.state.file.FileKind;
+import io.cairn.cli.state.file.ReadOptions;
 import io.cairn.cli.state.file.StateTable;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Words;
@@ -47,7 +49,11 @@ import picocli.CommandLine.Spec;
       "",
       "The new savepoint is a copy of a checkpoint or savepoint, which is never changed. Where the"
           + " file has entries for a key in a state, they replace that key's entries in that state."
-          + " The file has the columns that 'cairn state export' writes.",
+          + " Fields that the file lacks keep their values. The file has the columns that 'cairn"
+          + " state export' writes.",
+      "",
+      "The command shows which keys it adds, changes and removes. At a terminal, it asks before it"
+          + " adds keys. It refuses what a spreadsheet seems to have rounded or respelled.",
       "",
       "'cairn job restore' starts the job from the new savepoint."
     },
@@ -125,6 +131,27 @@ final class ImportCommand implements Callable<Integer> {
               + " a primitive type.")
   private boolean allowNull;
 
+  @Option(names = "--no-new-keys", description = "Refuse a file that has a key without state.")
+  private boolean noNewKeys;
+
+  @Option(
+      names = "--decimal-mark",
+      paramLabel = "MARK",
+      description =
+          "point or comma: the mark before the fractions in a CSV file. The other one may"
+              + " separate thousands.")
+  private ReadOptions.@Nullable DecimalMark decimalMark;
+
+  @Option(
+      names = "--as-written",
+      description = "Accept numbers and keys that look as if a spreadsheet had changed them.")
+  private boolean asWritten;
+
+  @Mixin private Confirmation confirmation = new Confirmation();
+
+  /** Whether the changes have been printed before a question. */
+  private boolean shown;
+
   @Override
   public Integer call() throws InterruptedException {
     checkOptions();
@@ -149,6 +176,10 @@ final class ImportCommand implements Callable<Integer> {
           replace || jobFile != null
               ? "--replace and --new-job need a file; give --from FILE"
               : "give --from FILE, or --erase KEY");
+    }
+    if (noNewKeys && jobFile != null) {
+      throw new CliException(
+          ExitCode.USAGE, "all keys of a new job are new; leave out --no-new-keys");
     }
     if (name != null
         && !(SavepointName.SYNTAX.matcher(name).matches() && name.matches(".*\\D.*"))) {
@@ -177,11 +208,16 @@ final class ImportCommand implements Callable<Integer> {
     Map<String, StateEdit> edits = new LinkedHashMap<>();
     try {
       plan(base, edits, workspace);
+      ArrayNode operators = JsonNodeFactory.instance.arrayNode();
+      for (Map.Entry<String, StateEdit> edit : edits.entrySet()) {
+        workspace.progress().begin("comparing", OpenState.bytesOf(base.operators(edit.getKey())));
+        operators.add(edit.getValue().plan());
+      }
+      checkNewKeys(operators, workspace);
       ObjectNode answer = JsonNodeFactory.instance.objectNode();
       answer.put("savepoint", target.write(base, edits, workspace));
       answer.set("original", base.describe());
-      ArrayNode operators = answer.putArray("operators");
-      edits.values().forEach(edit -> operators.add(edit.describe()));
+      answer.set("operators", operators);
       unsearched(base).forEach(answer.putArray("notSearched")::add);
       return answer;
     } finally {
@@ -191,7 +227,31 @@ final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  /** Finds all changes, so that a mistake is reported before anything is written. */
+  /** A new key is often a mistyped one, and the key that was meant then stays unrepaired. */
+  private void checkNewKeys(JsonNode operators, Workspace workspace) {
+    for (JsonNode one : operators) {
+      if (one.path("added").asLong() == 0 || jobFile != null) {
+        continue;
+      }
+      String keys = Words.count(one.path("added").asLong(), "key");
+      String id = one.path("operator").asText();
+      if (noNewKeys) {
+        throw new CliException(
+            ExitCode.USAGE,
+            "%s would add %s to %s, such as %s, and --no-new-keys forbids that; nothing was done"
+                .formatted(from, keys, id, one.at("/keys/0/key")));
+      } else if (confirmation.canAsk()) {
+        workspace.progress().clear();
+        options
+            .output()
+            .print(spec.commandLine().getErr(), changes(operators, options.output().look()));
+        shown = true;
+        confirmation.require(spec, "Add " + keys + " to " + id + "?");
+      }
+    }
+  }
+
+  /** Reads what the user wants to change. */
   private void plan(OpenState base, Map<String, StateEdit> edits, Workspace workspace)
       throws IOException {
     for (String key : erased) {
@@ -208,7 +268,7 @@ final class ImportCommand implements Callable<Integer> {
     base.keepCopies(base.operators(null));
     if (from != null) {
       StateEdit edit = editOf(base.keyedOperator(operator), edits, workspace);
-      read(from, edit.beginFile(replace, allowNull), workspace.progress());
+      read(from, edit, workspace.progress());
     }
   }
 
@@ -222,21 +282,23 @@ final class ImportCommand implements Callable<Integer> {
     return edit;
   }
 
-  private void read(String file, GivenRows rows, Progress progress) {
+  private void read(String file, StateEdit edit, Progress progress) {
+    ReadOptions wanted = new ReadOptions(encoding, decimalMark, allowNull, asWritten);
     URI uri = TypedPlace.uri(file);
     int slash = uri.getPath().lastIndexOf('/');
     URI directory = TypedPlace.withPath(uri, uri.getPath().substring(0, slash));
     try (BlobStore store = BlobStores.open(directory, options.hadoop());
         BlobInput bytes = store.openForeign(uri.getPath().substring(slash + 1))) {
+      ImportedFile rows = edit.beginFile(file, FileKind.ofContent(bytes, wanted), wanted, replace);
       progress.begin("reading", bytes.length());
-      FileKind.read(bytes, rows.shape(), encoding, rows::add, progress::add);
+      rows.read(bytes, progress::add);
+      if (rows.rows().count() == 0) {
+        throw new CliException(ExitCode.USAGE, file + " has no rows; nothing was done");
+      }
     } catch (NoSuchFileException | FileNotFoundException e) {
       throw new CliException(ExitCode.USAGE, "there is no file " + file, e);
     } catch (IOException | IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, file + ": " + e.getMessage(), e);
-    }
-    if (rows.count() == 0) {
-      throw new CliException(ExitCode.USAGE, file + " has no rows; nothing was done");
     }
   }
 
@@ -257,17 +319,17 @@ final class ImportCommand implements Callable<Integer> {
     return places;
   }
 
-  private List<String> lines(JsonNode answer, Look look) {
+  private static List<String> changes(JsonNode operators, Look look) {
     List<String> lines = new ArrayList<>();
-    for (JsonNode one : answer.path("operators")) {
-      lines.add(
-          "%s: %s from the file, %s left out, %,d kept"
-              .formatted(
-                  one.path("operator").asText(),
-                  Words.count(one.path("importedEntries").asLong(), "value"),
-                  Words.count(one.path("removedRows").asLong(), "stored row"),
-                  one.path("keptRows").asLong()));
+    for (JsonNode one : operators) {
+      lines.addAll(DiffCommand.changes(one, look));
+      lines.add("");
     }
+    return lines;
+  }
+
+  private List<String> lines(JsonNode answer, Look look) {
+    List<String> lines = shown ? new ArrayList<>() : changes(answer.path("operators"), look);
     lines.add("wrote the savepoint " + answer.path("savepoint").asText());
     if (answer.has("original")) {
       lines.add("");

@@ -2,13 +2,16 @@ package io.cairn.cli.state;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.agent.inspect.InspectException;
 import io.cairn.agent.inspect.KeyRows;
 import io.cairn.agent.inspect.OperatorReader;
+import io.cairn.agent.inspect.RowsByKey;
 import io.cairn.agent.inspect.StateLayout;
 import io.cairn.agent.inspect.rows.RowCursor;
+import io.cairn.cli.state.file.FileKind;
+import io.cairn.cli.state.file.ReadOptions;
 import io.cairn.cli.state.file.StateTable;
 import io.cairn.storage.snapshot.Bytes;
-import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.SnapshotBuilder;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,25 +20,28 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that an import makes to the keyed state of one operator. They are applied while the
+ * The changes that an import makes to the keyed state of one operator. They are first planned, so
+ * that the user can see and refuse them before anything is written. They are then applied while the
  * stored rows are copied. Only one thread may use an instance.
  */
 final class StateEdit implements Closeable {
   private final OperatorReader reader;
   private final StateTable table;
+  private final Path scratch;
   private final Set<Bytes> erased = new HashSet<>();
-  private final GivenRows given;
+  private final RowPatch patch;
+  private @Nullable ImportedFile file;
   private boolean replace;
-  private long kept;
-  private long removed;
 
   /** Creates an edit of the table's states that changes nothing yet. */
   StateEdit(OperatorReader reader, StateTable table, Path scratch) {
     this.reader = reader;
     this.table = table;
-    this.given = new GivenRows(reader.operator(), table, scratch);
+    this.scratch = scratch;
+    this.patch = new RowPatch(reader.operator(), scratch);
   }
 
   /** Leaves out a key. Returns whether it has any state. */
@@ -50,13 +56,13 @@ final class StateEdit implements Closeable {
   }
 
   /**
-   * Returns the object that takes the rows of the file.
+   * Returns the object that reads the file.
    *
    * @param replacesAll whether all stored rows are left out, and not only those of the file's keys
    */
-  GivenRows beginFile(boolean replacesAll, boolean allowNull) throws IOException {
+  ImportedFile beginFile(String name, FileKind kind, ReadOptions options, boolean replacesAll)
+      throws IOException {
     replace = replacesAll;
-    given.begin(!replacesAll, allowNull);
     for (StateLayout state : table.states()) {
       // A job's own serializer can write a value from JSON once it has shown its class.
       RowCursor rows = reader.rows(state.name());
@@ -65,7 +71,26 @@ final class StateEdit implements Closeable {
         var unused = state.entries(rows.key(), rows.value(), entry -> state.show(entry).isNull());
       }
     }
-    return given;
+    file = new ImportedFile(name, kind, options, reader, table, scratch);
+    return file;
+  }
+
+  /**
+   * Finds all changes, and returns their description.
+   *
+   * @throws InspectException if the file does not fit the stored state
+   */
+  ObjectNode plan() throws IOException {
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("operator", reader.operator().id());
+    json.put("importedEntries", file == null ? 0 : file.rows().count());
+    try (RowsByKey old = new RowsByKey(reader, scratch, false)) {
+      new EditPlanner(reader, table, old, file, patch).plan(erased, replace, json);
+    }
+    if (file != null) {
+      file.checkKeys();
+      file.close();
+    }
+    return json;
   }
 
   /** Returns whether this edit writes a state, which the caller then must not copy. */
@@ -78,41 +103,18 @@ final class StateEdit implements Closeable {
     Map<String, String> schemas = new TreeMap<>();
     for (int state = 0; state < table.states().size(); state++) {
       StateLayout layout = table.states().get(state);
-      merge(layout, reader.rows(layout.name(), instance), given.of(instance, state), out);
+      patch.write(instance, state, layout.name(), reader.rows(layout.name(), instance), out);
       schemas.put(layout.name(), layout.schema());
     }
     // The file's values have the newest schema, which this task may not have recorded yet.
     out.describe(reader.keySchema().orElse(null), schemas);
   }
 
-  private void merge(StateLayout state, RowCursor old, GivenRows.Rows file, SnapshotBuilder out)
-      throws IOException {
-    while (old.next()) {
-      while (file.hasRowBefore(old.key())) {
-        file.writeNext(out);
-      }
-      Bytes key = Bytes.copyOf(state.key(old.key()));
-      if (replace || erased.contains(key) || file.replaces(StateLayout.keyGroup(old.key()), key)) {
-        removed++;
-      } else {
-        kept++;
-        out.put(state.name(), old.key(), old.value());
-      }
-    }
-    while (file.hasRowBefore(StateLayout.groupStart(KeyGroups.MAX))) {
-      file.writeNext(out);
-    }
-  }
-
-  ObjectNode describe() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("operator", reader.operator().id());
-    return json.put("importedEntries", given.count())
-        .put("removedRows", removed)
-        .put("keptRows", kept);
-  }
-
   @Override
   public void close() throws IOException {
-    given.close();
+    patch.close();
+    if (file != null) {
+      file.close();
+    }
   }
 }

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Api;
+import io.cairn.agent.inspect.values.JsonText;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -76,6 +79,54 @@ final class ExportImportPropertyTest {
     assertEquals(output(seed, (run, checkpoint) -> run.job().fail()), imported);
   }
 
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("full")
+  void aFileWithOneFieldOfEachRecordSetsOnlyThatField(long seed) throws Exception {
+    System.out.println("seed " + seed);
+    var unused = output(seed, (run, checkpoint) -> setFields(checkpoint, new Random(seed)));
+  }
+
+  /** Gives each record a field of another record, or a field within such a field. */
+  private void setFields(String checkpoint, Random random) throws IOException {
+    List<JsonNode> rows = exported(checkpoint);
+    List<JsonNode> records = rows.stream().filter(row -> row.path("record").has("truth")).toList();
+    List<String> lines = new ArrayList<>();
+    for (JsonNode row : records) {
+      ObjectNode line = JsonNodeFactory.instance.objectNode().set("key", row.get("key"));
+      ObjectNode given = line.putObject("record");
+      ObjectNode expected = (ObjectNode) row.get("record");
+      JsonNode donor = records.get(random.nextInt(records.size())).get("record");
+      List<String> names = new ArrayList<>();
+      donor.properties().stream()
+          .filter(field -> !field.getValue().isNull() && !field.getKey().equals("letter"))
+          .forEach(field -> names.add(field.getKey()));
+      String name = names.get(random.nextInt(names.size()));
+      if (random.nextInt(4) == 0 && donor.hasNonNull("place") && expected.hasNonNull("place")) {
+        given = given.putObject("place");
+        expected = (ObjectNode) expected.get("place");
+        donor = donor.get("place");
+        name = "town";
+      }
+      given.set(name, donor.get(name));
+      expected.set(name, donor.get(name).deepCopy());
+      lines.add(line.toString());
+    }
+    Path file = Files.write(directory.resolve("fields.jsonl"), lines);
+    JsonNode answer = json("import", checkpoint, "kinds", "--from", file, "--as-written");
+    assertTrue(answer.at("/operators/0/changed").asInt() > 0);
+    assertEquals(rows.toString(), exported(answer.path("savepoint").asText()).toString());
+  }
+
+  private List<JsonNode> exported(String checkpoint) throws IOException {
+    Path file = directory.resolve("all.jsonl");
+    Files.deleteIfExists(file);
+    var unused = json("export", checkpoint, "kinds", "--to", file);
+    return Files.readAllLines(file).stream()
+        .<JsonNode>map(line -> ((ObjectNode) JsonText.parse(line)).without("raw_bytes"))
+        .toList();
+  }
+
   private static List<Object> jar(StoredRun run) throws URISyntaxException {
     return List.of("--jar", run.jar(), "--library", StoredRun.locationOf(Api.class));
   }
@@ -88,6 +139,7 @@ final class ExportImportPropertyTest {
     assertTrue(rows > 0, operator);
     assertEquals(rows, answer.at("/operators/0/importedEntries").asLong());
     assertEquals(0, answer.at("/operators/0/keptRows").asLong());
+    assertEquals("[]", answer.at("/operators/0/keys").toString());
     return answer.path("savepoint").asText();
   }
 

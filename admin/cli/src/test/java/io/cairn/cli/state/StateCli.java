@@ -31,6 +31,14 @@ final class StateCli {
 
   /** Returns what the command has printed to both streams. */
   static String run(int exitCode, Object... words) {
+    Result result = attempt(words);
+    assertEquals(exitCode, result.exitCode(), () -> List.of(words) + ": " + result.output());
+    return result.output();
+  }
+
+  record Result(int exitCode, String output) {}
+
+  static Result attempt(Object... words) {
     List<String> arguments = new ArrayList<>(List.of("state"));
     for (Object word : words) {
       if (word instanceof List<?> several) {
@@ -54,15 +62,17 @@ final class StateCli {
           throw new AssertionError(arguments.toString(), thrown);
         });
     int code = line.execute(arguments.toArray(String[]::new));
-    assertEquals(exitCode, code, () -> arguments + ": " + output);
-    return output.toString();
+    return new Result(code, output.toString());
   }
 
   /** Returns the answer of a command that succeeds. */
   static JsonNode json(Object... words) throws IOException {
     Object[] all = Arrays.copyOf(words, words.length + 1);
     all[words.length] = "--output=json";
-    String printed = run(ExitCode.OK, all);
+    return parse(run(ExitCode.OK, all));
+  }
+
+  static JsonNode parse(String printed) throws IOException {
     // A slow machine may have printed lines of progress first.
     return new ObjectMapper().readTree(printed.replaceAll("(?m)^\\w+ \\[[#.]+].*\n", ""));
   }

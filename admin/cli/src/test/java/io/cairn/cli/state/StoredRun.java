@@ -53,13 +53,18 @@ final class StoredRun implements AutoCloseable {
   /** Starts a job, and writes its jar and its job file into the directory. */
   StoredRun(Path directory, Job code, Map<String, String> arguments) throws Exception {
     this.directory = Files.createDirectories(directory);
-    writeJar(jar());
-    String file = "name: test\njar: job.jar\nclass: %s\narguments: %s\n";
-    String json = new ObjectMapper().writeValueAsString(arguments);
-    Files.writeString(jobFile(), file.formatted(code.getClass().getName(), json));
-    this.spec = DescribedJob.read(jobFile()).spec();
+    this.spec = DescribedJob.read(writeJob(directory, code, arguments)).spec();
     this.store = BlobStores.open(Files.createDirectories(root()).toUri(), Map.of());
     this.job = SteppedJob.start(JobDefinition.of(code, JobArguments.of(arguments)));
+  }
+
+  /** Writes a job's jar and its job file into a directory, and returns the job file. */
+  static Path writeJob(Path directory, Job code, Map<String, String> arguments) throws Exception {
+    writeJar(directory.resolve("job.jar"));
+    String file = "name: test\njar: job.jar\nclass: %s\narguments: %s\n";
+    String json = new ObjectMapper().writeValueAsString(arguments);
+    return Files.writeString(
+        directory.resolve("job.yaml"), file.formatted(code.getClass().getName(), json));
   }
 
   private static void writeJar(Path jar) throws Exception {

@@ -65,7 +65,10 @@ final class Composites {
             if (!object.has(names.get(i))) {
               throw new BadValueException("it is missing").within(names.get(i));
             }
-            nulls.set(i, object.get(names.get(i)).isNull());
+            JsonNode given = object.get(names.get(i));
+            boolean emptyText =
+                JsonText.isBlank(given) && !allowsNull.getAsBoolean() && mayBeBlank(forms.get(i));
+            nulls.set(i, given.isNull() && !emptyText);
             if (nulls.get(i) && !allowsNull.getAsBoolean()) {
               throw new BadValueException(
                       "it is empty; if the job's record may hold null there, add --allow-null")
@@ -83,6 +86,11 @@ final class Composites {
             forms.get(i).writeField(object, names.get(i), out);
           }
         });
+  }
+
+  /** Returns whether empty cells can be a value of this form. Its own writer decides that. */
+  private static boolean mayBeBlank(Form form) {
+    return form.shape() == Shape.Scalar.STRING || form.shape() instanceof Shape.Struct;
   }
 
   private static JsonNode readRecord(List<String> names, List<Form> forms, ByteReader in)

@@ -32,7 +32,22 @@ public final class JsonText {
 
   private static final String HEX_PREFIX = "0x";
 
+  /**
+   * An empty cell of a CSV file. It is null, except that it is the empty text where a value must be
+   * present.
+   */
+  public static final JsonNode BLANK = new Blank();
+
+  private static final class Blank extends NullNode {
+    private static final long serialVersionUID = 1L;
+  }
+
   private JsonText() {}
+
+  /** Returns whether a value is {@link #BLANK}. */
+  public static boolean isBlank(JsonNode value) {
+    return value instanceof Blank;
+  }
 
   /**
    * Parses one value. Numbers keep all their digits.
@@ -116,10 +131,12 @@ public final class JsonText {
    */
   public static JsonNode fields(JsonNode value, Collection<String> names) {
     JsonNode object = structured(value);
-    if (!object.isObject()) {
+    ObjectNode renamed = JsonNodeFactory.instance.objectNode();
+    if (isBlank(value)) {
+      names.forEach(name -> renamed.set(name, BLANK));
+    } else if (!object.isObject()) {
       throw BadValueException.expected("an object with " + String.join(", ", names), value);
     }
-    ObjectNode renamed = JsonNodeFactory.instance.objectNode();
     for (Map.Entry<String, JsonNode> field : object.properties()) {
       String name = meant(field.getKey(), names);
       if (name == null) {

@@ -193,11 +193,12 @@ final class Scalars {
         shape,
         in -> show.apply(bytes.read(in)),
         (value, out) -> {
-          if (!value.isValueNode() || value.isNull()) {
+          boolean emptyText = shape == Shape.Scalar.STRING && JsonText.isBlank(value);
+          if (!value.isValueNode() || (value.isNull() && !emptyText)) {
             throw BadValueException.expected(what, value);
           }
           try {
-            bytes.write(parse.apply(value.asText()), out);
+            bytes.write(parse.apply(emptyText ? "" : value.asText()), out);
           } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             throw BadValueException.expected(what, value);
           }

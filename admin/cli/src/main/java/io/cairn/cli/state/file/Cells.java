@@ -8,9 +8,8 @@ import io.cairn.agent.inspect.values.JsonText;
 import io.cairn.agent.inspect.values.ValueCodec;
 import java.util.Arrays;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** Converts one stored value to a cell of a {@link StateTable}, and back. */
+/** Converts one stored value to a cell of a {@link StateTable}, and recognizes that cell. */
 final class Cells {
   private Cells() {}
 
@@ -23,35 +22,16 @@ final class Cells {
     }
     JsonNode cell = kind.representable(codec.shape(), decoded);
     row.set(name, cell);
-    return cell.equals(decoded) && codec.restores(decoded, bytes);
+    return cell.equals(decoded)
+        && codec.restores(decoded, bytes)
+        && Rounding.visible(codec.shape(), cell, kind) == null;
   }
 
   /**
-   * Returns the bytes of a row's cell.
-   *
-   * @param raw the bytes from which the cell was exported, if the row has them
-   * @throws BadValueException if the cell does not fit the schema
+   * Returns whether a cell still shows the bytes from which it was exported. Another tool may have
+   * converted the file, so the cell may be as any kind of file holds it.
    */
-  static byte[] take(
-      JsonNode row, String name, ValueCodec codec, byte @Nullable [] raw, boolean allowNull) {
-    JsonNode cell = row.path(name);
-    try {
-      if (raw != null && isUnchanged(codec, cell, raw)) {
-        return raw;
-      }
-      byte[] bytes = allowNull ? codec.encode(cell) : codec.encodeWithoutNulls(cell);
-      boolean givenAsBytes = cell.isTextual() && cell.asText().regionMatches(true, 0, "0x", 0, 2);
-      if (givenAsBytes && codec.decode(bytes).isEmpty()) {
-        throw BadValueException.expected("a value of this type", cell);
-      }
-      return bytes;
-    } catch (BadValueException e) {
-      throw e.within(name);
-    }
-  }
-
-  /** Another tool may have converted the file, so the cell may be as any kind of file holds it. */
-  private static boolean isUnchanged(ValueCodec codec, JsonNode cell, byte[] raw) {
+  static boolean isUnchanged(ValueCodec codec, JsonNode cell, byte[] raw) {
     JsonNode decoded = codec.decode(raw).orElse(NullNode.instance);
     for (FileKind kind : FileKind.values()) {
       if (isSame(codec, cell, kind.representable(codec.shape(), decoded))) {
@@ -76,7 +56,8 @@ final class Cells {
   private static boolean looksSame(JsonNode cell, JsonNode value) {
     JsonNode parts = value.isContainerNode() ? JsonText.structured(cell) : cell;
     if (!value.isContainerNode() || parts.getNodeType() != value.getNodeType()) {
-      return cell.isNull() == value.isNull() && text(cell).equals(text(value));
+      return (cell.isNull() == value.isNull() && text(cell).equals(text(value)))
+          || (JsonText.isBlank(cell) && text(value).isEmpty());
     }
     boolean same = parts.size() == value.size();
     for (int i = 0; same && value.isArray() && i < value.size(); i++) {

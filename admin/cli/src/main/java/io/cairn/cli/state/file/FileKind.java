@@ -11,11 +11,9 @@ import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** The kinds of file that hold exported state. */
 public enum FileKind {
@@ -65,28 +63,41 @@ public enum FileKind {
     return this == CSV ? CsvWriter.collapsed(shape, fitted) : fitted;
   }
 
+  /** Returns the kind of a file. Its content decides the kind, and not its name. */
+  public static FileKind ofContent(BlobInput bytes, ReadOptions options) throws IOException {
+    byte[] magic = new byte[(int) Math.min(4, bytes.length())];
+    bytes.readFully(0, magic, 0, magic.length);
+    if (new String(magic, StandardCharsets.ISO_8859_1).equals("PAR1")) {
+      return PARQUET;
+    }
+    String first = TextTableReader.firstLine(bytes, TextEncoding.of(bytes, options.encoding()));
+    return first.startsWith("{") || first.startsWith("[") ? JSON_LINES : CSV;
+  }
+
   /**
-   * Reads a file of any kind. Its content decides the kind, and not its name.
+   * Reads a file of this kind.
    *
-   * @param encoding the encoding of a text file without a byte-order mark, or null to detect it
    * @param progress is told the number of bytes that were read since its last call
    * @throws IOException with the place of the first row that cannot be read or that the visitor
    *     refuses
    */
-  public static void read(
+  public void read(
       BlobInput bytes,
       Shape.Struct shape,
-      @Nullable Charset encoding,
+      ReadOptions options,
       RowVisitor visitor,
       LongConsumer progress)
       throws IOException {
-    byte[] magic = new byte[(int) Math.min(4, bytes.length())];
-    bytes.readFully(0, magic, 0, magic.length);
-    if (new String(magic, StandardCharsets.ISO_8859_1).equals("PAR1")) {
+    if (this == PARQUET) {
       ParquetTableReader.read(bytes, visitor, progress);
     } else {
-      new TextTableReader(bytes, TextEncoding.of(bytes, encoding), shape).read(visitor, progress);
+      new TextTableReader(bytes, shape, options, this == JSON_LINES).read(visitor, progress);
     }
+  }
+
+  /** Returns the error for the line or the row with this number. */
+  public IOException refusal(long number, BadValueException cause) {
+    return refusal((this == PARQUET ? "row " : "line ") + number, cause);
   }
 
   /** Returns the error for a row, such as "line 3, column total: 'x' is not a number". */

@@ -22,6 +22,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the entries of an operator's keyed states to the rows of one table, and back. Only one
@@ -38,21 +40,35 @@ import java.util.StringJoiner;
  */
 public final class StateTable {
   static final String KEY = "key";
-  private static final String STATE = "state_name";
+  static final String STATE = "state_name";
   private static final String RAW = "raw_bytes";
+  static final List<String> OWN_COLUMNS = List.of(KEY, STATE, RAW);
   private static final byte[] NOTHING = {};
+  private static final StateLayout.Entry NO_PARTS =
+      new StateLayout.Entry(NOTHING, NOTHING, NOTHING);
+  private static final GivenValue NO_VALUE = GivenValue.exactly(NOTHING);
 
   private final ValueCodec keys;
   private final Map<String, StateLayout> columns = new LinkedHashMap<>();
+  private final List<StateLayout> states;
   private final Shape.Struct shape;
 
   /**
    * An entry that a file gives.
    *
    * @param state the position of its state in {@link #states}
+   * @param entry the parts that identify it, without its value
+   * @param bareKey whether the key is in a cell without quotes
+   * @param placed false for an element of a list whose index the file does not give
    */
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared for equality.
-  public record Given(int state, byte[] key, StateLayout.Entry entry) {}
+  public record Given(
+      int state,
+      byte[] key,
+      StateLayout.Entry entry,
+      GivenValue value,
+      boolean bareKey,
+      boolean placed) {}
 
   /**
    * Creates the table of an operator.
@@ -62,7 +78,7 @@ public final class StateTable {
    */
   public StateTable(OperatorReader reader, List<String> wanted) throws IOException {
     keys = reader.keys();
-    Set<String> taken = new HashSet<>(List.of(KEY, STATE, RAW));
+    Set<String> taken = new HashSet<>(OWN_COLUMNS);
     for (StateLayout state : reader.keyedStates()) {
       String column = state.title().replaceAll("[^\\w-]", "_");
       while (!taken.add(column.toLowerCase(Locale.ROOT))) {
@@ -79,6 +95,7 @@ public final class StateTable {
     columns.forEach((column, state) -> fields.put(column, shapeOf(state)));
     fields.put(RAW, Shape.Scalar.STRING);
     shape = new Shape.Struct(fields);
+    states = List.copyOf(columns.values());
   }
 
   private String columnOf(String typed) {
@@ -111,7 +128,12 @@ public final class StateTable {
 
   /** Returns the states in the order of their columns. */
   public List<StateLayout> states() {
-    return List.copyOf(columns.values());
+    return states;
+  }
+
+  /** Returns the column of the state at a position in {@link #states}. */
+  public String column(int state) {
+    return List.copyOf(columns.keySet()).get(state);
   }
 
   /** Returns a key as people see it. */
@@ -122,7 +144,7 @@ public final class StateTable {
   /** Writes the entries of a state's stored rows, and returns their number. */
   public long export(StateLayout state, RowCursor rows, FileKind kind, RecordWriter<ObjectNode> out)
       throws IOException {
-    String column = List.copyOf(columns.keySet()).get(states().indexOf(state));
+    String column = column(states.indexOf(state));
     long[] count = {0};
     while (rows.next()) {
       byte[] key = state.key(rows.key());
@@ -164,14 +186,17 @@ public final class StateTable {
    * Returns the entries of a row of a file.
    *
    * @param number the row's number, which orders the elements of a list that have no index
-   * @param allowNull whether a component of a record may be null
    * @throws BadValueException if the row does not fit the table
    */
-  public List<Given> entries(JsonNode given, long number, boolean allowNull) {
+  public List<Given> entries(JsonNode given, long number, CellReader cells) {
     JsonNode row = JsonText.fields(given, shape.fields().keySet());
     String named = namedState(row.path(STATE));
     List<byte[]> raw = raw(row.path(RAW));
-    byte[] key = Cells.take(row, KEY, keys, raw.isEmpty() ? null : raw.get(0), allowNull);
+    if (JsonText.isBlank(row.path(KEY)) && raw.isEmpty()) {
+      throw new BadValueException("it is empty; write \"\" if the key is the empty text")
+          .within(KEY);
+    }
+    byte[] key = within(KEY, () -> cells.key(row.path(KEY), keys, first(raw)));
     List<Given> entries = new ArrayList<>(1);
     int position = 0;
     for (Map.Entry<String, StateLayout> column : columns.entrySet()) {
@@ -180,7 +205,8 @@ public final class StateTable {
       if (name.equals(named) || !JsonText.isEmpty(row.path(name))) {
         boolean hasRaw = raw.size() == state.parts().size() + 1 && name.equals(named);
         List<byte[]> own = hasRaw ? raw.subList(1, raw.size()) : List.of();
-        entries.add(new Given(position, key, entry(row, name, state, own, number, allowNull)));
+        Given start = new Given(position, key, NO_PARTS, NO_VALUE, isBare(row.path(KEY)), true);
+        entries.add(within(name, () -> entry(start, row.path(name), own, number, cells)));
       }
       position++;
     }
@@ -214,34 +240,57 @@ public final class StateTable {
     return parts;
   }
 
-  private static StateLayout.Entry entry(
-      JsonNode row,
-      String column,
-      StateLayout state,
-      List<byte[]> raw,
-      long number,
-      boolean allowNull) {
-    if (state.kind() == StateLayout.Kind.VALUE) {
-      byte[] stored = raw.isEmpty() ? null : raw.get(0);
-      return new StateLayout.Entry(
-          NOTHING, NOTHING, Cells.take(row, column, state.values(), stored, allowNull));
+  private static boolean isBare(JsonNode key) {
+    for (JsonNode part : key) {
+      if (isBare(part)) {
+        return true;
+      }
     }
+    return key instanceof TextTableReader.Unquoted;
+  }
+
+  /** Completes an entry, of which the state and the key are known, from the state's cell. */
+  private Given entry(Given start, JsonNode cell, List<byte[]> raw, long number, CellReader cells) {
+    StateLayout state = states.get(start.state());
+    if (state.kind() == StateLayout.Kind.VALUE) {
+      GivenValue value = cells.value(cell, state.values(), first(raw));
+      return new Given(start.state(), start.key(), NO_PARTS, value, start.bareKey(), true);
+    }
+    List<String> names = state.parts().stream().map(StateLayout.Part::name).toList();
+    ObjectNode parts = (ObjectNode) JsonText.fields(cell, names);
+    boolean placed =
+        state.kind() != StateLayout.Kind.LIST || !JsonText.isEmpty(parts.path("index"));
+    if (!placed) {
+      parts.put("index", number);
+    } else if (state.kind() == StateLayout.Kind.TIMERS && JsonText.isEmpty(parts.path("name"))) {
+      parts.put("name", "");
+    }
+    List<byte[]> bytes = new ArrayList<>();
+    GivenValue value = NO_VALUE;
+    for (StateLayout.Part part : state.parts()) {
+      byte[] stored = raw.isEmpty() ? null : raw.get(bytes.size());
+      JsonNode given = parts.path(part.name());
+      if (part.name().equals("value")) {
+        value = within(part.name(), () -> cells.value(given, part.codec(), stored));
+        bytes.add(NOTHING);
+      } else {
+        bytes.add(within(part.name(), () -> cells.key(given, part.codec(), stored)));
+      }
+    }
+    return new Given(
+        start.state(), start.key(), state.entryOf(bytes), value, start.bareKey(), placed);
+  }
+
+  private static byte @Nullable [] first(List<byte[]> raw) {
+    return raw.isEmpty() ? null : raw.get(0);
+  }
+
+  /** Reads a field, and names the field if its value is bad. */
+  private static <T> T within(String field, Supplier<T> read) {
     try {
-      List<String> names = state.parts().stream().map(StateLayout.Part::name).toList();
-      ObjectNode parts = (ObjectNode) JsonText.fields(row.path(column), names);
-      if (state.kind() == StateLayout.Kind.LIST && JsonText.isEmpty(parts.path("index"))) {
-        parts.put("index", number);
-      } else if (state.kind() == StateLayout.Kind.TIMERS && JsonText.isEmpty(parts.path("name"))) {
-        parts.put("name", "");
-      }
-      List<byte[]> bytes = new ArrayList<>();
-      for (StateLayout.Part part : state.parts()) {
-        byte[] stored = raw.isEmpty() ? null : raw.get(bytes.size());
-        bytes.add(Cells.take(parts, part.name(), part.codec(), stored, allowNull));
-      }
-      return state.entryOf(bytes);
+      return read.get();
     } catch (BadValueException e) {
-      throw e.within(column);
+      throw e.within(field);
     }
   }
 }
