@@ -49,6 +49,9 @@ public final class FormatLevel {
   /** The level from which a state may hold rows that were written under different parameters. */
   public static final int PARAMETERS = 13;
 
+  /** The level from which a keyed task stores a fingerprint of its key function. */
+  public static final int KEY_FINGERPRINTS = 13;
+
   private FormatLevel() {}
 
   /**

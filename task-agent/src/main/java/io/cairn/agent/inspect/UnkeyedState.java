@@ -75,14 +75,14 @@ public final class UnkeyedState {
     this.limit = limit;
   }
 
-  /** Returns each task's entries of operator state that are not empty. */
+  /** Returns each task's entries of operator state, except empty ones and key fingerprints. */
   public ArrayNode operatorState() throws IOException {
     ArrayNode found = JsonNodeFactory.instance.arrayNode();
     for (int instance = 0; instance < reader.operator().tasks().size(); instance++) {
       for (var entry : reader.task(instance).rows().operatorState().entrySet()) {
         String name = entry.getKey();
         List<byte[]> elements = entry.getValue().elements();
-        if (!elements.isEmpty()) {
+        if (!elements.isEmpty() && !name.equals(OperatorStateNames.KEYS)) {
           ObjectNode shown = found.addObject().put("task", reader.operator().taskName(instance));
           shown.put("name", title(name)).put("elements", elements.size());
           shown.put("bytes", elements.stream().mapToLong(element -> element.length).sum());

@@ -220,16 +220,12 @@ final class MachineFactory {
    * code has been opened, and before the first record.
    *
    * @return the warnings to log, one line each
-   * @throws TaskException if a task has restored a state that its code does not declare
+   * @throws TaskException if a task would not find a state that it has restored
    */
   List<String> checkStates() throws TaskException {
     List<String> warnings = new ArrayList<>();
     for (int i = 0; i < contexts.size(); i++) {
-      try {
-        warnings.addAll(tasks.first().spec().inherited().checkAtStart(contexts.get(i)));
-      } catch (IncompatibleStateException e) {
-        throw new TaskException(tasks.tasks().get(i).task(), e);
-      }
+      warnings.addAll(RestoredStates.check(tasks.tasks().get(i), contexts.get(i)));
     }
     return warnings;
   }

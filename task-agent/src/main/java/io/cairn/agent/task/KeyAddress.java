@@ -59,6 +59,19 @@ public final class KeyAddress<T, K> {
     return keyGroup;
   }
 
+  /**
+   * Explains why a task has received a record whose key it does not own. The sender has chosen the
+   * task by the same function, so that function has given two keys for one record.
+   */
+  IllegalStateException misrouted(IllegalArgumentException refusal) {
+    return new IllegalStateException(
+        "the key of a record differs between its sender and this task; the key function may use"
+            + " hashCode() of an enum, an array or an object with one, which differs between"
+            + " processes, or a field that the record's serializer loses; make the key of the"
+            + " record's fields",
+        refusal);
+  }
+
   /** Makes the record's key the current key of the store. */
   public void select(T record, KeyedStateStore store) throws IOException {
     take(Objects.requireNonNull(key(record), "the key is null"));

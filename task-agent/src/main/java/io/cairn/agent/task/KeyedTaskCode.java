@@ -85,7 +85,11 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
       return;
     }
     keys.take(key);
-    context.store().setCurrentKey(keys.bytes(), keys.length(), keys.keyGroup());
+    try {
+      context.store().setCurrentKey(keys.bytes(), keys.length(), keys.keyGroup());
+    } catch (IllegalArgumentException ofOtherTask) {
+      throw keys.misrouted(ofOtherTask);
+    }
     if (times != null) {
       exposeWatermarks(times.of(keys.keyGroup()), times);
     }

@@ -44,7 +44,9 @@ public final class OperatorPreflight
   public static Passed run(TaskIdentity task, StoreContext context) throws Exception {
     InheritedStates inherited = task.spec().inherited();
     var unused = inherited.drop(task.node().id(), context.store());
-    return task.node().code().match(new OperatorPreflight(context, inherited)).call();
+    Passed passed = task.node().code().match(new OperatorPreflight(context, inherited)).call();
+    KeyFingerprints.check(task, context).ifPresent(context::report);
+    return passed;
   }
 
   @Override

@@ -51,5 +51,8 @@ public final class OperatorStateNames {
   /** The list that takes the place of {@link #PARAMETERS} while older agents may run the task. */
   public static final String PARAMETER_HINTS = PARAMETERS + ".hints";
 
+  /** The list of the hashes of the keys of made-up records. See {@link KeyFingerprints}. */
+  public static final String KEYS = OperatorStateStore.RUNTIME_PREFIX + "keys";
+
   private OperatorStateNames() {}
 }

@@ -1,0 +1,170 @@
+package io.cairn.agent.task;
+
+import io.cairn.agent.inspect.values.MadeUpValues;
+import io.cairn.api.CheckFinding;
+import io.cairn.api.JobPlan;
+import io.cairn.api.KeyBy;
+import io.cairn.api.OperatorCode;
+import io.cairn.encoding.bytes.ByteReader;
+import io.cairn.encoding.bytes.ByteWriter;
+import io.cairn.protocol.FormatLevel;
+import io.cairn.storage.state.OperatorStateStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * Notices that a key function gives other keys than it did when the restored state was written. The
+ * task would then find none of its state, and go on without an error. The usual cause is a key that
+ * is made from the hash of an enum constant, which each process chooses anew.
+ *
+ * <p>When a keyed task starts, it applies its key function to some made-up records. It keeps the
+ * hashes of their keys in its operator state, where the next start compares them. Real records
+ * would reveal more, but a checkpoint must not hold data that the job has not put there. A key
+ * function that throws for the made-up records is not checked.
+ *
+ * <p>The state is a list with one element for each input. An element consists of the version (1
+ * byte, value 1), the number of the input (1 byte), a hash of the schemas of the records and the
+ * keys (4 bytes), and the hash of each key (4 bytes each, 0 if there is no key).
+ */
+public final class KeyFingerprints {
+  private static final byte VERSION = 1;
+  private static final int HEADER_BYTES = 2 + Integer.BYTES;
+
+  /** The records differ in their enum constants. Even a key with two values then shows a change. */
+  private static final int RECORDS = 8;
+
+  /**
+   * A key that is drawn at random must not be taken for one that depends on the process. Even if it
+   * has only two values, this many tries agree by chance only once in 2^24 starts.
+   */
+  private static final int TRIES = 4;
+
+  private static final String OF_NEW_CODE =
+      "its key function gives other keys than when the state was written, so it may not find that"
+          + " state; if the function has not changed, it may use hashCode() of an enum or of an"
+          + " object with one, which differs between processes";
+
+  private KeyFingerprints() {}
+
+  /**
+   * Compares the task's keys with those of the restored state, and stores the new fingerprints.
+   * Call it when the operator has been opened.
+   *
+   * @return a finding if the keys differ, and the state is from other code or from another job
+   * @throws IllegalStateException if the keys differ although the code is the same
+   */
+  public static Optional<CheckFinding> check(TaskIdentity task, StoreContext context) {
+    if (!(task.node().code() instanceof OperatorCode.OfKeyed<?, ?, ?>)) {
+      return Optional.empty();
+    }
+    OperatorStateStore state = context.store().operatorState();
+    List<byte[]> stored =
+        Objects.requireNonNullElse(state.getList(OperatorStateNames.KEYS), List.of());
+    state.remove(OperatorStateNames.KEYS);
+    // An agent of an earlier release would keep the entry unchanged when the job's code changes.
+    if (task.spec().formatLevel() < FormatLevel.KEY_FINGERPRINTS
+        || context.store().storedStates().isEmpty()) {
+      return Optional.empty();
+    }
+    List<byte[]> now = new ArrayList<>();
+    for (JobPlan.Edge<?> edge : task.plan().edges()) {
+      if (edge.to() == task.operator()) {
+        of(edge)
+            .filter(one -> now.stream().noneMatch(known -> isOfSameInput(one, known)))
+            .ifPresent(now::add);
+      }
+    }
+    if (!now.isEmpty()) {
+      state.putList(OperatorStateNames.KEYS, OperatorStateStore.Redistribution.UNION, now);
+    }
+    if (now.stream().noneMatch(one -> stored.stream().anyMatch(old -> differ(one, old)))) {
+      return Optional.empty();
+    }
+    if (task.spec().inherited().checked() || task.spec().restoredCheckpoint() == 0) {
+      return Optional.of(CheckFinding.note(OF_NEW_CODE));
+    }
+    throw new IllegalStateException(
+        "the key function gives other keys than in the process that wrote the state, so the state"
+            + " would not be found; it may use hashCode() of an enum or of an object with one,"
+            + " which differs between processes; upgrade to a version whose key consists of the"
+            + " record's fields");
+  }
+
+  private static boolean isOfSameInput(byte[] one, byte[] other) {
+    return one.length == other.length
+        && Arrays.equals(one, 0, HEADER_BYTES, other, 0, HEADER_BYTES);
+  }
+
+  private static boolean differ(byte[] one, byte[] other) {
+    if (!isOfSameInput(one, other)) {
+      return false;
+    }
+    for (int at = HEADER_BYTES; at < one.length; at += Integer.BYTES) {
+      int hash = ByteBuffer.wrap(one).getInt(at);
+      int otherHash = ByteBuffer.wrap(other).getInt(at);
+      if (hash != 0 && otherHash != 0 && hash != otherHash) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static <T> Optional<byte[]> of(JobPlan.Edge<T> edge) {
+    if (edge.keyBy().isEmpty()) {
+      return Optional.empty();
+    }
+    List<byte[]> records = MadeUpValues.of(edge.serializer().schema(), RECORDS);
+    int[] hashes = hashes(edge, records);
+    for (int tried = 1; tried < TRIES; tried++) {
+      if (!Arrays.equals(hashes, hashes(edge, records))) {
+        return Optional.empty();
+      }
+    }
+    if (Arrays.stream(hashes).allMatch(hash -> hash == 0)) {
+      return Optional.empty();
+    }
+    String schemas = edge.serializer().schema() + " " + edge.keyBy().get().serializer().schema();
+    ByteBuffer element = ByteBuffer.allocate(HEADER_BYTES + hashes.length * Integer.BYTES);
+    element.put(VERSION).put((byte) edge.entry().input());
+    element.putInt(hash(schemas.getBytes(StandardCharsets.UTF_8)));
+    Arrays.stream(hashes).forEach(element::putInt);
+    return Optional.of(element.array());
+  }
+
+  private static <T> int[] hashes(JobPlan.Edge<T> edge, List<byte[]> records) {
+    int[] hashes = new int[records.size()];
+    for (int i = 0; i < hashes.length; i++) {
+      try {
+        byte[] bytes = records.get(i);
+        T record = edge.serializer().read(new ByteReader(bytes, 0, bytes.length));
+        hashes[i] = hashOfKey(edge.keyBy().orElseThrow(), record);
+      } catch (Exception | AssertionError | StackOverflowError refused) {
+        // The job's code may refuse a made-up record in any way.
+      }
+    }
+    return hashes;
+  }
+
+  private static <T, K> int hashOfKey(KeyBy<T, K> keyBy, T record) throws IOException {
+    K key = keyBy.selector().apply(record);
+    if (key == null) {
+      return 0;
+    }
+    ByteWriter bytes = new ByteWriter();
+    keyBy.serializer().write(key, bytes);
+    return hash(bytes.copy());
+  }
+
+  private static int hash(byte[] bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes);
+    return (int) crc.getValue();
+  }
+}
