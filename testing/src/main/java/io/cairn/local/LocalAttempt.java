@@ -120,7 +120,20 @@ public final class LocalAttempt implements AutoCloseable {
     return new Start(attempt, Optional.of(state).filter(any -> restored > 0), false, restored);
   }
 
+  /**
+   * Prepares the attempt that follows {@link #stopWhen}. It may run another version of the job.
+   *
+   * @param inherited says whether the code is new, and which operators and states are dropped
+   */
+  public LocalAttempt(Run run, LocalSavepoint cut, InheritedStates inherited) throws IOException {
+    this(run, new Start(cut.attempt() + 1, Optional.of(cut), false, cut.checkpointId()), inherited);
+  }
+
   LocalAttempt(Run run, Start start) throws IOException {
+    this(run, start, new InheritedStates(start.isOfOtherJob(), Set.of()));
+  }
+
+  private LocalAttempt(Run run, Start start, InheritedStates inherited) throws IOException {
     JobDefinition job = run.job();
     long restored = start.restored();
     this.start = start;
@@ -129,8 +142,7 @@ public final class LocalAttempt implements AutoCloseable {
     if (start.state().isPresent()) {
       LocalSavepoint saved = start.state().get();
       try {
-        new StateRestore(saved.graph(), (task, to) -> Directories.copy(saved.snapshot(task), to))
-            .restore(graph, state, directories::state);
+        StateRestore.from(saved).restore(graph, state, directories::state, inherited.dropped());
       } catch (IOException | RuntimeException e) {
         state.close();
         throw e;
@@ -154,7 +166,7 @@ public final class LocalAttempt implements AutoCloseable {
             false,
             Collections.nCopies(job.graph().tasks(), place),
             0,
-            new InheritedStates(start.isOfOtherJob(), Set.of()),
+            inherited,
             FormatLevel.NEWEST,
             Map.of());
     tasks =
@@ -209,6 +221,21 @@ public final class LocalAttempt implements AutoCloseable {
       throws LocalJobException, InterruptedException {
     checkpoints.takeUntil(tasks, due, within);
     checkpoints.completed(snapshots(BarrierKind.SUSPEND));
+  }
+
+  /**
+   * Works like {@link #suspendWhen}, but also waits until the sinks have committed up to the last
+   * checkpoint, as an upgrade does.
+   *
+   * @return that checkpoint, which stays in the run's directory until a later one is complete
+   */
+  public LocalSavepoint stopWhen(BooleanSupplier due, Duration within)
+      throws LocalJobException, InterruptedException {
+    checkpoints.takeUntil(tasks, due, within);
+    long id = snapshots(BarrierKind.SUSPEND);
+    complete(id);
+    checkpoints.awaitCommits(id);
+    return new LocalSavepoint(directories.ofCheckpoint(id), graph, id, start.attempt());
   }
 
   /** Stops the sources. The records that they have emitted are still processed and committed. */

@@ -1,5 +1,6 @@
 package io.cairn.local;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.GraphDescription;
 import io.cairn.api.Internal;
 import io.cairn.api.OperatorDescription;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -29,6 +31,12 @@ public record StateRestore(GraphDescription before, Snapshots snapshots) {
   public interface Snapshots {
     /** Copies the snapshot of the task with this number to a directory that does not exist yet. */
     void copy(int task, Path target) throws IOException;
+  }
+
+  /** Prepares the restore of a checkpoint whose snapshots are in one directory. */
+  static StateRestore from(LocalSavepoint saved) {
+    return new StateRestore(
+        saved.graph(), (task, to) -> Directories.copy(saved.snapshot(task), to));
   }
 
   /**
@@ -64,9 +72,20 @@ public record StateRestore(GraphDescription before, Snapshots snapshots) {
    */
   public void restore(GraphDescription now, StateResources resources, IntFunction<Path> stateOf)
       throws IOException {
+    restore(now, resources, stateOf, Set.of());
+  }
+
+  /** Writes the state of all tasks, except that of the dropped operators. */
+  void restore(
+      GraphDescription now,
+      StateResources resources,
+      IntFunction<Path> stateOf,
+      Set<String> dropped)
+      throws IOException {
     for (OperatorDescription operator : now.operators()) {
       int first = now.firstTask(now.indexOf(operator.id()));
-      if (before.operators().stream().noneMatch(o -> o.id().equals(operator.id()))) {
+      if (dropped.contains(operator.id())
+          || before.operators().stream().noneMatch(o -> o.id().equals(operator.id()))) {
         continue;
       }
       int old = before.indexOf(operator.id());

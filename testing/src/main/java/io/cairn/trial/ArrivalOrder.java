@@ -1,8 +1,10 @@
 package io.cairn.trial;
 
 import io.cairn.api.JobPlan;
+import io.cairn.api.OperatorCode;
 import io.cairn.api.OperatorKind;
 import io.cairn.api.Partitioning;
+import io.cairn.api.WakingOperator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,8 @@ import java.util.stream.IntStream;
 /**
  * Finds the operators whose results depend on the order in which their records arrive. That order
  * varies wherever a task reads from several channels: at an operator with two inputs, after a
- * union, and after an operator with several tasks.
+ * union, and after an operator with several tasks. It also varies after asynchronous calls whose
+ * results are emitted as they arrive.
  */
 final class ArrivalOrder {
   /** Each late start costs one run of the job. Few jobs have more inputs that meet. */
@@ -114,7 +117,7 @@ final class ArrivalOrder {
 
   private Optional<String> firstExplained(IntPredicate guilty) {
     return IntStream.range(0, plan.isBare() ? 0 : plan.nodes().size())
-        .filter(node -> racersBefore(node).isPresent() && guilty.test(node))
+        .filter(node -> explain(node).isPresent() && guilty.test(node))
         .mapToObj(this::explain)
         .flatMap(Optional::stream)
         .findFirst();
@@ -122,6 +125,13 @@ final class ArrivalOrder {
 
   private Optional<String> explain(int node) {
     JobPlan.Node operator = plan.nodes().get(node);
+    Optional<String> unordered = unorderedCallsBefore(node);
+    if (unordered.isPresent()) {
+      return Optional.of(
+          ("operator '%s' emits its results in the order in which its calls complete, but '%s'"
+                  + " depends on the order of its records; call inOrder() on the AsyncCalls")
+              .formatted(unordered.get(), operator.id()));
+    }
     String cure =
         operator.kind() == OperatorKind.SINK
             ? "let one keyed operator decide which record of a key is written last"
@@ -133,6 +143,20 @@ final class ArrivalOrder {
             racers ->
                 "operator '%s' depends on how the records of %s interleave, which varies; %s"
                     .formatted(operator.id(), racers, cure));
+  }
+
+  /** Returns the nearest operator upstream that does not keep the order of its calls. */
+  private Optional<String> unorderedCallsBefore(int node) {
+    List<JobPlan.Edge<?>> inputs = inputsOf(node);
+    if (inputs.size() != 1) {
+      return Optional.empty();
+    }
+    JobPlan.Node sender = plan.nodes().get(inputs.get(0).from());
+    boolean unordered =
+        sender.code() instanceof OperatorCode.OfOperator<?, ?> code
+            && code.code().get() instanceof WakingOperator<?, ?> calls
+            && !calls.keepsOrder();
+    return unordered ? Optional.of(sender.id()) : unorderedCallsBefore(inputs.get(0).from());
   }
 
   /** Describes the nearest place upstream at which the records of several tasks meet. */

@@ -3,6 +3,8 @@ package io.cairn.trial;
 import io.cairn.api.JobPlan;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The run without faults, to which the other runs are compared, and what the probes have seen in
@@ -13,23 +15,54 @@ record Baseline(
     Samples samples,
     RoundTrips roundTrips,
     ChangedRecords changedRecords,
-    UnkeyedStates states) {
+    UnkeyedStates states,
+    KeyedRecords keyedRecords,
+    UsedKeys usedKeys) {
+  private static final Logger log = LoggerFactory.getLogger(JobTrial.class);
+
+  /**
+   * Runs the job several times without failures, and demands the same output. If the output
+   * differs, this method tries again with one task for each operator, and adds a note.
+   */
+  static Baseline find(Runs runs, List<String> notes) throws Exception {
+    Baseline baseline = of(runs);
+    ArrivalOrder order = new ArrivalOrder(runs, baseline);
+    Optional<ArrivalOrder.Variation> variation = order.findVariation();
+    if (variation.isPresent() && runs.plan().tasks() > runs.plan().nodes().size()) {
+      log.info("two runs without failures differ; trying again with one task for each operator");
+      notes.add(
+          "the output is the same only with one task for each operator"
+              + order.reason(variation.get().outcome()).map(": "::concat).orElse(""));
+      runs.useParallelismOne();
+      baseline = of(runs);
+      variation = new ArrivalOrder(runs, baseline).findVariation();
+    }
+    if (variation.isPresent()) {
+      Finding finding = Finding.of(variation.get().wrong());
+      throw new Diagnosis(runs, baseline).explain(finding, variation.get()).error();
+    }
+    return baseline;
+  }
 
   /**
    * Runs the job once, with many checkpoints.
    *
    * @throws AssertionError if the job fails, commits nothing, or has a faulty serializer
    */
-  static Baseline of(Runs runs) throws Exception {
+  private static Baseline of(Runs runs) throws Exception {
     JobPlan plan = runs.plan();
     Samples samples = new Samples(plan);
     RoundTrips trips = new RoundTrips(plan);
     ChangedRecords changed = new ChangedRecords(plan);
     UnkeyedStates states = new UnkeyedStates();
-    Runs.Outcome outcome = runs.run(List.of(), List.of(samples, trips, changed, states));
+    KeyedRecords keyed = new KeyedRecords();
+    UsedKeys used = new UsedKeys();
+    Runs.Outcome outcome =
+        runs.run(List.of(), List.of(samples, trips, changed, states, keyed, used));
+    Optional<String> unstableKey = keyed.mistake(plan);
     if (!outcome.failed().isEmpty()) {
       throw Finding.of("the job fails even without injected faults: " + outcome.failed())
-          .because(trips.mistake())
+          .because(trips.mistake().or(() -> unstableKey).or(() -> runs.reasonOfFailure(outcome)))
           .error();
     }
     if (trips.mistake().isPresent()) {
@@ -37,12 +70,17 @@ record Baseline(
           .because(trips.mistake())
           .error();
     }
+    if (unstableKey.isPresent()) {
+      throw Finding.of("the same record does not always get the same key")
+          .because(unstableKey)
+          .error();
+    }
     if (outcome.output().isEmpty()) {
       throw new AssertionError(
           "the job has committed nothing in the place that the trial reads, so the trial"
               + " proves nothing; see outputArgument(…), outputLike(…) and committedBy(…)");
     }
-    return new Baseline(outcome, samples, trips, changed, states);
+    return new Baseline(outcome, samples, trips, changed, states, keyed, used);
   }
 
   /** Describes in a few lines what is wrong with a run, or returns nothing if it is correct. */

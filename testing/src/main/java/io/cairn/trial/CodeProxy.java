@@ -123,7 +123,7 @@ final class CodeProxy implements InvocationHandler {
 
   // the proxy implements the interface through which the runtime uses C
   @SuppressWarnings("unchecked")
-  private static <C> C watch(C code, Class<?> type, Watchers by) {
+  static <C> C watch(C code, Class<?> type, Watchers by) {
     Set<Class<?>> interfaces = new LinkedHashSet<>();
     for (Class<?> of = code.getClass(); of != null; of = of.getSuperclass()) {
       collect(of, type, interfaces);
@@ -209,6 +209,10 @@ final class CodeProxy implements InvocationHandler {
         new Class<?>[] {KeyedContext.class},
         (proxy, method, arguments) -> {
           Object[] given = arguments == null ? new Object[0] : arguments;
+          if (method.getName().equals("map") && given[1] instanceof Class<?>) {
+            // This comes back with the serializers of the classes, so that a probe sees the keys.
+            return InvocationHandler.invokeDefault(proxy, method, given);
+          }
           by.probes().forEach(probe -> probe.declaring(task, context, method.getName(), given));
           return call(context, method, given);
         });

@@ -26,7 +26,11 @@ final class Diagnosis {
           .with("the output sometimes differs even without failures")
           .because(reasonWithoutFailures(again));
     }
-    return finding.with(failures(wrong)).because(reasonAfterRestart(restarted(List.of())));
+    Optional<String> reason = runs.reasonOfFailure(wrong);
+    if (reason.isEmpty()) {
+      reason = reasonAfterRestart(restarted(List.of()));
+    }
+    return finding.with(failures(wrong, reason)).because(reason);
   }
 
   /** Adds the likely reason why two runs without failures differ. */
@@ -61,16 +65,28 @@ final class Diagnosis {
     }
   }
 
-  private String failures(Runs.Outcome wrong) throws Exception {
+  /**
+   * Says which kills make the output wrong. All tasks restart after a kill, so the killed task is
+   * usually innocent. It is named only if it is the culprit, or if no culprit is known.
+   */
+  private String failures(Runs.Outcome wrong, Optional<String> reason) throws Exception {
+    String hint = "; all tasks restart then, so the mistake may be in any operator";
     for (Kill kill : wrong.killed()) {
       if (baseline.wrong(runs.run(List.of(kill), List.of())).isPresent()) {
-        return "one failure is enough: " + kill;
+        if (reason.isEmpty()) {
+          return "one failure is enough: " + kill + hint;
+        }
+        boolean isCulprit = reason.get().contains("'" + kill.call().operator() + "'");
+        return "one failure is enough" + (isCulprit ? ": " + kill : "");
       }
     }
-    return wrong.killed().isEmpty()
-        ? "no fault struck in that run, so the output sometimes differs even without failures"
-        : "failures: "
-            + String.join(", then ", wrong.killed().stream().map(Kill::toString).toList());
+    List<String> kills = wrong.killed().stream().map(Kill::toString).toList();
+    if (kills.isEmpty()) {
+      return "no fault struck in that run, so the output sometimes differs even without failures";
+    }
+    return reason.isPresent()
+        ? "failures in that run: " + kills.size()
+        : "failures: " + String.join(", then ", kills) + hint;
   }
 
   /** Restarts the job twice from a checkpoint at which its sources stop, so nothing is replayed. */
@@ -90,13 +106,14 @@ final class Diagnosis {
     return suspects()
         .reason(origin)
         .or(() -> new ArrivalOrder(runs, baseline).reason(other))
-        .or(
-            () ->
-                origin.map(
-                    node ->
-                        ("operator '%s' or a step before it gives different results for the same"
-                                + " input; it may read the clock or draw random numbers")
-                            .formatted(idOf(node))));
+        .or(() -> origin.map(this::unexplained));
+  }
+
+  private String unexplained(int node) {
+    return ("operator '%s' or a step before it gives different results from run to run, and no"
+            + " replay has shown why; it may depend on when its records, watermarks and timers"
+            + " arrive, or on something outside the job")
+        .formatted(idOf(node));
   }
 
   private Optional<String> reasonAfterRestart(Runs.Outcome restarted) throws Exception {
@@ -113,7 +130,8 @@ final class Diagnosis {
               ? baseline.traffic().originOfDifference(restarted.traffic())
               : restarted.failedOperator(runs.plan());
     }
-    Optional<String> reason = suspects().reason(origin);
+    Optional<Integer> begins = origin;
+    Optional<String> reason = runs.reasonOfFailure(restarted).or(() -> suspects().reason(begins));
     if (reason.isEmpty()) {
       reason = sinkThatShowsRecordsEarly();
     }

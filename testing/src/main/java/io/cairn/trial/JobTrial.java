@@ -1,5 +1,6 @@
 package io.cairn.trial;
 
+import io.cairn.agent.app.JobClassPath;
 import io.cairn.api.Job;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,9 @@ import org.slf4j.LoggerFactory;
  * expected output. It then runs ten more times while its tasks are killed at random moments and
  * restored from checkpoints. In further runs the job is rescaled, and inputs that meet at an
  * operator arrive one after the other. Each run writes to a directory of its own, and every run
- * must commit the same records, in any order. Every serializer must give back what it was given.
+ * must commit the same records, in any order. Every serializer must give back what it was given. If
+ * the job is a public class with a constructor without parameters, a second process runs it too,
+ * and must compute the same keys. To test a change of the job, see {@link #upgradeFrom(Job)}.
  *
  * <pre>{@code
  * JobTrial.of(new WordCount()).set("input", Path.of("data/words.txt")).check();
@@ -45,6 +48,7 @@ public final class JobTrial {
   private Function<String, String> compared = record -> record;
   private long firstSeed = 1;
   private int seeds = SEEDS;
+  private boolean inOneProcess;
 
   private JobTrial(Job job) {
     this.job = job;
@@ -137,6 +141,39 @@ public final class JobTrial {
   }
 
   /**
+   * Leaves out the run in a second process. Use this method if the job's sources work only in the
+   * process of the test.
+   */
+  public JobTrial inOneProcess() {
+    inOneProcess = true;
+    return this;
+  }
+
+  /**
+   * Returns a trial of the upgrade from an old version to this trial's job. It has the arguments
+   * and the output that have been configured so far, and injects no failures.
+   */
+  public UpgradeTrial upgradeFrom(Job old) {
+    return new UpgradeTrial(job, settings(), new OldVersion.InTest(old));
+  }
+
+  /**
+   * Does the same as {@link #upgradeFrom(Job)} with an old version in a jar. The jar is loaded as
+   * on an agent, so its classes may have the same names as those of the new version.
+   *
+   * @param libraries further jars that the old version needs
+   */
+  public UpgradeTrial upgradeFrom(Path jar, Path... libraries) {
+    JobClassPath jars = new JobClassPath(jar, List.of(libraries));
+    return new UpgradeTrial(job, settings(), new OldVersion.InJar(jars));
+  }
+
+  private Runs.Settings settings() {
+    return new Runs.Settings(
+        new TreeMap<>(arguments), new TreeMap<>(ofEachRun), committed, compared);
+  }
+
+  /**
    * Runs the trial.
    *
    * @return a summary of the runs
@@ -144,11 +181,12 @@ public final class JobTrial {
    *     the job has failed by itself, has committed nothing, or has a serializer that loses data.
    */
   public Proof check() throws Exception {
-    Runs.Settings settings = new Runs.Settings(arguments, ofEachRun, committed, compared);
+    Runs.Settings settings = settings();
     try (Runs runs = new Runs(job, settings)) {
       List<String> notes = new ArrayList<>();
-      Baseline baseline = findBaseline(runs, notes);
+      Baseline baseline = Baseline.find(runs, notes);
       baseline.checkSuspicions(runs);
+      notes.addAll(MergeCheck.check(runs.plan(), baseline.samples()));
       List<Integer> failures = new ArrayList<>();
       for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
         failures.add(runWithKills(runs, baseline, seed));
@@ -156,6 +194,9 @@ public final class JobTrial {
       RescaleCheck rescales = new RescaleCheck(runs, baseline);
       rescales.check();
       notes.addAll(rescales.notes());
+      if (!inOneProcess) {
+        new ProcessCheck(runs, baseline).check().ifPresent(notes::add);
+      }
       Proof proof =
           new Proof(
               settings,
@@ -182,30 +223,6 @@ public final class JobTrial {
       throw new Diagnosis(runs, baseline).explain(finding, outcome).error();
     }
     return outcome.killed().size();
-  }
-
-  /**
-   * Runs the job several times without failures, and demands the same output. If the output
-   * differs, this method tries again with one task for each operator, and adds a note.
-   */
-  private static Baseline findBaseline(Runs runs, List<String> notes) throws Exception {
-    Baseline baseline = Baseline.of(runs);
-    ArrivalOrder order = new ArrivalOrder(runs, baseline);
-    Optional<ArrivalOrder.Variation> variation = order.findVariation();
-    if (variation.isPresent() && runs.plan().tasks() > runs.plan().nodes().size()) {
-      log.info("two runs without failures differ; trying again with one task for each operator");
-      notes.add(
-          "the output is the same only with one task for each operator"
-              + order.reason(variation.get().outcome()).map(": "::concat).orElse(""));
-      runs.useParallelismOne();
-      baseline = Baseline.of(runs);
-      variation = new ArrivalOrder(runs, baseline).findVariation();
-    }
-    if (variation.isPresent()) {
-      Finding finding = Finding.of(variation.get().wrong());
-      throw new Diagnosis(runs, baseline).explain(finding, variation.get()).error();
-    }
-    return baseline;
   }
 
   /**

@@ -4,6 +4,8 @@ import io.cairn.api.DeadLetter;
 import io.cairn.api.EventClock;
 import io.cairn.api.JobPlan;
 import io.cairn.api.KeyBy;
+import io.cairn.api.KeyedOperator;
+import io.cairn.api.Operator;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.Serializer;
 import io.cairn.testing.OperatorRun;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs one operator in isolation, on the records that it has read in the job. */
@@ -20,6 +23,9 @@ final class OperatorReplay {
    * job, because that is the time limit of an attempt.
    */
   private static final long LAST_TIMER_MILLIS = Runs.TIME_LIMIT.toMillis();
+
+  /** With this many tasks, even a few keys are unlikely to stay together. */
+  private static final int SEVERAL_TASKS = 8;
 
   private final Supplier<OperatorCode> code;
   private final String operator;
@@ -61,10 +67,20 @@ final class OperatorReplay {
 
   /** Returns the class of the operator's code. */
   Class<?> codeClass() {
+    return newInstance().getClass();
+  }
+
+  private Object newInstance() {
     OperatorCode now = code.get();
     return now instanceof OperatorCode.OfKeyed<?, ?, ?> keyed
-        ? keyed.code().get().getClass()
-        : ((OperatorCode.OfOperator<?, ?>) now).code().get().getClass();
+        ? keyed.code().get()
+        : ((OperatorCode.OfOperator<?, ?>) now).code().get();
+  }
+
+  private Object watched(Class<?> type, CodeProxy.Watchers by, Consumer<Object> made) {
+    Object instance = newInstance();
+    made.accept(instance);
+    return CodeProxy.watch(instance, type, by);
   }
 
   /** Returns what the operator does without a failure. */
@@ -73,8 +89,9 @@ final class OperatorReplay {
   }
 
   /**
-   * Returns what the operator does if it fails once, and is restored from a checkpoint that was
-   * taken halfway through the input.
+   * Returns what the operator does if it is restored from a checkpoint that was taken halfway
+   * through the input, and from another one a record later. A batch may be empty at one of these
+   * checkpoints, but not at both.
    */
   Results withFailure() throws Exception {
     return inOrder(true);
@@ -82,6 +99,7 @@ final class OperatorReplay {
 
   private Results inOrder(boolean fails) throws Exception {
     int middle = records.size() / 2;
+    int next = Math.min(middle + 1, records.size());
     Recorder recorder = new Recorder();
     try (OperatorRun<Object, Object> run = open(recorder)) {
       process(run, 0, middle);
@@ -94,8 +112,43 @@ final class OperatorReplay {
         recorder.reset(saved);
         run.fail();
       }
-      process(run, middle, records.size());
+      process(run, middle, next);
+      if (fails) {
+        run.checkpoint();
+        run.fail();
+      }
+      process(run, next, records.size());
       return finish(run, recorder);
+    }
+  }
+
+  boolean isKeyed() {
+    return code.get() instanceof OperatorCode.OfKeyed<?, ?, ?>;
+  }
+
+  /** Returns what the operator does without a failure if its keys are spread over many tasks. */
+  Results inSeveralTasks() throws Exception {
+    Recorder recorder = new Recorder();
+    try (OperatorRun<Object, Object> run = open(recorder)) {
+      run.rescale(SEVERAL_TASKS);
+      process(run, 0, records.size() / 2);
+      run.advanceTo(startMillis + 1);
+      process(run, records.size() / 2, records.size());
+      return finish(run, recorder);
+    }
+  }
+
+  /** Names the fields of the operator that change while it processes its records. */
+  Optional<String> changedFields() throws Exception {
+    List<Object> made = new ArrayList<>();
+    try (OperatorRun<Object, Object> run = open(new Recorder(), made::add)) {
+      OperatorFields fields = new OperatorFields(made.get(0));
+      // A field may grow with each record, so it is compared only after 1, 3, 7, … records.
+      for (int done = 0; done < records.size(); done = 2 * done + 1) {
+        process(run, done, Math.min(2 * done + 1, records.size()));
+        fields.compare();
+      }
+      return fields.changed();
     }
   }
 
@@ -128,23 +181,26 @@ final class OperatorReplay {
     return recorder.results();
   }
 
-  @SuppressWarnings("unchecked") // the records are those that the operator reads in the job
   private OperatorRun<Object, Object> open(Recorder recorder) throws Exception {
+    return open(recorder, any -> {});
+  }
+
+  /** Opens the operator, and passes each new instance of its code to {@code made}. */
+  @SuppressWarnings("unchecked") // the records are those that the operator reads in the job
+  private OperatorRun<Object, Object> open(Recorder recorder, Consumer<Object> made)
+      throws Exception {
     CodeProxy.Watchers by =
         new CodeProxy.Watchers(operator, new KillSwitch(), List.of(recorder), false);
-    Supplier<OperatorCode> watched = () -> CodeProxy.watch(code.get(), by);
     OperatorRun<Object, Object> run;
     if (code.get() instanceof OperatorCode.OfKeyed<?, ?, ?> keyed) {
       KeyBy<Object, Object> keyBy = (KeyBy<Object, Object>) keyed.keyBy();
       run =
           OperatorRun.<Object, Object, Object>ofKeyed(
-              () -> ((OperatorCode.OfKeyed<Object, Object, Object>) watched.get()).code().get(),
+              () -> (KeyedOperator<Object, Object, Object>) watched(KeyedOperator.class, by, made),
               keyBy.selector(),
               keyBy.serializer());
     } else {
-      run =
-          OperatorRun.of(
-              () -> ((OperatorCode.OfOperator<Object, Object>) watched.get()).code().get());
+      run = OperatorRun.of(() -> (Operator<Object, Object>) watched(Operator.class, by, made));
     }
     run.advanceTo(startMillis);
     return run;

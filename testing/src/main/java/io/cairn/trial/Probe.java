@@ -12,6 +12,9 @@ interface Probe {
   /** One parallel instance of an operator. */
   record Task(String operator, int instance) {}
 
+  /** Is called before each stage of a {@link VersionRun}. The first stage has the number 1. */
+  default void starting(int stage) {}
+
   /** Returns the plan that an attempt runs in place of the job's own. */
   default JobPlan plan(JobPlan plan) {
     return plan;

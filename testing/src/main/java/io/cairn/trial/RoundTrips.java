@@ -41,6 +41,11 @@ final class RoundTrips extends SerializerProbe {
   }
 
   @Override
+  boolean onlyWatches() {
+    return true;
+  }
+
+  @Override
   <T> Serializer<T> wrap(Site site, Serializer<T> serializer) {
     return Serializers.of(
         serializer.schema(),

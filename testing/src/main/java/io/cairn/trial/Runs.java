@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,7 @@ final class Runs implements AutoCloseable {
   private final Path directory;
   private int runs;
   private boolean singleTasks;
+  private Optional<LocalJobException> lastFailure = Optional.empty();
 
   /** The arguments with which the job is defined when it is not going to run. */
   private @Nullable JobArguments ofNoRun;
@@ -127,10 +129,35 @@ final class Runs implements AutoCloseable {
 
   /** Defines the job again, so that the result shares no objects with an earlier definition. */
   JobPlan plan() {
+    return defined(ofNoRun()).plan();
+  }
+
+  /** Explains the failure of a run by its stack trace, if that shows a well-known mistake. */
+  Optional<String> reasonOfFailure(Outcome failed) {
+    return lastFailure
+        .filter(failure -> failed.failed().equals(failure.getMessage()))
+        .flatMap(UnmodifiableCollections::reason);
+  }
+
+  Job job() {
+    return job;
+  }
+
+  /** Returns the directory for the files of all runs. */
+  Path directory() {
+    return directory;
+  }
+
+  /** Returns the arguments with which the job is defined when it is not going to write. */
+  Map<String, String> arguments() {
+    return ofNoRun().asMap();
+  }
+
+  private JobArguments ofNoRun() {
     if (ofNoRun == null) {
       ofNoRun = JobArguments.of(arguments(0));
     }
-    return defined(ofNoRun).plan();
+    return ofNoRun;
   }
 
   Class<?> jobClass() {
@@ -138,7 +165,12 @@ final class Runs implements AutoCloseable {
   }
 
   private JobDefinition defined(JobArguments given) {
-    JobDefinition defined = JobDefinition.of(job, given);
+    return defined(job, given);
+  }
+
+  /** Defines a version of the job, with the parallelism that all runs have. */
+  JobDefinition defined(Job version, JobArguments given) {
+    JobDefinition defined = JobDefinition.of(version, given);
     return singleTasks
         ? defined.withParallelism(Collections.nCopies(defined.plan().nodes().size(), 1))
         : defined;
@@ -206,12 +238,14 @@ final class Runs implements AutoCloseable {
       throws Exception {
     JobPlan plan = plan();
     Traffic traffic = new Traffic(plan);
-    SourceGate gate = new SourceGate(plan, earlier);
+    SourceGate gate = new SourceGate();
+    gate.expect(plan, earlier);
     Started run = start(CHECKPOINT_EVERY, with(with(probes, gate), traffic), any -> false);
     String failed = "";
     try {
       runStages(run, stages, gate);
     } catch (LocalJobException e) {
+      lastFailure = Optional.of(e);
       failed = String.valueOf(e.getMessage());
     } catch (IncompatibleStateException e) {
       failed = REFUSED + e.getMessage();
@@ -236,7 +270,8 @@ final class Runs implements AutoCloseable {
       GraphDescription graph = next.job().graph();
       try (LocalAttempt attempt =
           new LocalAttempt(next, stage, restored, before == null ? graph : before)) {
-        gate.openUpTo((double) stage / stages.size());
+        // The stages differ in length, so that they do not all end where a batch of the job does.
+        gate.openUpTo((double) stage / stages.size(), stage - 1);
         attempt.start();
         if (stage < stages.size()) {
           attempt.suspendWhen(gate::isReached, TIME_LIMIT);
@@ -271,24 +306,42 @@ final class Runs implements AutoCloseable {
   }
 
   /** A run that has been given its directory and its arguments. */
-  private record Started(
+  record Started(
       String name,
       JobArguments arguments,
       Path directory,
       Duration checkpointEvery,
       KillSwitch killSwitch,
       List<Probe> probes,
-      BiFunction<String, OperatorCode, OperatorCode> proxies) {
+      Predicate<String> dropsWrites) {
 
     /** Puts the probes and proxies into a definition of the job. */
     LocalAttempt.Run of(JobDefinition job) {
+      return of(job, arguments, List.of());
+    }
+
+    /** Does the same for a version of the job that has arguments and probes of its own. */
+    LocalAttempt.Run of(JobDefinition job, JobArguments given, List<Probe> more) {
+      List<Probe> all = Stream.concat(probes.stream(), more.stream()).toList();
       JobDefinition probed = job;
-      for (Probe probe : probes) {
+      for (Probe probe : all) {
         probed = probed.withPlan(probe::plan);
       }
-      return new LocalAttempt.Run(
-          name, probed.withCode(proxies), arguments, directory, checkpointEvery);
+      BiFunction<String, OperatorCode, OperatorCode> proxies =
+          (id, code) ->
+              CodeProxy.watch(
+                  code, new CodeProxy.Watchers(id, killSwitch, all, dropsWrites.test(id)));
+      return unwatched(probed.withCode(proxies), given);
     }
+
+    LocalAttempt.Run unwatched(JobDefinition job, JobArguments given) {
+      return new LocalAttempt.Run(name, job, given, directory, checkpointEvery);
+    }
+  }
+
+  /** Begins a run whose attempts the caller controls. */
+  Started start(List<Probe> probes) {
+    return start(CHECKPOINT_EVERY, probes, any -> false);
   }
 
   private Started start(
@@ -302,10 +355,7 @@ final class Runs implements AutoCloseable {
         checkpointEvery,
         killSwitch,
         probes,
-        (operator, code) ->
-            CodeProxy.watch(
-                code,
-                new CodeProxy.Watchers(operator, killSwitch, probes, dropsWrites.test(operator))));
+        dropsWrites);
   }
 
   /**
@@ -316,7 +366,7 @@ final class Runs implements AutoCloseable {
     return new LocalAttempt(run.of(defined(run.arguments())), attempt, restored);
   }
 
-  private List<String> output(Started run) throws Exception {
+  List<String> output(Started run) throws Exception {
     return settings.output(run.arguments().asMap());
   }
 
@@ -324,16 +374,18 @@ final class Runs implements AutoCloseable {
    * Runs an attempt. If the job has finished, the optional holds an empty string. If the job has
    * failed, it holds the reason. If the attempt was killed on purpose, it holds no value.
    */
-  private static Optional<String> end(LocalAttempt attempt, KillSwitch killSwitch)
+  private Optional<String> end(LocalAttempt attempt, KillSwitch killSwitch)
       throws InterruptedException {
     attempt.start();
     try {
       attempt.awaitEnd(TIME_LIMIT);
       return Optional.of("");
     } catch (LocalJobException e) {
-      return killSwitch.hasKilled()
-          ? Optional.empty()
-          : Optional.of(String.valueOf(e.getMessage()));
+      if (killSwitch.hasKilled()) {
+        return Optional.empty();
+      }
+      lastFailure = Optional.of(e);
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

@@ -5,6 +5,7 @@ import io.cairn.api.KeyBy;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.Serializer;
 import io.cairn.api.TaskContext;
+import java.util.Optional;
 
 /** A probe that wraps the serializers of a job's edges, keys and states. */
 abstract class SerializerProbe implements Probe {
@@ -19,6 +20,15 @@ abstract class SerializerProbe implements Probe {
 
   /** Returns the serializer that the job uses in place of its own. It must keep the schema. */
   abstract <T> Serializer<T> wrap(Site site, Serializer<T> serializer);
+
+  /**
+   * Returns whether the probe leaves all bytes as they are. It then sees the keys only where the
+   * receiver computes them. The key function of an edge is also tried on made-up records, which a
+   * probe must not judge.
+   */
+  boolean onlyWatches() {
+    return false;
+  }
 
   @Override
   public final JobPlan plan(JobPlan plan) {
@@ -49,13 +59,22 @@ abstract class SerializerProbe implements Probe {
   private <T> JobPlan.Edge<T> wrapped(JobPlan plan, JobPlan.Edge<T> edge) {
     JobPlan.Node receiver = plan.nodes().get(edge.to());
     // The key of any other receiver only chooses its task, and is never read back.
-    boolean keyed = receiver.code() instanceof OperatorCode.OfKeyed<?, ?, ?>;
+    boolean keyed = receiver.code() instanceof OperatorCode.OfKeyed<?, ?, ?> && !onlyWatches();
+    return with(
+        edge,
+        wrap(siteOf(plan, edge), edge.serializer()),
+        edge.keyBy().map(keyBy -> keyed ? wrapped(receiver.id(), keyBy) : keyBy));
+  }
+
+  /** Returns an edge with another serializer and another key. */
+  static <T> JobPlan.Edge<T> with(
+      JobPlan.Edge<T> edge, Serializer<T> serializer, Optional<KeyBy<T, ?>> keyBy) {
     return new JobPlan.Edge<>(
         edge.from(),
         edge.to(),
         edge.partitioning(),
-        wrap(siteOf(plan, edge), edge.serializer()),
-        edge.keyBy().map(keyBy -> keyed ? wrapped(receiver.id(), keyBy) : keyBy),
+        serializer,
+        keyBy,
         edge.side(),
         edge.isChained(),
         edge.entry(),

@@ -21,10 +21,12 @@ final class SourceGate implements Probe {
   private final Map<String, Long> totals = new HashMap<>();
   private final Map<String, Long> emitted = new ConcurrentHashMap<>();
   private volatile double share = 1;
+  private volatile int beyond;
   private volatile long emittedAtNanos;
 
-  /** Takes the lengths of the inputs from an earlier run. */
-  SourceGate(JobPlan plan, Traffic earlier) {
+  /** Takes the lengths of the inputs from an earlier run. Call it while no task runs. */
+  void expect(JobPlan plan, Traffic earlier) {
+    totals.clear();
     for (JobPlan.Node node : plan.nodes()) {
       if (node.kind() == OperatorKind.SOURCE && earlier.countOf(node.id()) > 0) {
         totals.put(node.id(), earlier.countOf(node.id()));
@@ -32,9 +34,14 @@ final class SourceGate implements Probe {
     }
   }
 
-  /** Lets the sources continue up to a share of their records. At 1, they are never paused. */
-  void openUpTo(double next) {
+  /**
+   * Lets the sources continue up to a share of their records. At 1, they are never paused.
+   *
+   * @param more the number of records that each source emits beyond that share
+   */
+  void openUpTo(double next, int more) {
     share = next;
+    beyond = more;
     emittedAtNanos = System.nanoTime();
   }
 
@@ -53,7 +60,9 @@ final class SourceGate implements Probe {
 
   private boolean isPaused(String source) {
     Long total = totals.get(source);
-    return share < 1 && total != null && emitted.getOrDefault(source, 0L) >= share * total;
+    return share < 1
+        && total != null
+        && emitted.getOrDefault(source, 0L) >= Math.min(total, share * total + beyond);
   }
 
   /** Returns whether the sources have come as far as they will. */

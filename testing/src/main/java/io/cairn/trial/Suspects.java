@@ -224,10 +224,27 @@ final class Suspects {
                   + " when a timer is set, ask Timer.atMillis() or keep that in keyed state")
               ::formatted);
     }
+    Optional<String> fields = replay.changedFields();
+    if (fields.isPresent()
+        && replay.isKeyed()
+        && !Sample.counts(first.emitted())
+            .equals(Sample.counts(replay.inSeveralTasks().emitted()))) {
+      return Optional.of(
+          ("shares %s between all keys of a task, so the results for one key depend on the others;"
+                  + " keep what belongs to a key in keyed state%s")
+              .formatted(fields.get(), forTimers(first)));
+    }
+    String cure =
+        fields
+            .map("it changes %s, which no checkpoint holds; declare that as state"::formatted)
+            .orElse("if it keeps something in a field, declare that as state");
     return differs.map(
-        ("gives different results after a restart: %s; if it keeps something in a field, declare"
-                + " that as state"
-                + (first.timers().isEmpty() ? "" : ", also what its timers need"))
-            ::formatted);
+        how ->
+            "gives different results after a restart: %s; %s%s"
+                .formatted(how, cure, forTimers(first)));
+  }
+
+  private static String forTimers(OperatorReplay.Results results) {
+    return results.timers().isEmpty() ? "" : ", also what its timers need";
   }
 }

@@ -3,6 +3,7 @@ package io.cairn.trial;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorKind;
 import io.cairn.api.Serializer;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +25,17 @@ final class Traffic implements Probe {
   Traffic(JobPlan plan) {
     this.plan = plan;
     this.serializers = Port.serializers(plan);
+  }
+
+  /** Adds up the traffic of the stages of a run. The sum has the plan of the last stage. */
+  static Traffic sum(List<Traffic> stages) {
+    JobPlan none = new JobPlan(List.of(), List.of(), 1, false);
+    Traffic sum = new Traffic(stages.isEmpty() ? none : stages.get(stages.size() - 1).plan);
+    for (Traffic stage : stages) {
+      stage.checksums.forEach((port, value) -> sum.checksums.merge(port, value, Long::sum));
+      stage.counts.forEach((operator, count) -> sum.counts.merge(operator, count, Long::sum));
+    }
+    return sum;
   }
 
   @Override

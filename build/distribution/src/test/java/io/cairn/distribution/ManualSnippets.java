@@ -8,6 +8,7 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.JobClient;
 import io.cairn.api.Aggregates;
 import io.cairn.api.DeadLetter;
+import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyedContext;
@@ -34,6 +35,7 @@ import io.cairn.local.LocalJob;
 import io.cairn.trial.JobTrial;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -227,6 +229,14 @@ final class ManualSnippets {
     program.runOnFlink(Map.of("output", "file:///tmp/on-flink"));
     LocalJob.run(program.job(), Map.of("output", "file:///tmp/on-cairn"));
     JobTrial.of(program.job()).check();
+  }
+
+  static void upgradeTrial(Job wallet) throws Exception {
+    JobTrial.of(wallet)
+        .set("input", Path.of("data/payments.csv"))
+        .upgradeFrom(Path.of("releases/wallet-1.0.jar"))
+        .andBack()
+        .check();
   }
 
   static void changeDataCapture(JobBuilder job, JobArguments arguments) {
