@@ -264,31 +264,7 @@ paths:
       responses:
         "200":
           description: The result for each operator, in the order of the graph
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [operators]
-                properties:
-                  operators:
-                    type: array
-                    items:
-                      type: object
-                      required: [operator, result, detail]
-                      properties:
-                        operator: {type: string}
-                        result: {type: string, enum: [PASSED, SKIPPED, FAILED], description: "SKIPPED if the operator's code offers no check"}
-                        detail: {type: string}
-                        findings:
-                          type: array
-                          description: What users should know, although the operator can run
-                          items:
-                            type: object
-                            required: [kind, text]
-                            properties:
-                              kind: {type: string, enum: [NOTE, NOT_CHECKED, DROPS_DATA, IRREVERSIBLE, WRITES_AT_ONCE]}
-                              text: {type: string}
-                  warnings: {$ref: "#/components/schemas/Warnings"}
+          content: {application/json: {schema: {$ref: "#/components/schemas/Check"}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs:
     get:
@@ -354,11 +330,65 @@ paths:
                   type: object
                   properties:
                     dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids or as OPERATOR/STATE"}
+                    returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back; needs format level 13"}
+                    irreversible: {type: boolean, description: "The check has found that the old code cannot use the new version's state"}
                 timeoutMillis: {type: integer, format: int64, default: 120000, description: "The longest time from the cut to the new version's first checkpoint"}
+                probationMillis: {type: integer, format: int64, default: 30000, description: "How long the new version waits for input before that checkpoint; needs format level 13"}
       responses:
         "200":
           description: The upgrade has begun. The job's field `upgrade` shows how it goes on
           content: {application/json: {schema: {type: object, required: [id], properties: {id: {$ref: "#/components/schemas/Id"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/rollback:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: rollBackJob
+      x-role: operator
+      tags: [jobs]
+      summary: Return to a previous version and its cut, and repeat the output since; needs format level 13
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, version]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                who: {$ref: "#/components/schemas/Who"}
+                version: {type: integer, format: int64}
+      responses:
+        "200":
+          description: The job that runs the version. It is a new one if the job had ended, or if an earlier job took the cut
+          content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/rollback/check:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: checkRollback
+      x-role: operator
+      tags: [jobs]
+      summary: Check a previous version against its cut, without changing anything
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object, required: [version], properties: {version: {type: integer, format: int64}}}}}
+      responses:
+        "200":
+          description: The result for each operator, in the order of the graph
+          content: {application/json: {schema: {$ref: "#/components/schemas/Check"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/versions:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    get:
+      operationId: jobVersions
+      x-role: viewer
+      tags: [jobs]
+      summary: List the versions to which a job can be rolled back
+      parameters: [{$ref: "#/components/parameters/consistency"}]
+      responses:
+        "200":
+          description: The versions
+          content: {application/json: {schema: {$ref: "#/components/schemas/Versions"}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/stop:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -691,10 +721,12 @@ paths:
       x-role: operator
       tags: [jobs]
       summary: Get the jar, the class, the libraries and the arguments of a job
-      parameters: [{$ref: "#/components/parameters/consistency"}]
+      parameters:
+        - {$ref: "#/components/parameters/consistency"}
+        - {name: version, in: query, description: "A previous version instead of the present one", schema: {type: integer, format: int64}}
       responses:
         "200":
-          description: The job's present version, with the field names of a submission
+          description: The job's version, with the field names of a submission
           content:
             application/json:
               schema:
@@ -1720,6 +1752,7 @@ components:
         scaleDownDelayMillis: {type: integer, minimum: 0, maximum: 604800000}
         jobList: {type: integer, minimum: 0}
         scalingSpareAgents: {type: integer, minimum: 0, maximum: 1000}
+        rollbackWindowMillis: {type: integer, format: int64, minimum: 0, maximum: 31536000000}
     Graph:
       type: object
       required: [operators, edges]
@@ -1757,6 +1790,58 @@ components:
         properties:
           sha256: {type: string, pattern: "^[0-9a-f]{64}$"}
           name: {type: string, description: "The name of the file, for messages. It is cut to 128 characters"}
+    Check:
+      type: object
+      required: [operators]
+      properties:
+        operators:
+          type: array
+          items:
+            type: object
+            required: [operator, result, detail]
+            properties:
+              operator: {type: string}
+              result: {type: string, enum: [PASSED, SKIPPED, FAILED], description: "SKIPPED if the operator's code offers no check"}
+              detail: {type: string}
+              findings:
+                type: array
+                description: What users should know, although the operator can run
+                items:
+                  type: object
+                  required: [kind, text]
+                  properties:
+                    kind: {type: string, enum: [NOTE, NOT_CHECKED, DROPS_DATA, IRREVERSIBLE, WRITES_AT_ONCE, UNDECLARED], description: "The text of UNDECLARED is the name of a stored state that the code lacks"}
+                    text: {type: string}
+        warnings: {$ref: "#/components/schemas/Warnings"}
+    Versions:
+      type: object
+      required: [present, jarSha256, previous]
+      properties:
+        present: {type: integer, format: int64, description: "The number of the job's version. Versions are numbered within a name"}
+        jarSha256: {type: string}
+        returnedTo: {type: integer, format: int64, description: "The version to which the last change rolled back; absent if it was no rollback"}
+        previous:
+          type: array
+          description: The newest first
+          items:
+            type: object
+            required: [version, jarSha256, entryClass, replacedAt, irreversible, sinks]
+            properties:
+              version: {type: integer, format: int64}
+              jarSha256: {type: string}
+              entryClass: {type: string}
+              replacedAt: {type: integer, format: int64, description: "In milliseconds since 1970"}
+              irreversible: {type: boolean, description: "A change since then keeps this version from using today's state"}
+              sinks: {type: array, items: {type: string}}
+              cut:
+                type: object
+                description: The checkpoint from which the next version started; absent if it is not kept
+                required: [job, checkpoint, takenAt]
+                properties:
+                  job: {$ref: "#/components/schemas/Id"}
+                  checkpoint: {$ref: "#/components/schemas/Id"}
+                  takenAt: {type: integer, format: int64}
+                  keptUntil: {type: integer, format: int64, description: "Absent if it is kept for another reason than a rollback"}
     Upgrade:
       type: object
       description: The job's newest upgrade
@@ -1769,6 +1854,16 @@ components:
         oldJarSha256: {type: string}
         newJarSha256: {type: string}
         who: {type: string}
+        returnsTo: {type: integer, format: int64, description: "The previous version to which it rolls back; absent for a new version"}
+        cutGivenUp: {type: boolean, description: "The old version hung, so its newest checkpoint became the cut"}
+        probation:
+          type: object
+          description: The work of the new version before its first checkpoint; only in STARTING and DONE
+          required: [hadInput, untried]
+          properties:
+            hadInput: {type: boolean, description: "A record of a source has reached another operator"}
+            untried: {type: array, items: {type: string}, description: "The operators that have seen no record"}
+            limitMillis: {type: integer, format: int64, description: "How long the running version waits for input at most"}
     Submission:
       type: object
       required: [requestId, name, jarSha256, entryClass, graph]
@@ -1789,6 +1884,8 @@ components:
             older: {type: boolean, description: "Continue from an older state, and repeat output, if the state that matches the name's committed output has been deleted"}
             savepoint: {type: string, description: JOB/NAME or the path of a savepoint}
             dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids or as OPERATOR/STATE"}
+            returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back; needs format level 13"}
+            irreversible: {type: boolean, description: "The check has found that the old code cannot use the new version's state"}
     CheckpointState:
       type: string
       description: An ABORTED checkpoint stays ABORTED when its files are deleted. A SUBSUMED checkpoint becomes DISCARDED then
@@ -2117,7 +2214,7 @@ components:
         leftOut: {$ref: "#/components/schemas/Count"}
     Settings:
       type: object
-      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList, scalingSpareAgents]
+      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList, scalingSpareAgents, rollbackWindowMillis]
       properties:
         intervalMillis: {$ref: "#/components/schemas/Millis"}
         timeoutMillis: {$ref: "#/components/schemas/Millis"}
@@ -2141,6 +2238,7 @@ components:
         scaleDownDelayMillis: {type: integer, minimum: 0, maximum: 604800000}
         jobList: {type: integer, minimum: 0}
         scalingSpareAgents: {type: integer, minimum: 0, maximum: 1000}
+        rollbackWindowMillis: {type: integer, format: int64, minimum: 0, maximum: 31536000000}
     Orphan:
       type: object
       required: [path, why, bytes, detail]

@@ -43,5 +43,8 @@ class SharedClusterIT {
   class JobUpgrade extends JobUpgradeScenario {}
 
   @Nested
+  class JobRollback extends JobRollbackScenario {}
+
+  @Nested
   class StuckOutput extends StuckOutputScenario {}
 }

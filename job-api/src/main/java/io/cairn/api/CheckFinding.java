@@ -25,7 +25,9 @@ public record CheckFinding(Kind kind, String text, String consent) {
     /** The old version cannot run on the state that the new version leaves. */
     IRREVERSIBLE,
     /** A sink's output is visible before a checkpoint completes, so it cannot be held back. */
-    WRITES_AT_ONCE
+    WRITES_AT_ONCE,
+    /** The check has failed on a stored state that the code does not declare. The text names it. */
+    UNDECLARED
   }
 
   /** Checks that nothing is null. */

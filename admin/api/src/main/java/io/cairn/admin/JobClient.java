@@ -3,6 +3,7 @@ package io.cairn.admin;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.BadRecordRule;
+import io.cairn.admin.answer.CheckInfo;
 import io.cairn.admin.answer.CheckpointHistory;
 import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.DefinitionInfo;
@@ -15,6 +16,7 @@ import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.admin.answer.SettingsInfo;
 import io.cairn.admin.answer.TapInfo;
 import io.cairn.admin.answer.TapPage;
+import io.cairn.admin.answer.VersionsInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +121,16 @@ public final class JobClient {
     return get("/definition", DefinitionInfo.class);
   }
 
+  /** Returns the code and the arguments of a previous version. */
+  public DefinitionInfo definition(long version) throws InterruptedException {
+    return get("/definition?version=" + version, DefinitionInfo.class);
+  }
+
+  /** Returns the versions to which the job can be rolled back. */
+  public VersionsInfo versions() throws InterruptedException {
+    return get("/versions", VersionsInfo.class);
+  }
+
   /** Ends the input, takes a final checkpoint and commits all output. */
   public Accepted drain() throws InterruptedException {
     return command("/stop", calls.body().put("mode", "drain"));
@@ -185,14 +197,35 @@ public final class JobClient {
 
   /**
    * Begins to replace the code. The old version goes on unless the new one completes a checkpoint
-   * in time.
+   * in time. To roll back on today's state, give the old code and {@link Restore#returningTo}.
    */
   public Accepted.Upgrade upgrade(JobRequest version, Duration timeout)
       throws InterruptedException {
+    return upgrade(version, timeout, Optional.empty());
+  }
+
+  /** Begins an upgrade whose new version waits for input at most for the time of the probation. */
+  public Accepted.Upgrade upgrade(
+      JobRequest version, Duration timeout, Optional<Duration> probation)
+      throws InterruptedException {
+    ObjectNode body = version.into(calls.signedBody()).put("timeoutMillis", timeout.toMillis());
+    probation.ifPresent(time -> body.put("probationMillis", time.toMillis()));
+    return calls.postSlow(commands + "/upgrade", body, Accepted.Upgrade.class);
+  }
+
+  /**
+   * Returns to a previous version and to the state of its cut, so that the output since then is
+   * committed again. The answer has the id of the job that runs the version, which may be a new
+   * one.
+   */
+  public Accepted.Job rollBackToCut(long version) throws InterruptedException {
+    return post("/rollback", calls.signedBody().put("version", version), Accepted.Job.class);
+  }
+
+  /** Checks whether {@link #rollBackToCut} would work, and changes nothing. */
+  public CheckInfo checkRollbackToCut(long version) throws InterruptedException {
     return calls.postSlow(
-        commands + "/upgrade",
-        version.into(calls.signedBody()).put("timeoutMillis", timeout.toMillis()),
-        Accepted.Upgrade.class);
+        commands + "/rollback/check", calls.body().put("version", version), CheckInfo.class);
   }
 
   /**

@@ -14,10 +14,18 @@ import java.util.List;
  *     drops all states of that operator, or {@code OPERATOR/STATE}, which drops one state.
  * @param older whether the job may continue from an older state, and so repeat output, if the state
  *     that matches its name's committed output has been deleted
+ * @param returnsTo the number of the previous version to which a new version rolls back, or 0
+ * @param irreversible whether the check has found that the old code cannot use the new state
  */
-public record Restore(boolean fresh, String savepoint, List<String> dropState, boolean older) {
+public record Restore(
+    boolean fresh,
+    String savepoint,
+    List<String> dropState,
+    boolean older,
+    long returnsTo,
+    boolean irreversible) {
   /** Starts the job without state. */
-  public static final Restore FRESH = new Restore(true, "", List.of(), false);
+  public static final Restore FRESH = new Restore(true, "", List.of(), false, 0, false);
 
   /**
    * Starts the job from the newest checkpoint of the last job with the same name, if there is one.
@@ -31,17 +39,33 @@ public record Restore(boolean fresh, String savepoint, List<String> dropState, b
 
   /** Starts the job with state. */
   public Restore(String savepoint, List<String> dropState) {
-    this(false, savepoint, dropState, false);
+    this(false, savepoint, dropState, false, 0, false);
   }
 
   /** Returns a copy that accepts, or does not accept, an older state. */
   public Restore withOlder(boolean accepted) {
-    return new Restore(fresh, savepoint, dropState, accepted);
+    return new Restore(fresh, savepoint, dropState, accepted, returnsTo, irreversible);
+  }
+
+  /** Returns a copy for a rollback to this version, on today's state. */
+  public Restore returningTo(long version) {
+    return new Restore(fresh, savepoint, dropState, older, version, irreversible);
+  }
+
+  /** Returns a copy that records whether the change of the code cannot be reversed. */
+  public Restore withIrreversible(boolean found) {
+    return new Restore(fresh, savepoint, dropState, older, returnsTo, found);
   }
 
   void into(ObjectNode field) {
     if (older) {
       field.put("older", true);
+    }
+    if (returnsTo > 0) {
+      field.put("returnsTo", returnsTo);
+    }
+    if (irreversible) {
+      field.put("irreversible", true);
     }
     if (fresh) {
       field.put("fresh", true);

@@ -133,6 +133,7 @@ final class Routes {
     add(VIEWER, "GET jobs/*/savepoints", of.reads::savepoints);
     add(VIEWER, "GET jobs/*/logs", call -> leader.onLeader(call, term -> of.reads.logs(call)));
     add(VIEWER, "GET jobs/*/bad-records", of.reads::badRecords);
+    add(VIEWER, "GET jobs/*/versions", of.reads::versions);
     add(VIEWER, "GET jobs/*/settings", of.reads::settings);
     add(VIEWER, "GET jobs/*/movement", call -> of.progressQueries.progress(call, of.paces::recent));
     add(VIEWER, "GET movement", of.paces::all);
@@ -145,6 +146,7 @@ final class Routes {
     add(OPERATOR, "GET jobs/*/definition", of.reads::definition);
     add(OPERATOR, "POST plans", of.plans::plan);
     add(OPERATOR, "POST checks", call -> of.checks.check(call, starts));
+    add(OPERATOR, "POST jobs/*/rollback/check", of.checks::checkRollback);
     add(OPERATOR, "POST leader/transfer", of.members::transfer);
     add(ADMIN, "POST gc/run", of.orphans::run);
     add(ADMIN, "POST members", of.members::add);
@@ -162,6 +164,7 @@ final class Routes {
     command("POST jobs", given -> JobCommands.submit(given, of.secrets, of.libraries, starts));
     command(
         "POST jobs/*/upgrade", given -> UpgradeCommands.upgrade(given, of.secrets, of.libraries));
+    command("POST jobs/*/rollback", UpgradeCommands::rollBack);
     command("POST jobs/*/stop", JobCommands::stop);
     command("POST jobs/*/rescale", JobCommands::rescale);
     command("POST jobs/*/restart", given -> JobCommands.restart(given, starts));

@@ -27,7 +27,8 @@ public record ActionKey(Kind kind, String subject) {
     PUBLISH,
     DELETE,
     TICK,
-    HAND_OVER
+    HAND_OVER,
+    VERSION
   }
 
   private static final Pattern JOB = Pattern.compile("job-([0-9]+)(?:/([0-9]+))?");

@@ -5,11 +5,16 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.progress.TaskPace;
+import java.util.Collections;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
- * The upload errors and connection failures that agents report in their heartbeats, and the
- * leader's own trouble with the blob store. Implementations are thread-safe.
+ * <<<<<<< HEAD The upload errors and connection failures that agents report in their heartbeats,
+ * and the leader's own trouble with the blob store. Implementations are thread-safe. ======= The
+ * upload errors, connection failures and counters of tasks that agents report in their heartbeats.
+ * Implementations are thread-safe. >>>>>>> d5307a47 (wip)
  */
 @FunctionalInterface
 public interface AgentTroubles {
@@ -30,5 +35,10 @@ public interface AgentTroubles {
   /** Returns the agents that this agent cannot connect to. */
   default Set<AgentId> unreachable(AgentState from, ClusterState state) {
     return Set.of();
+  }
+
+  /** Returns the recent reports of a job's tasks, by task number. */
+  default SortedMap<Integer, TaskPace> tasksOf(JobId job) {
+    return Collections.emptySortedMap();
   }
 }

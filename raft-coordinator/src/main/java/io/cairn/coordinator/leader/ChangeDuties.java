@@ -59,7 +59,7 @@ final class ChangeDuties {
     JobState job = change.job();
     if (change instanceof PendingUpgrade pending && change.phase() == JobChange.Phase.SWITCHED) {
       if (job.unfinishedProgress() == 0) {
-        long due = pending.upgrade().runningElapsedMillis() + Upgrade.TRIAL_MILLIS;
+        long due = pending.upgrade().firstCheckpointElapsedMillis();
         CheckpointDuties.request(plan, job, CheckpointKind.PERIODIC, due);
       }
       return true;

@@ -12,9 +12,11 @@ import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
+import io.cairn.coordinator.progress.TaskPace;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
@@ -184,6 +186,11 @@ public final class LiveProgress implements AgentTroubles {
   public String trouble(JobId job, CheckpointId checkpoint, int task) {
     Progress last = rows.get(new Row(job, checkpoint, task));
     return last instanceof Upload upload ? upload.trouble() : "";
+  }
+
+  @Override
+  public SortedMap<Integer, TaskPace> tasksOf(JobId job) {
+    return tasks.of(job);
   }
 
   @Override

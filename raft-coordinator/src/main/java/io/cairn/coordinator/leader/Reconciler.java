@@ -22,6 +22,7 @@ final class Reconciler {
     for (JobState job : view.state().jobs().values()) {
       CheckpointDuties.plan(plan, job);
       ChangeDuties.plan(plan, job);
+      VersionDuties.plan(plan, job);
       AttemptDuties.plan(plan, job);
       FileDuties.plan(plan, job);
     }

@@ -272,6 +272,11 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
                 cause, millis, graph.taskName(cause) + " " + why.formatted(Spans.format(millis))));
   }
 
+  /** Returns whether a task has been in one call of user code for unusually long. */
+  public static boolean isStuckInCode(TaskPace pace) {
+    return pace.now().still().doing() == Doing.WORKING && stands(pace);
+  }
+
   private static boolean stands(TaskPace pace) {
     TaskCounters.Still still = pace.now().still();
     return still.millis() >= Math.max(STILL_MILLIS, STALL_FACTOR * still.longestMillis());

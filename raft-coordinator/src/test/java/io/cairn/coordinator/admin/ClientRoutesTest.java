@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -108,6 +109,7 @@ class ClientRoutesTest {
     arguments.put(OptionalInt.class, OptionalInt.of(1));
     arguments.put(OptionalLong.class, OptionalLong.of(1));
     arguments.put(Duration.class, Duration.ofMinutes(1));
+    arguments.put(Optional.class, Optional.of(Duration.ofSeconds(1)));
     arguments.put(Map.class, Map.of());
     arguments.put(List.class, libraries);
     arguments.put(Path.class, Files.writeString(directory.resolve("a.jar"), "jar"));

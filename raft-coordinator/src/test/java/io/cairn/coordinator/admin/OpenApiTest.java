@@ -211,6 +211,7 @@ class OpenApiTest {
     valid("get", "/jobs/{job}/definition", admin.get("jobs/1/definition"));
     valid("post", "/jobs/{job}/upgrade", admin.post("jobs/1/upgrade", version));
     assertTrue(admin.get("jobs/1").json().has("upgrade"));
+    valid("get", "/jobs/{job}/versions", admin.get("jobs/1/versions"));
     valid("get", "/jobs/{job}", admin.get("jobs/1"));
   }
 

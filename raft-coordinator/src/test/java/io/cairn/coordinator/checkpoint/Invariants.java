@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -69,7 +70,9 @@ final class Invariants {
     }
     SavepointInvariants.checkOrigins(after);
     require(after.requests().answers().size() <= after.limits().requests(), "too many requests");
-    HistoryInvariants.check(before, after);
+    if (!(event instanceof CheckpointsDeleted)) {
+      HistoryInvariants.check(before, after);
+    }
   }
 
   private static void checkClocks(ClusterState before, ClusterState after) {

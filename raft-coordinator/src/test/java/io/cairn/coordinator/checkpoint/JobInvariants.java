@@ -104,7 +104,9 @@ final class JobInvariants {
     require(job.counters().completed() == completed, "completed are miscounted");
     require(job.counters().aborted() == aborted, "aborted are miscounted");
     checkLive(job.checkpoints());
-    require(job.retained().size() <= job.policy().get(Setting.RETAINED), "too many are retained");
+    long retained =
+        job.retained().stream().filter(each -> !UpgradeInvariants.isCut(job, each.id())).count();
+    require(retained <= job.policy().get(Setting.RETAINED), "too many are retained");
     files.check(old, event, job);
     policy.check(old, event, job);
     SavepointInvariants.check(old, event, job);
@@ -142,7 +144,9 @@ final class JobInvariants {
     require(now.lastAttempt().compareTo(was.lastAttempt()) >= 0, "attempts ran backwards");
     require(now.restarts() >= was.restarts(), "restarts ran backwards");
     boolean back = job.newestCompleted().compareTo(old.newestCompleted()) < 0;
-    require(!back || HoldInvariants.mayGoBack(old, job), "the newest completed ran backwards");
+    require(
+        !back || UpgradeInvariants.hasReturned(old, job) || HoldInvariants.mayGoBack(old, job),
+        "the newest completed ran backwards");
   }
 
   private static void checkStatus(JobState old, JobState job) {

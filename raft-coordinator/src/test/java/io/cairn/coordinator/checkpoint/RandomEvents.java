@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
@@ -16,6 +17,7 @@ import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -32,6 +34,7 @@ final class RandomEvents {
   private int counter;
 
   private boolean upgrades;
+  private boolean newest;
 
   RandomEvents(long seed) {
     random = new Random(seed);
@@ -41,6 +44,12 @@ final class RandomEvents {
   RandomEvents withUpgrades() {
     upgrades = true;
     return this;
+  }
+
+  /** Raises the cluster to the newest format level at once, and uses the commands of that level. */
+  RandomEvents atNewestLevel() {
+    newest = true;
+    return withUpgrades();
   }
 
   /** Elapsed time before the event: mostly little, sometimes enough for a timeout. */
@@ -61,6 +70,9 @@ final class RandomEvents {
   private Event choose(ClusterState state) {
     if (!state.isBootstrapped()) {
       return chance(50) ? new Event.Bootstrap("cluster-1") : agent(state);
+    }
+    if (newest && !state.hasLevel(FormatLevel.NEWEST)) {
+      return new MemberEvent.FormatRaised(FormatLevel.NEWEST);
     }
     if (state.agents().size() < 2 || chance(2)) {
       return agent(state);
@@ -84,7 +96,11 @@ final class RandomEvents {
       return submit(state);
     }
     JobState job = live.get(random.nextInt(live.size()));
-    Event ofUpgrade = upgrades ? new UpgradeMoves(random).next(job, "u" + counter++) : null;
+    if (newest && job.status().isEnded() && chance(5)) {
+      CheckpointId which = chance(50) ? CheckpointId.NONE : job.newestCompleted();
+      return new CheckpointsDeleted("d" + counter++, job.id(), which, chance(50));
+    }
+    Event ofUpgrade = upgrades ? new UpgradeMoves(random).next(state, job, "u" + counter++) : null;
     if (ofUpgrade != null) {
       return ofUpgrade;
     }

@@ -3,12 +3,15 @@ package io.cairn.coordinator.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -56,6 +59,26 @@ class RandomWalkTest {
     unknown.removeAll(EnteredTransitions.ALL);
     assertEquals(
         Set.of(), unknown, "transitions that docs/internals/state-machines.md does not have");
+  }
+
+  @Test
+  void everyInvariantHoldsAtTheNewestFormatLevelWithProbationsAndRollbacks() {
+    Set<Class<?>> accepted = new HashSet<>();
+    Apply noting =
+        (state, batch) -> {
+          Step step = StateMachine.apply(state, batch);
+          if (step.outcomes().get(0).isAccepted()) {
+            accepted.add(batch.events().get(0).getClass());
+          }
+          return step;
+        };
+    for (long seed = 1; seed <= Integer.getInteger("cairn.seeds", SEEDS / 10); seed++) {
+      Walk.run(noting, new RandomEvents(seed).atNewestLevel(), seed, EVENTS, new TransitionLog());
+    }
+    Set<Class<?>> missing = new HashSet<>(Set.of(VersionEvent.class.getPermittedSubclasses()));
+    missing.add(CheckpointsDeleted.class);
+    missing.removeAll(accepted);
+    assertEquals(Set.of(), missing, "events that were never accepted");
   }
 
   @Test

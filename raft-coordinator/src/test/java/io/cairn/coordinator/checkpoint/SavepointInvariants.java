@@ -39,8 +39,7 @@ final class SavepointInvariants {
         takenBack || old.savepoints().stop() == null || isSame(old, job),
         "a stop with a savepoint was forgotten");
     require(
-        Objects.equals(old.savepoints().origin(), job.savepoints().origin()),
-        "where the job began was changed");
+        Objects.equals(provenOrigin(old), provenOrigin(job)), "where the job began was changed");
     for (CheckpointState was : old.checkpoints().values()) {
       CheckpointState now = job.checkpoint(was.id());
       if (was.kind().isSavepoint() && !same(was, now)) {
@@ -52,6 +51,10 @@ final class SavepointInvariants {
         }
       }
     }
+  }
+
+  private static @Nullable RestoreOrigin provenOrigin(JobState job) {
+    return job.savepoints().proven().origin();
   }
 
   /** It may only have been put off. */

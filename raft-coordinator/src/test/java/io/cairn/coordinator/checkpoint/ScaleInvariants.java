@@ -48,7 +48,9 @@ final class ScaleInvariants {
     require(
         !job.scale().unproven() || job.status() != JobStatus.RUNNING,
         "a parallelism with which every task runs is unproven");
-    if (old != null && !old.spec().equals(job.spec()) && !UpgradeInvariants.hasSwitched(old, job)) {
+    if (old != null
+        && !old.spec().equals(job.spec())
+        && !(UpgradeInvariants.hasSwitched(old, job) || UpgradeInvariants.hasReturned(old, job))) {
       require(
           job.spec().withGraph(old.spec().graph()).equals(old.spec()),
           "more than the graph was changed");

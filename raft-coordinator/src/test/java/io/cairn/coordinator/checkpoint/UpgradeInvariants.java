@@ -6,10 +6,13 @@ import static io.cairn.coordinator.checkpoint.Invariants.same;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import java.util.HashMap;
@@ -27,6 +30,25 @@ final class UpgradeInvariants {
     return was
         ? job.versions().rolledBack() > old.versions().rolledBack()
         : job.versions().starting() != null;
+  }
+
+  /** Returns whether the job has gone back to a previous version and its cut. */
+  static boolean hasReturned(JobState old, JobState job) {
+    VersionHistory history = job.versions().history();
+    PreviousVersion target = old.versions().history().version(history.returnedTo());
+    return history.present() > old.versions().history().present()
+        && !isDone(old, job)
+        && target != null
+        && target.cut().equals(job.newestCompleted())
+        && target.spec().equals(job.spec());
+  }
+
+  /** Returns whether a checkpoint is the cut of a previous version, or is about to become one. */
+  static boolean isCut(JobState job, CheckpointId id) {
+    Upgrade upgrade = job.versions().starting();
+    return (upgrade != null && upgrade.cut().equals(id))
+        || job.versions().history().previous().stream()
+            .anyMatch(each -> each.job().equals(job.id()) && each.cut().equals(id));
   }
 
   /** Returns whether an upgrade has become DONE. */
@@ -49,6 +71,13 @@ final class UpgradeInvariants {
     require(
         job.status() != JobStatus.HELD || job.versions().inProgress() == null,
         "a HELD job is being upgraded");
+    if (hasReturned(old, job)) {
+      require(job.unfinishedProgress() == 0, "a checkpoint of the abandoned version may complete");
+      require(Slots.of(job).isEmpty(), "tasks of the abandoned version run");
+      require(
+          job.retained().get(job.retained().size() - 1).id().equals(job.newestCompleted()),
+          "a checkpoint after the cut is left, or the cut is not");
+    }
     if (hasSwitched(old, job)) {
       require(job.unfinishedProgress() == 0, "a checkpoint of the other version may complete");
       require(Slots.of(job).isEmpty(), "tasks of the other version run");
@@ -56,7 +85,10 @@ final class UpgradeInvariants {
         proven = old.spec();
         checkDroppedSinks(old, job);
       } else {
-        require(job.spec().equals(proven), "a rollback gives another version than there was");
+        // A job that waits for slots can be made smaller by the event that rolls it back.
+        JobSpec back =
+            job.scale().equals(JobScale.NONE) ? job.spec() : job.spec().withGraph(proven.graph());
+        require(back.equals(proven), "a rollback gives another version than there was");
       }
     }
   }

@@ -1,36 +1,51 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
+import io.cairn.coordinator.checkpoint.state.VersionHistory;
+import io.cairn.coordinator.checkpoint.state.VersionStep;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What users and the leader would plausibly do next about the upgrade of a job. */
 final class UpgradeMoves {
   private final Random random;
 
+  /** Whether the cluster has the format level of probations and rollbacks. */
+  private boolean versions;
+
   UpgradeMoves(Random random) {
     this.random = random;
   }
 
   /** Returns an event about the job, or null if nothing happens now. */
-  @Nullable Event next(JobState job, String requestId) {
+  @Nullable Event next(ClusterState state, JobState job, String requestId) {
+    versions = state.hasLevel(RuleLevel.ROLLBACK);
     Upgrade upgrade = job.versions().inProgress();
     if (upgrade != null && random.nextInt(12) == 0) {
       return new Event.UpgradeOverdue(job.id());
     }
     if (upgrade != null && upgrade.status() == UpgradeStatus.PREPARING && random.nextInt(6) == 0) {
       return Samples.request(job.id().value(), CheckpointKind.UPGRADE, "");
+    }
+    Event other = ofVersions(job, requestId);
+    if (other != null) {
+      return other;
     }
     if (random.nextInt(30) != 0) {
       return null;
@@ -52,6 +67,48 @@ final class UpgradeMoves {
     JobSpec to = Samples.withJar(job.spec().withGraph(graph), (char) ('0' + random.nextInt(10)));
     Map<Setting, Long> settings =
         random.nextInt(3) == 0 ? Map.of(Setting.RETAINED, (long) random.nextInt(4)) : Map.of();
-    return Samples.upgrade(job.id().value(), requestId, to, dropped, settings);
+    long probation = versions && random.nextBoolean() ? random.nextInt(3_000) : 0;
+    VersionStep step =
+        versions && random.nextInt(4) == 0
+            ? new VersionStep(random.nextInt(4), random.nextBoolean())
+            : VersionStep.FORWARD;
+    return new Event.UpgradeJob(
+        requestId,
+        job.id(),
+        new UpgradeRequest(to, dropped, new TreeMap<>(settings), 20_000, "ada", probation, step));
+  }
+
+  private @Nullable Event ofVersions(JobState job, String requestId) {
+    VersionHistory history = job.versions().history();
+    if (!versions || random.nextInt(8) != 0) {
+      return null;
+    }
+    if (job.versions().starting() != null) {
+      List<String> tried =
+          job.spec().graph().operators().stream()
+              .map(OperatorNode::id)
+              .filter(id -> random.nextInt(4) != 0)
+              .toList();
+      return new VersionEvent.OperatorsTried(job.id(), job.attemptNumber(), tried);
+    }
+    if (job.versions().pending() != null && random.nextBoolean()) {
+      return new VersionEvent.CutGivenUp(job.id(), job.attemptNumber());
+    }
+    if (history.previous().isEmpty() || random.nextInt(3) != 0) {
+      return null;
+    }
+    return switch (random.nextInt(4)) {
+      case 0 -> new VersionEvent.CutExpired(job.id());
+      case 1 ->
+          new Event.SettingsChanged(
+              requestId,
+              job.id(),
+              "ada",
+              0,
+              new TreeMap<>(Map.of(Setting.ROLLBACK_WINDOW_MILLIS, 2_000L * random.nextInt(4))));
+      default ->
+          new VersionEvent.ReturnToCut(
+              requestId, job.id(), history.present() - random.nextInt(4), "ada");
+    };
   }
 }

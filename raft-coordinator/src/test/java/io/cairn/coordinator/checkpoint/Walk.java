@@ -22,6 +22,11 @@ public final class Walk {
   static ClusterState run(Apply machine, long seed, int events, TransitionLog log) {
     // Walks with a negative seed have upgrades.
     RandomEvents source = seed < 0 ? new RandomEvents(seed).withUpgrades() : new RandomEvents(seed);
+    return run(machine, source, seed, events, log);
+  }
+
+  static ClusterState run(
+      Apply machine, RandomEvents source, long seed, int events, TransitionLog log) {
     Invariants invariants = new Invariants();
     ClusterState state = ClusterState.empty();
     for (int i = 0; i < events; i++) {

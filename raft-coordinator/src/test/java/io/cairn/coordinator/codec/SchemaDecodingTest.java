@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -30,9 +31,16 @@ import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.PreviousVersion;
+import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.state.VersionHistory;
+import io.cairn.coordinator.checkpoint.state.VersionStep;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -45,6 +53,8 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +83,9 @@ class SchemaDecodingTest {
       read(event);
       scripted.apply(event);
       decoder.snapshot(snapshot(scripted.state()));
+    }
+    for (Event event : eventsOfVersions(new JobId(1), Samples.pipeline("job", 1).graph())) {
+      read(event);
     }
     for (Object record : rareRecords(scripted.state().existing(new JobId(1)))) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -158,7 +171,43 @@ class SchemaDecodingTest {
             new CommittedOutput("cluster-1", job.id(), new CheckpointId(1), true)),
         new RequestLog.Answer(1, "key", new Outcome.Ignored("late")),
         new SnapshotRecords.Segments(List.of(), List.of(Samples.segment(1, 1, "lost"))),
-        job.withSavepoints(job.savepoints().withStop(postponed)));
+        job.withSavepoints(job.savepoints().withStop(postponed)),
+        withVersions(job));
+  }
+
+  private static JobState withVersions(JobState job) {
+    var names = new TreeSet<>(Set.of("read"));
+    var previous =
+        new PreviousVersion(2, job.spec(), job.id(), new CheckpointId(1), names, 5, 6, 1, true);
+    Upgrade upgrade =
+        job.versions().upgrade().withProbation(new Probation(7, names)).withCutGivenUp(true);
+    return job.withVersions(
+        job.versions().with(upgrade).with(new VersionHistory(List.of(previous))));
+  }
+
+  private static List<Event> eventsOfVersions(JobId job, JobGraph graph) {
+    Attempt attempt = new Attempt(1);
+    var back = new VersionStep(1, true);
+    return List.of(
+        new Event.UpgradeJob(
+            "back",
+            job,
+            new UpgradeRequest(
+                Samples.spec("job", graph, Samples.POLICY),
+                List.of(),
+                new TreeMap<>(),
+                9,
+                "ada",
+                8,
+                back)),
+        new Event.SubmitJob(
+            "back",
+            Samples.spec("job", graph, Samples.POLICY.with(Setting.ROLLBACK_WINDOW_MILLIS, 5)),
+            RestoreWish.continuing(List.of()).withStep(back)),
+        new VersionEvent.OperatorsTried(job, attempt, List.of("read")),
+        new VersionEvent.CutGivenUp(job, attempt),
+        new VersionEvent.CutExpired(job),
+        new VersionEvent.ReturnToCut("cut", job, 1, "ada"));
   }
 
   /** The life of one job, with fields that a short walk cannot be relied on to reach. */

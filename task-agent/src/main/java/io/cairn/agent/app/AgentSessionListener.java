@@ -109,7 +109,8 @@ final class AgentSessionListener implements SessionListener {
     this.grace = services.grace();
     this.lines = services.lines();
     this.end = end;
-    this.activity = new ProgressToReport(System::nanoTime, jobs::activity);
+    this.activity =
+        new ProgressToReport(System::nanoTime, jobs::activity, jobs::activityOnProbation);
     this.taps = new Taps(jobs::tapPoints, System::nanoTime);
     this.keys = services.keys();
     this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
@@ -198,6 +199,11 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public boolean hasNewCopies() {
     return follower.hasNews() || prefetch.hasNews();
+  }
+
+  @Override
+  public boolean hasFirstInput() {
+    return activity.hasFirstInput();
   }
 
   @Override

@@ -279,6 +279,14 @@ final class AttemptHost implements HostedJobs.Host {
   }
 
   @Override
+  public boolean isOnProbation() {
+    JobView now = view;
+    return deploy.getNewCode()
+        && !deploy.getRestoreOtherJob()
+        && (now == null || now.getCompletedCheckpoint() <= deploy.getRestoreCheckpoint());
+  }
+
+  @Override
   public List<TapPoint<?>> tapPoints() {
     AttemptRuntime running = runtime;
     return running == null || state != State.RUNNING ? List.of() : running.tapPoints();

@@ -80,6 +80,11 @@ public final class HostedJobs {
       return List.of();
     }
 
+    /** Returns whether the tasks run new code, which has completed no checkpoint yet. */
+    default boolean isOnProbation() {
+      return false;
+    }
+
     /** Returns the progress of the tasks. */
     default List<TaskActivity> activity() {
       return List.of();
@@ -227,6 +232,11 @@ public final class HostedJobs {
    */
   public List<AlignmentProgress> aligning() {
     return all().flatMap(host -> host.aligning().stream()).toList();
+  }
+
+  /** Returns the progress of the tasks whose code is on probation. */
+  public List<TaskActivity> activityOnProbation() {
+    return all().filter(Host::isOnProbation).flatMap(host -> host.activity().stream()).toList();
   }
 
   /** Returns the progress of the tasks on this agent. */

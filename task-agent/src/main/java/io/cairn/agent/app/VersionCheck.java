@@ -185,12 +185,25 @@ final class VersionCheck {
     Thread.currentThread().setContextClassLoader(loader);
     try (KeyedStateStore store = (outline == null ? EMPTY : outline).open(directory, settings)) {
       var context = new StoreContext(task, store, host.hadoopSettings(), TaskMetrics.unseen());
-      OperatorCheck passed = passed(task, outline != null, OperatorPreflight.run(task, context));
-      return passed.toBuilder().addAllFindings(toWire(context.findings().all())).build();
+      OperatorCheck.Builder result;
+      try {
+        result = passed(task, outline != null, OperatorPreflight.run(task, context)).toBuilder();
+      } catch (IncompatibleStateException refusal) {
+        result = failed(task.node().id(), describe(refusal)).toBuilder();
+        return result.addAllFindings(toWire(undeclared(context))).build();
+      }
+      return result.addAllFindings(toWire(context.findings().all())).build();
     } finally {
       Thread.currentThread().setContextClassLoader(VersionCheck.class.getClassLoader());
       Directories.delete(directory);
     }
+  }
+
+  /** The other findings of a refused operator describe a change that will not take place. */
+  private static List<CheckFinding> undeclared(StoreContext context) {
+    return context.findings().all().stream()
+        .filter(each -> each.kind() == CheckFinding.Kind.UNDECLARED)
+        .toList();
   }
 
   private static OperatorCheck passed(

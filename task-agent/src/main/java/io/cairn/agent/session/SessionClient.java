@@ -36,8 +36,9 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private static final long TICK_MILLIS = 25;
 
   /**
-   * A heartbeat is sent early if a copy has been completed, because a move may be waiting for that.
-   * This is the least time between two heartbeats then.
+   * A heartbeat is sent early if a copy has been completed or new code has seen its first record,
+   * because a move or an upgrade may be waiting for that. This is the least time between two
+   * heartbeats then.
    */
   private static final long EARLY_HEARTBEAT_MILLIS = 250;
 
@@ -245,7 +246,8 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     seekSuccessor(
         session, LeaderSilence.isUnusual(silentMillis, welcome.getHeartbeatMillis()), now);
     if (now >= heartbeatDueMillis
-        || (now - heartbeatSentMillis >= EARLY_HEARTBEAT_MILLIS && listener.hasNewCopies())) {
+        || (now - heartbeatSentMillis >= EARLY_HEARTBEAT_MILLIS
+            && (listener.hasNewCopies() || listener.hasFirstInput()))) {
       sendHeartbeat(session, now);
       sendReports();
     }

@@ -78,6 +78,13 @@ public interface SessionListener {
     return false;
   }
 
+  /**
+   * Returns whether new code has seen its first record since the last call of {@link #activity}.
+   */
+  default boolean hasFirstInput() {
+    return false;
+  }
+
   /** Called each time a checkpoint ack is sent, including when it is sent again. */
   void ackSent(CheckpointComplete ack, long term);
 

@@ -74,10 +74,10 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
       return List.of();
     }
     String operator = context.operatorId();
-    refuse(operator, context.undeclaredStates());
+    refuse(context, context.undeclaredStates());
     SortedSet<String> lists = context.undeclaredLists();
     if (context.hasNewLists()) {
-      refuse(operator, lists);
+      refuse(context, lists);
     }
     String kept =
         "list '%s' of operator %s is not declared any more, but is kept; --drop-state"
@@ -96,8 +96,11 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
     return messages;
   }
 
-  private static void refuse(String operator, SortedSet<String> lost) {
+  private static void refuse(StoreContext context, SortedSet<String> lost) {
     if (!lost.isEmpty()) {
+      String operator = context.operatorId();
+      lost.forEach(
+          name -> context.report(new CheckFinding(CheckFinding.Kind.UNDECLARED, name, "")));
       List<String> flags =
           lost.stream().map(name -> "--drop-state " + operator + "/" + name).toList();
       throw new IncompatibleStateException(

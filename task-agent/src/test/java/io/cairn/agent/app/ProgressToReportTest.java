@@ -1,8 +1,11 @@
 package io.cairn.agent.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.protocol.v1.TaskActivity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -16,7 +19,7 @@ final class ProgressToReportTest {
         IntStream.range(0, tasks)
             .mapToObj(task -> TaskActivity.newBuilder().setTask(task).build())
             .toList();
-    return new ProgressToReport(nanos::get, () -> all);
+    return new ProgressToReport(nanos::get, () -> all, List::of);
   }
 
   @Test
@@ -34,5 +37,21 @@ final class ProgressToReportTest {
     assertEquals(ProgressToReport.MOST, telling.next().size());
     assertEquals(ProgressToReport.MOST, telling.next().get(0).getTask());
     assertEquals(0, telling.next().size());
+  }
+
+  @Test
+  void theFirstRecordOfNewCodeIsToldAtOnceAndOnlyOnce() {
+    List<TaskActivity> task = new ArrayList<>(List.of(TaskActivity.getDefaultInstance()));
+    var telling = new ProgressToReport(nanos::get, () -> List.copyOf(task), () -> task);
+    assertEquals(1, telling.next().size());
+    assertFalse(telling.hasFirstInput());
+
+    task.set(0, TaskActivity.newBuilder().setRead(1).build());
+    assertTrue(telling.hasFirstInput());
+    assertEquals(task, telling.next());
+
+    task.set(0, TaskActivity.newBuilder().setRead(2).build());
+    assertFalse(telling.hasFirstInput());
+    assertEquals(List.of(), telling.next());
   }
 }

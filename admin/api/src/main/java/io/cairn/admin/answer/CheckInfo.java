@@ -13,6 +13,14 @@ public record CheckInfo(
     List<OperatorCheck> operators,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
 
+  /** Returns the ids of the operators whose check has failed. */
+  public List<String> failed() {
+    return operators.stream()
+        .filter(one -> one.result().equals("FAILED"))
+        .map(OperatorCheck::operator)
+        .toList();
+  }
+
   /** Returns the ids of the operators that have a finding of this kind, such as IRREVERSIBLE. */
   public List<String> operatorsWith(String kind) {
     return operators.stream().filter(one -> one.has(kind)).map(OperatorCheck::operator).toList();

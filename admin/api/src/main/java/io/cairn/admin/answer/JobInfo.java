@@ -161,6 +161,10 @@ public record JobInfo(
    * @param reason why the upgrade was rolled back; empty in any other status
    * @param cut the checkpoint from which the new version starts; absent until it is complete
    * @param who the user who asked for the upgrade
+   * @param returnsTo the previous version to which the upgrade rolls back; absent for a new one
+   * @param cutGivenUp whether the old version hung, so that its newest checkpoint became the cut
+   * @param probation the work of the new version before its first checkpoint; only if the upgrade
+   *     is STARTING or DONE, and has a probation
    */
   public record Upgrade(
       long id,
@@ -169,12 +173,26 @@ public record JobInfo(
       @JsonInclude(NON_DEFAULT) long cut,
       String oldJarSha256,
       String newJarSha256,
-      String who) {
+      String who,
+      @JsonInclude(NON_DEFAULT) long returnsTo,
+      @JsonInclude(NON_DEFAULT) boolean cutGivenUp,
+      @JsonInclude(NON_NULL) @Nullable Probation probation) {
     /** Returns whether the upgrade is neither done nor rolled back. */
     public boolean inProgress() {
       return Set.of("PREPARING", "CUTTING", "STARTING").contains(status);
     }
   }
+
+  /**
+   * The work that a new version has done before its first checkpoint.
+   *
+   * @param hadInput whether a record of a source has reached another operator
+   * @param untried the operators that have seen no record
+   * @param limitMillis how long the running version waits for input at most; absent while it does
+   *     not run
+   */
+  public record Probation(
+      boolean hadInput, List<String> untried, @JsonInclude(NON_DEFAULT) long limitMillis) {}
 
   /** A task, with the agent that runs it. */
   public record Task(int task, String operator, int instance, String agent, String phase) {

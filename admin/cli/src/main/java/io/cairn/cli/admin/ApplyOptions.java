@@ -9,11 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that {@code cairn job apply} and {@code cairn job upgrade} share. */
-final class ApplyOptions {
-  @Option(
-      names = "--dry-run",
-      description = "Say what would be done, and run the checks, but change no job.")
-  private boolean dryRun;
+final class ApplyOptions extends ChangeOptions {
 
   @Option(
       names = "--drop-state",
@@ -38,29 +34,6 @@ final class ApplyOptions {
           "If the job is submitted, start it without state. A running job keeps its state.")
   private boolean fresh;
 
-  @Option(
-      names = "--no-check",
-      description =
-          "Do not check the new version against the job's state and its servers first, for"
-              + " example while a server is down.")
-  private boolean noCheck;
-
-  @Option(
-      names = "--timeout",
-      paramLabel = "SECONDS",
-      defaultValue = "600",
-      description =
-          "How long the new version may take until its first checkpoint, before the old version"
-              + " goes on (default ${DEFAULT-VALUE}).")
-  private int timeoutSeconds;
-
-  @Option(names = "--no-wait", description = "Return once the cluster has accepted the change.")
-  private boolean noWait;
-
-  boolean dryRun() {
-    return dryRun;
-  }
-
   List<String> dropState() {
     return dropComponents.addedTo(dropState);
   }
@@ -72,21 +45,5 @@ final class ApplyOptions {
           ExitCode.USAGE, "--fresh cannot be combined with --older or --drop-state");
     }
     return fresh ? Restore.FRESH : new Restore("", dropState()).withOlder(older);
-  }
-
-  boolean checks() {
-    return !noCheck;
-  }
-
-  boolean waits() {
-    return !noWait;
-  }
-
-  int timeoutSeconds() {
-    if (timeoutSeconds < 1 || timeoutSeconds > 86_400) {
-      throw new CliException(
-          ExitCode.USAGE, "--timeout should be 1 to 86400 seconds, but is " + timeoutSeconds);
-    }
-    return timeoutSeconds;
   }
 }

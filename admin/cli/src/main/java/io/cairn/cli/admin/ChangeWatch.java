@@ -38,7 +38,8 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
         id, job -> job.upgrade() == null || job.upgrade().id() != upgrade || !isUpgrading(job));
   }
 
-  private JobInfo until(long id, Predicate<JobInfo> done) throws InterruptedException {
+  /** Waits until the job meets a condition, and returns it. */
+  JobInfo until(long id, Predicate<JobInfo> done) throws InterruptedException {
     CopyWatch copying = new CopyWatch(timeoutSeconds, System::nanoTime, progress);
     String shown = "";
     while (true) {
@@ -77,7 +78,7 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
     return switch (job.upgrade().status()) {
       case "PREPARING" -> upgrade + "agents fetch the new version; the old one keeps running";
       case "CUTTING" -> upgrade + "the old version takes its last checkpoint";
-      case "STARTING" -> upgrade + "the new version starts, and must complete a checkpoint";
+      case "STARTING" -> upgrade + UpgradeLines.starting(job.upgrade());
       default -> "rescaling";
     };
   }

@@ -27,7 +27,9 @@ final class CheckLines {
     for (OperatorCheck operator : check.operators()) {
       lines.add(line(operator.result(), operator.operator(), operator.detail()));
       for (OperatorCheck.Finding finding : operator.findings()) {
-        lines.add(line(finding.kind(), operator.operator(), finding.text()));
+        if (!finding.kind().equals("UNDECLARED")) { // The operator's own line names the state.
+          lines.add(line(finding.kind(), operator.operator(), finding.text()));
+        }
       }
     }
     return lines;

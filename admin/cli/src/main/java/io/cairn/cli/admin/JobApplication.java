@@ -5,15 +5,12 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.JobRequest;
 import io.cairn.admin.Restore;
-import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.CheckInfo;
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.admin.answer.OperatorCheck;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.JobChange.Action;
 import io.cairn.process.ExitCode;
-import io.cairn.process.VisibleText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +27,6 @@ import picocli.CommandLine.Model.CommandSpec;
  * about to end, and then treats it as any job that has ended.
  */
 final class JobApplication {
-  /** The command waits this much longer than the cluster, which then has a reason to report. */
-  private static final int GRACE_SECONDS = 30;
 
   /**
    * How often a change is planned. A job that is stopped meanwhile needs a second plan, and a third
@@ -45,16 +40,16 @@ final class JobApplication {
   private final AdminClient client;
   private final ChangeWatch watch;
   private final Restore restore;
+  private final ChangeSteps steps;
 
   JobApplication(AdminOptions admin, CommandSpec spec, ApplyOptions options) {
     this.admin = admin;
     this.spec = spec;
     this.options = options;
     this.restore = options.restore();
-    this.client = admin.client().retryingFor(Deployments.PATIENCE);
-    this.watch =
-        new ChangeWatch(
-            client, options.timeoutSeconds() + GRACE_SECONDS, CopyWatch.standardError(spec));
+    this.steps = new ChangeSteps(admin, spec, options);
+    this.client = steps.client();
+    this.watch = steps.watch();
   }
 
   /**
@@ -91,7 +86,7 @@ final class JobApplication {
     WantedJob wanted = wish.apply(old);
     JobChange change = new JobPlanning(client, wanted, old).change(!options.dropState().isEmpty());
     if (found != null && job != null && isUpgradeTo(found, change) && !options.dryRun()) {
-      requireDone(job); // This is the outcome of the interrupted command.
+      ChangeSteps.requireDone(job); // This is the outcome of the interrupted command.
     }
     if (job != null && !job.hasEnded()) {
       // Planning takes seconds, because an agent loads the job's code.
@@ -138,20 +133,23 @@ final class JobApplication {
   private void apply(String name, @Nullable DeployedJob old, JobChange change)
       throws InterruptedException {
     ObjectNode result = change.json().put("job", name).put("dryRun", options.dryRun());
-    say(List.of(name + ": " + headline(change.action(), old)));
-    say(change.lines());
+    steps.say(List.of(name + ": " + headline(change.action(), old)));
+    steps.say(change.lines());
     boolean newCode = change.action() == Action.SUBMIT || change.action() == Action.UPGRADE;
     try {
+      JobRequest request = request(name, change);
       if (newCode && options.checks()) {
-        check(name, change, result);
+        CheckInfo found = steps.check(request);
+        steps.requirePassed(found, result);
+        request = ChangeSteps.marked(request, found);
       }
       if (options.dryRun() || change.action() == Action.NONE) {
         return;
       }
       if (old == null || change.action() == Action.SUBMIT) {
-        submit(name, change, result);
+        steps.submit(request, result);
       } else if (change.action() == Action.UPGRADE) {
-        upgrade(old.job().id(), request(name, change), result);
+        steps.upgrade(old.job().id(), request, result);
       } else {
         adjust(old.job(), change);
       }
@@ -177,31 +175,6 @@ final class JobApplication {
     return options.dryRun() ? "would " + verb : verb;
   }
 
-  private void check(String name, JobChange change, ObjectNode result) throws InterruptedException {
-    CheckInfo answer;
-    try {
-      answer = client.check(request(name, change));
-    } catch (AdminException e) {
-      throw Deployments.explained(e);
-    }
-    if (options.dryRun()) { // Otherwise the submission itself gets these warnings.
-      warn(answer.warnings(), result);
-    }
-    answer.operators().stream().map(admin::json).forEach(result.putArray("checks")::add);
-    say(CheckLines.of(answer));
-    List<String> failed =
-        answer.operators().stream()
-            .filter(operator -> operator.result().equals("FAILED"))
-            .map(OperatorCheck::operator)
-            .toList();
-    if (!failed.isEmpty()) {
-      throw new CliException(
-          ExitCode.FAILED,
-          "the check of %s failed, so nothing was changed; correct that, or give --no-check"
-              .formatted(String.join(", ", failed)));
-    }
-  }
-
   /** Returns the request of a submission, which is also that of a check and of an upgrade. */
   private JobRequest request(String name, JobChange change) {
     return new JobRequest(
@@ -212,54 +185,12 @@ final class JobApplication {
         change.action() == Action.SUBMIT ? restore : new Restore("", options.dropState()));
   }
 
-  private void submit(String name, JobChange change, ObjectNode result)
-      throws InterruptedException {
-    Accepted.Job answer = client.submit(request(name, change));
-    warn(answer.warnings(), result);
-    long id = answer.jobId();
-    result.put("jobId", id);
-    if (options.waits()) {
-      int unused = JobStart.follow(admin, spec, id, JobStart.LONGEST_RESTORE);
-    }
-  }
-
-  private void upgrade(long jobId, JobRequest version, ObjectNode result)
-      throws InterruptedException {
-    long id = client.job(jobId).upgrade(version, Duration.ofSeconds(options.timeoutSeconds())).id();
-    result.putObject("upgrade").put("id", id);
-    if (!options.waits()) {
-      say(List.of("upgrade " + id + " has begun; 'cairn job show' has its state"));
-      return;
-    }
-    JobInfo job = watch.upgraded(jobId, id);
-    if (job.upgrade() == null || job.upgrade().id() != id) {
-      throw new CliException(
-          ExitCode.FAILED,
-          "upgrade " + id + " has ended, and somebody has begun another; see 'cairn job show'");
-    }
-    result.set("upgrade", admin.json(job.upgrade()));
-    requireDone(job);
-    say(List.of("upgrade " + id + " is done: the new version has completed a checkpoint"));
-  }
-
-  private static void requireDone(JobInfo job) {
-    if (job.upgrade() != null && !job.upgrade().status().equals("DONE")) {
-      throw new CliException(
-          ExitCode.FAILED,
-          "upgrade %s was rolled back%s: %s"
-              .formatted(
-                  job.upgrade().id(),
-                  job.hasEnded() ? "" : ", and the old version goes on",
-                  job.upgrade().reason()));
-    }
-  }
-
   /** Changes the settings, and then the parallelism. */
   private void adjust(JobInfo before, JobChange change) throws InterruptedException {
 
     if (!change.settings().isEmpty()) {
       client.job(before.id()).changeSettings(change.settings());
-      say(List.of("the settings are changed"));
+      steps.say(List.of("the settings are changed"));
     }
     if (change.action() != Action.RESCALE) {
       return;
@@ -280,21 +211,7 @@ final class JobApplication {
             ExitCode.FAILED,
             "the job was rescaled, but is " + job.state() + "; apply it again to continue it");
       }
-      say(List.of(JobShowCommand.summary(job)));
-    }
-  }
-
-  private void warn(List<String> warnings, ObjectNode result) {
-    AdminOptions.warn(spec, warnings);
-    warnings.forEach(warning -> result.withArray("warnings").add(warning));
-  }
-
-  /** Prints lines for people. A program gets one JSON or YAML document at the end instead. */
-  private void say(List<String> lines) {
-    if (!admin.output().format().isForPrograms()) {
-      admin
-          .output()
-          .print(spec.commandLine().getOut(), lines.stream().map(VisibleText::of).toList());
+      steps.say(List.of(JobShowCommand.summary(job)));
     }
   }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "job",
-    description = "Create, list, submit, upgrade, rescale and stop jobs.",
+    description = "Create, list, submit, upgrade, roll back, rescale and stop jobs.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
@@ -32,6 +32,8 @@ import picocli.CommandLine.Spec;
       JobSubmitCommand.class,
       JobApplyCommand.class,
       JobUpgradeCommand.class,
+      JobRollbackCommand.class,
+      JobVersionsCommand.class,
       JobRestoreCommand.class,
       JobShowCommand.class,
       JobLogsCommand.class,

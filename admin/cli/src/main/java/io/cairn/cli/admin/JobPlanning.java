@@ -11,7 +11,6 @@ import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +27,14 @@ final class JobPlanning {
   private final AdminClient client;
   private final WantedJob wanted;
   private final @Nullable DeployedJob old;
-  private final Map<JobVersion, GraphInfo> graphs = new HashMap<>();
+  private final PlannedGraphs graphs;
 
   /** Plans against {@code old}, which is null if the cluster has no job of the wanted name. */
   JobPlanning(AdminClient client, WantedJob wanted, @Nullable DeployedJob old) {
     this.client = client;
     this.wanted = wanted;
     this.old = old;
+    this.graphs = new PlannedGraphs(client);
   }
 
   /**
@@ -45,24 +45,19 @@ final class JobPlanning {
    */
   JobChange change(boolean dropsState) throws IOException, InterruptedException {
     JobVersion version = upload();
-    Map<String, Integer> rescaled = wanted.namesParallelism() ? new HashMap<>() : rescaled();
+    Map<String, Integer> rescaled =
+        wanted.namesParallelism() ? new HashMap<>() : graphs.rescaled(old);
     rescaled.keySet().removeAll(wanted.operators().keySet());
     GraphInfo graph =
         new WantedParallelism(wanted.operators(), unreadParallelism(version), rescaled)
-            .applyTo(graphOf(version));
+            .applyTo(graphs.of(version));
     return old == null
         ? JobChange.first(version, graph, wanted.settings())
         : JobChange.from(old, version, graph, wanted.settings(), rescaled, dropsState);
   }
 
   private JobVersion upload() throws IOException, InterruptedException {
-    if (old != null && old.version().entryClass().startsWith(FLINK)) {
-      throw new CliException(
-          ExitCode.USAGE,
-          wanted.name()
-              + " is a Flink job; stop it with a savepoint, and start its new version with"
-              + " 'cairn flink'");
-    }
+    refuseFlink(old);
     if (!Files.isRegularFile(wanted.jar())) {
       throw new NoSuchFileException(wanted.jar() + ": there is no such jar");
     }
@@ -83,22 +78,6 @@ final class JobPlanning {
     return version;
   }
 
-  /** Returns the operators that run with another parallelism than the old version defines. */
-  private Map<String, Integer> rescaled() throws InterruptedException {
-    if (old == null) {
-      return new HashMap<>();
-    }
-    try {
-      return WantedParallelism.rescaled(old.job().parallelism(), graphOf(old.version()));
-    } catch (AdminException e) {
-      if (!e.isRefusal()) {
-        throw e;
-      }
-      // The old code is gone or no longer loads, which must not prevent its replacement.
-      return old.job().parallelism();
-    }
-  }
-
   /** Returns the parallelism that the user has named, if the job's code does not read it. */
   private OptionalInt unreadParallelism(JobVersion version) throws InterruptedException {
     String named = version.arguments().getOrDefault(WantedJob.PARALLELISM, "");
@@ -106,9 +85,9 @@ final class JobPlanning {
       return OptionalInt.empty();
     }
     int value = Integer.parseInt(named);
-    GraphInfo graph = graphOf(version);
+    GraphInfo graph = graphs.of(version);
     try {
-      GraphInfo other = graphOf(version.with(WantedJob.PARALLELISM, Integer.toString(value + 1)));
+      GraphInfo other = graphs.of(version.with(WantedJob.PARALLELISM, Integer.toString(value + 1)));
       return other.equals(graph) ? OptionalInt.of(value) : OptionalInt.empty();
     } catch (AdminException e) {
       if (!e.isRefusal()) {
@@ -118,14 +97,14 @@ final class JobPlanning {
     }
   }
 
-  private GraphInfo graphOf(JobVersion version) throws InterruptedException {
-    GraphInfo graph = graphs.get(version);
-    if (graph == null) {
-      graph =
-          Objects.requireNonNull(
-              client.plan(version.code()).graph(), "a plan of a class has a graph");
-      graphs.put(version, graph);
+  /** Refuses a job whose graph no agent can plan. */
+  static void refuseFlink(@Nullable DeployedJob old) {
+    if (old != null && old.version().entryClass().startsWith(FLINK)) {
+      throw new CliException(
+          ExitCode.USAGE,
+          old.job().name()
+              + " is a Flink job; stop it with a savepoint, and start its new version with"
+              + " 'cairn flink'");
     }
-    return graph;
   }
 }

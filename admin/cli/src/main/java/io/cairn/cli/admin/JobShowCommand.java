@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -140,30 +139,11 @@ final class JobShowCommand implements Callable<Integer> {
   }
 
   private static List<String> upgradeAndScaling(JobInfo job) {
-    List<String> lines = new ArrayList<>(upgrade(job.upgrade()));
+    List<String> lines = new ArrayList<>(UpgradeLines.of(job.upgrade()));
     if (job.scaling() != null) {
       lines.add("scaling: " + job.scaling().reason());
     }
     return lines;
-  }
-
-  /**
-   * Renders the job's newest upgrade, such as {@code upgrade 2 by ada: DONE, cut at checkpoint 41}.
-   */
-  private static List<String> upgrade(JobInfo.@Nullable Upgrade upgrade) {
-    if (upgrade == null) {
-      return List.of();
-    }
-    String line =
-        "upgrade "
-            + upgrade.id()
-            + " by "
-            + upgrade.who()
-            + ": "
-            + upgrade.status()
-            + (upgrade.cut() != 0 ? ", cut at checkpoint " + upgrade.cut() : "");
-    String reason = upgrade.reason();
-    return reason.isEmpty() ? List.of(line) : List.of(line, "not upgraded: " + reason);
   }
 
   /**

@@ -56,10 +56,16 @@ final class JobStart {
   record Outcome(boolean well, String line) {}
 
   private final long untilMillis;
+  private final long earlierFailures;
   private String state = "";
   private long sinceMillis;
 
   JobStart(long nowMillis, Duration patience) {
+    this(nowMillis, patience, 0);
+  }
+
+  private JobStart(long nowMillis, Duration patience, long earlierFailures) {
+    this.earlierFailures = earlierFailures;
     this.untilMillis = nowMillis + patience.toMillis();
   }
 
@@ -71,8 +77,14 @@ final class JobStart {
    */
   static int follow(AdminOptions admin, CommandSpec spec, long id, Duration patience)
       throws InterruptedException {
+    return follow(admin, spec, id, patience, 0);
+  }
+
+  /** Follows another start of a job, whose restarts so far do not count. */
+  static int follow(AdminOptions admin, CommandSpec spec, long id, Duration patience, long restarts)
+      throws InterruptedException {
     AdminClient client = admin.client();
-    JobStart start = new JobStart(now(), patience);
+    JobStart start = new JobStart(now(), patience, restarts);
     while (true) {
       Outcome outcome = null;
       try {
@@ -129,8 +141,8 @@ final class JobStart {
     };
   }
 
-  private static @Nullable Outcome begins(JobInfo job, String who, String reason, boolean late) {
-    long failures = job.restarts();
+  private @Nullable Outcome begins(JobInfo job, String who, String reason, boolean late) {
+    long failures = job.restarts() - earlierFailures;
     String name = job.name();
     if (failures >= FAILURES || (late && failures > 1)) {
       String end = "'cairn job cancel " + name + "' stops the retries";

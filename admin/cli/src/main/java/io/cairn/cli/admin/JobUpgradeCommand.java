@@ -28,8 +28,8 @@ import picocli.CommandLine.Spec;
       "",
       "This is 'job apply' without a file: the class, the libraries, the arguments, the"
           + " parallelism and the settings stay as they are, unless an option names others. The new"
-          + " version is checked first. If it fails before its first checkpoint, the old version"
-          + " goes on, and the exit code is 1."
+          + " version is checked first. It is then on probation until input has passed through it."
+          + " If it fails before that, the old version goes on, and the exit code is 1."
     },
     footer = {
       "",

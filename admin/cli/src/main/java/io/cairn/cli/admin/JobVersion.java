@@ -76,7 +76,7 @@ record JobVersion(
     return names.isEmpty() ? "(none)" : String.join(", ", names);
   }
 
-  private static String shown(String sha256) {
+  static String shown(String sha256) {
     return sha256.substring(0, Math.min(SHOWN_DIGITS, sha256.length()));
   }
 }

@@ -7,10 +7,12 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.Step;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
@@ -18,6 +20,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.JobCheck;
@@ -25,6 +28,7 @@ import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -100,6 +104,27 @@ public final class CheckCommands {
                     () ->
                         JobCheck.of(
                             replica.state(), running.id(), spec.graph(), request.dropped())));
+  }
+
+  /** Checks a previous version against the state of its cut, as {@link #check} does a new one. */
+  public CompletableFuture<Reply> checkRollback(Call call) {
+    long version = Body.of(call).as(UpgradeCommands.Rollback.class).version();
+    return route.workOnLeader(
+        call,
+        term -> {
+          ClusterState state = replica.state();
+          JobState job = JobLookup.find(state, call.segment(1));
+          String requestId = UUID.randomUUID().toString();
+          Step step =
+              apply(state, new VersionEvent.ReturnToCut(requestId, job.id(), version, "check"));
+          JobState back = Objects.requireNonNullElse(step.next().jobNamed(job.spec().name()), job);
+          PreviousVersion old = job.versions().history().version(version);
+          List<String> lacking = old == null ? List.of() : List.copyOf(old.lacking());
+          return ask(
+              step,
+              back.spec(),
+              () -> JobCheck.of(step.next(), back.id(), back.spec().graph(), lacking));
+        });
   }
 
   private CompletableFuture<Reply> submission(

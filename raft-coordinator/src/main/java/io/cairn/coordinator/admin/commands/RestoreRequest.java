@@ -5,7 +5,9 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
+import io.cairn.coordinator.checkpoint.state.VersionStep;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.JobLookup;
@@ -26,15 +28,24 @@ import org.jspecify.annotations.Nullable;
  *     {@code JOB/NAME} or as the savepoint's directory below the blob store's root
  * @param dropState the state to discard. Each element names either a whole operator, or one of its
  *     states as {@code OPERATOR/STATE}
+ * @param returnsTo the number of the previous version to which the job is rolled back, or 0
+ * @param irreversible whether the check has found that the old code cannot use the new state
  */
 record RestoreRequest(
     boolean fresh,
     boolean older,
     @OptionalField String savepoint,
-    @OptionalField List<String> dropState) {
+    @OptionalField List<String> dropState,
+    @OptionalField long returnsTo,
+    boolean irreversible) {
   private static final Pattern NAMED = Pattern.compile("([^/]+)/([a-z0-9][a-z0-9-]{0,63})");
   private static final Pattern PATH =
       Pattern.compile("/?jobs/([0-9]{1,18})/savepoints/([a-z0-9-]{1,64})-([0-9]{1,18})/?");
+
+  /** Returns the step. A cluster that keeps no versions needs no mark of an irreversible change. */
+  VersionStep step(ClusterState state) {
+    return new VersionStep(returnsTo, irreversible && state.hasLevel(RuleLevel.ROLLBACK));
+  }
 
   /**
    * Resolves the request against the leader's state. Returns null if the job starts without state.
@@ -52,7 +63,7 @@ record RestoreRequest(
       return null;
     }
     if (savepoint.isEmpty()) {
-      return RestoreWish.continuing(dropState).withOlder(older);
+      return RestoreWish.continuing(dropState).withOlder(older).withStep(step(state));
     }
     Matcher path = PATH.matcher(savepoint);
     Matcher named = NAMED.matcher(savepoint);

@@ -4,9 +4,13 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.state.VersionStep;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Reply;
@@ -17,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP command that replaces the code of a job. */
+/** The HTTP commands that replace the code of a job. */
 public final class UpgradeCommands {
   private UpgradeCommands() {}
 
@@ -31,9 +35,11 @@ public final class UpgradeCommands {
       @OptionalField @JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> policy,
       @OptionalField @Nullable RestoreRequest restore,
       @OptionalField List<LibraryCommands.Named> libraries,
-      @OptionalField @Nullable Long timeoutMillis) {
-
-    UpgradeRequest request(JobSpec old, String who) {
+      @OptionalField @Nullable Long timeoutMillis,
+      @OptionalField @Nullable Long probationMillis) {
+    UpgradeRequest request(ClusterState state, JobSpec old, String who) {
+      long usual =
+          state.hasLevel(RuleLevel.PROBATION) ? UpgradeRequest.DEFAULT_PROBATION_MILLIS : 0;
       JobSpec spec =
           new JobSpec(
               name.isEmpty() ? old.name() : name,
@@ -48,7 +54,9 @@ public final class UpgradeCommands {
           dropped(restore),
           new TreeMap<>(CheckpointingCommands.settings("policy", policy)),
           timeoutMillis == null ? UpgradeRequest.DEFAULT_TIMEOUT_MILLIS : timeoutMillis,
-          who);
+          who,
+          probationMillis == null ? usual : probationMillis,
+          restore == null ? VersionStep.FORWARD : restore.step(state));
     }
   }
 
@@ -69,7 +77,9 @@ public final class UpgradeCommands {
     JobState job = command.job();
     UpgradeRequest request =
         JobCommands.checked(
-            () -> body.as(NewVersion.class).request(job.spec(), body.whoOr("unknown")));
+            () ->
+                body.as(NewVersion.class)
+                    .request(command.replica().state(), job.spec(), body.whoOr("unknown")));
     JobSpec spec = request.spec();
     return secrets.unlessIn(
         spec,
@@ -81,5 +91,20 @@ public final class UpgradeCommands {
                     to ->
                         command.propose(
                             new Event.UpgradeJob(requestId, job.id(), to), Accepted.Upgrade::new)));
+  }
+
+  /** The body of a request to return to a cut, and of its check. */
+  record Rollback(long version) {}
+
+  /** Returns a job to the code and the cut of a previous version. */
+  public static CompletableFuture<Reply> rollBack(Command command) {
+    Body body = command.body();
+    Event event =
+        new VersionEvent.ReturnToCut(
+            body.requestId(),
+            command.job().id(),
+            body.as(Rollback.class).version(),
+            body.whoOr("unknown"));
+    return command.propose(event, id -> new Accepted.Job(id, List.of()));
   }
 }

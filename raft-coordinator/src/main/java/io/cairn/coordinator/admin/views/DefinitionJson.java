@@ -6,13 +6,23 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.PreviousVersion;
+import io.cairn.coordinator.http.ProblemException;
 
 /** Describes the code and the arguments of a job for the HTTP API. */
 final class DefinitionJson {
   private DefinitionJson() {}
 
-  static DefinitionInfo of(JobState job) {
-    JobSpec spec = job.spec();
+  /** Describes a previous version of the job. */
+  static DefinitionInfo of(JobState job, long number) {
+    PreviousVersion version = job.versions().history().version(number);
+    if (version == null) {
+      throw ProblemException.of(404, "not-found", job.id() + " has no previous version " + number);
+    }
+    return of(job, version.spec());
+  }
+
+  static DefinitionInfo of(JobState job, JobSpec spec) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     return new DefinitionInfo(
         spec.jarSha256(),

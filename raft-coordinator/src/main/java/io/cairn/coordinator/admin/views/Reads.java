@@ -161,7 +161,20 @@ public final class Reads {
   }
 
   public CompletableFuture<Reply> definition(Call call) {
-    return read(call, state -> Reply.ok(DefinitionJson.of(JobLookup.asked(state, call))));
+    String version = call.query().get("version");
+    return read(
+        call,
+        state -> {
+          JobState job = JobLookup.asked(state, call);
+          return Reply.ok(
+              version == null
+                  ? DefinitionJson.of(job, job.spec())
+                  : DefinitionJson.of(job, JobLookup.positive("version", version)));
+        });
+  }
+
+  public CompletableFuture<Reply> versions(Call call) {
+    return read(call, state -> Reply.ok(VersionsJson.of(state, JobLookup.asked(state, call))));
   }
 
   public CompletableFuture<Reply> badRecords(Call call) {

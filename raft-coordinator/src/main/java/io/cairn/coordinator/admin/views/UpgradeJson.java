@@ -1,8 +1,12 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.JobInfo;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a job's newest upgrade for the HTTP API. */
@@ -20,6 +24,25 @@ final class UpgradeJson {
             upgrade.cut().value(),
             upgrade.before().jarSha256(),
             upgrade.request().spec().jarSha256(),
-            upgrade.request().who());
+            upgrade.request().who(),
+            upgrade.request().step().returnsTo(),
+            upgrade.cutGivenUp(),
+            probation(upgrade));
+  }
+
+  private static JobInfo.@Nullable Probation probation(Upgrade upgrade) {
+    boolean begun =
+        upgrade.status() == UpgradeStatus.STARTING || upgrade.status() == UpgradeStatus.DONE;
+    if (!begun || upgrade.request().probationMillis() == 0) {
+      return null;
+    }
+    List<String> untried =
+        upgrade.request().spec().graph().operators().stream()
+            .map(OperatorNode::id)
+            .filter(id -> !upgrade.probation().tried().contains(id))
+            .toList();
+    long running = upgrade.runningElapsedMillis();
+    long limit = upgrade.withProbation(Probation.UNTRIED).firstCheckpointElapsedMillis() - running;
+    return new JobInfo.Probation(upgrade.probation().hadInput(), untried, running == 0 ? 0 : limit);
   }
 }

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * that holds snapshot data of tasks. To salvage a checkpoint is to let its uploads finish after the
  * job has failed, so that the job can restart from it.
  */
-@Reserved("19, 21, 24 to 27, 29, 40 to 42, 44")
+@Reserved("19, 21, 24 to 27, 29, 42, 44")
 public sealed interface Event
     permits Event.OfJob,
         MemberEvent,
@@ -64,6 +64,9 @@ public sealed interface Event
     /** Returns the job's id. */
     JobId job();
   }
+
+  /** The events in {@link VersionEvent}, which need this link to stand in a file of their own. */
+  sealed interface OfVersions extends OfJob permits VersionEvent {}
 
   /** An event that a user requests. The request may be repeated until it is answered. */
   interface Asked {

@@ -135,6 +135,12 @@ public final class CheckpointRules {
     if (kind.endsJob() && job.attempt() != null && !job.attempt().finalCompleted().isNone()) {
       return "the attempt has a completed " + kind + " checkpoint";
     }
+    Upgrade upgrade = job.versions().starting();
+    if (kind == CheckpointKind.PERIODIC
+        && upgrade != null
+        && upgrade.isOnProbation(state.elapsedMillis())) {
+      return "the new version is on probation";
+    }
     for (JobChange change : JobChange.pending(state, job)) {
       String forbidden = change.forbids(kind);
       // A new version takes its first checkpoint even if periodic ones are off.

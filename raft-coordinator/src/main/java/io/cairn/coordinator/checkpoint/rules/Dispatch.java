@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.HashMap;
@@ -46,6 +47,10 @@ public final class Dispatch {
     on(BackupEnded.class, BackupRules::ended);
     on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
     on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
+    on(VersionEvent.OperatorsTried.class, ofJob(UpgradeSteps::tried));
+    on(VersionEvent.CutGivenUp.class, ofJob(UpgradeSteps::cutGivenUp));
+    on(VersionEvent.CutExpired.class, ofJob(KeptCuts::expired));
+    once(VersionEvent.ReturnToCut.class, "rollback", ofJob(RollbackRules::returnToCut));
     once(Event.SubmitJob.class, Requests.SUBMIT, SubmitRules::submit);
     once(Event.RestoreJob.class, Requests.RESTORE, ForeignRules::restore);
     once(Event.StopJob.class, "stop", ofJob(JobRules::stop));

@@ -21,16 +21,21 @@ import java.util.List;
 final class Retention {
   private Retention() {}
 
-  /** Subsumes the oldest completed checkpoints, until only as many remain as the policy retains. */
+  /** Subsumes the checkpoints that neither the policy retains nor a rollback needs. */
   static ClusterState subsume(ClusterState state, JobId id) {
     JobState job = state.existing(id);
-    List<CheckpointState> retained = job.retained();
-    long surplus = retained.size() - job.policy().get(Setting.RETAINED);
     ClusterState next = state;
-    for (int i = 0; i < surplus; i++) {
-      next = subsume(next, id, retained.get(i));
+    for (CheckpointState old : surplus(job)) {
+      next = KeptCuts.keeps(state, job, old.id()) ? next : subsume(next, id, old);
     }
     return next;
+  }
+
+  /** Returns the completed checkpoints that are older than those which the policy retains. */
+  static List<CheckpointState> surplus(JobState job) {
+    List<CheckpointState> retained = job.retained();
+    return retained.subList(
+        0, (int) Math.max(0, retained.size() - job.policy().get(Setting.RETAINED)));
   }
 
   /** Changes a checkpoint from COMPLETED to SUBSUMED. */

@@ -7,10 +7,12 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.checkpoint.state.LibraryUse;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
+import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import org.jspecify.annotations.Nullable;
@@ -29,17 +31,25 @@ public final class SubmitRules {
         event.restore() == null
             ? RestoreRules.Resolved.EMPTY
             : RestoreRules.resolve(state, event.spec(), event.restore());
+    return start(state, event.spec(), from, RollbackRules.continued(state, event, from.origin()));
+  }
+
+  /** Creates a job whose name is free. */
+  static Verdict start(
+      ClusterState state, JobSpec spec, RestoreRules.Resolved from, VersionHistory history) {
     if (from.isRefused()) {
       return Verdict.rejected(state, from.code(), from.why());
     }
     RestoreOrigin origin = from.origin();
     ClusterState room =
-        Forgetting.makeRoom(state, event.spec().name(), origin == null ? null : origin.job());
+        Forgetting.makeRoom(state, spec.name(), origin == null ? null : origin.job());
     if (room == null) {
       return full(state);
     }
     JobId id = new JobId(room.lastJob() + 1);
-    JobState submitted = BadRecordRules.inheriting(state, JobState.submitted(id, event.spec()));
+    JobState submitted =
+        BadRecordRules.inheriting(state, JobState.submitted(id, spec))
+            .withVersions(JobVersions.NONE.with(history));
     ClusterState next = room.withLastJob(id.value());
     return Verdict.accepted(
         origin == null

@@ -1,6 +1,8 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -12,11 +14,13 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +60,8 @@ final class UpgradeRules {
             state.elapsedMillis(),
             0,
             "",
+            false,
+            Probation.UNTRIED,
             false);
     return Verdict.accepted(with(state, job, upgrade), upgrade.id());
   }
@@ -92,7 +98,8 @@ final class UpgradeRules {
     return lack == null ? SubmitRules.unusableLibrary(state, spec) : Verdict.conflict(state, lack);
   }
 
-  private static @Nullable String busy(ClusterState state, JobState job) {
+  /** Returns why the job cannot get another version now, or null if it can. */
+  static @Nullable String busy(ClusterState state, JobState job) {
     if (job.status().isEnded()) {
       return job.id()
           + " has ended: "
@@ -135,11 +142,38 @@ final class UpgradeRules {
    */
   static ClusterState done(ClusterState state, JobState job, Upgrade upgrade) {
     UpgradeRequest request = upgrade.request();
-    ClusterState next =
-        state.with(job.withVersions(job.versions().asDone(upgrade)).withBadRecords(List.of()));
-    if (request.settings().isEmpty()) {
-      return next;
+    JobVersions versions = job.versions().asDone(triedToTheEnd(state, job, upgrade));
+    if (state.hasLevel(RuleLevel.ROLLBACK)) {
+      versions =
+          versions.with(
+              versions
+                  .history()
+                  .leaving(
+                      state,
+                      upgrade.before(),
+                      job,
+                      upgrade.cut(),
+                      request.step(),
+                      request.dropped()));
     }
+    ClusterState next = state.with(job.withVersions(versions).withBadRecords(List.of()));
+    next = request.settings().isEmpty() ? next : withSettings(next, job, upgrade);
+    return Retention.subsume(next, job.id());
+  }
+
+  /** A version that has reached the end of its input has processed all of it. */
+  private static Upgrade triedToTheEnd(ClusterState state, JobState job, Upgrade upgrade) {
+    if (upgrade.request().probationMillis() == 0
+        || !job.existing(job.newestCompleted()).kind().endsJob()) {
+      return upgrade;
+    }
+    JobGraph graph = job.spec().graph();
+    List<String> all = graph.operators().stream().map(OperatorNode::id).toList();
+    return upgrade.withProbation(upgrade.probation().plus(all, graph, state.elapsedMillis()));
+  }
+
+  private static ClusterState withSettings(ClusterState state, JobState job, Upgrade upgrade) {
+    UpgradeRequest request = upgrade.request();
     Event.SettingsChanged change =
         new Event.SettingsChanged(
             "upgrade-" + upgrade.id(),
@@ -147,7 +181,7 @@ final class UpgradeRules {
             request.who(),
             state.wallMillis(),
             request.settings());
-    return SettingsRules.change(next, change).next();
+    return SettingsRules.change(state, change).next();
   }
 
   /**

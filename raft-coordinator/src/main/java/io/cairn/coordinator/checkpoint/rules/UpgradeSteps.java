@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -9,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
@@ -88,7 +90,14 @@ public final class UpgradeSteps {
     // No checkpoint may begin after the cut, so the cut is the last one.
     CheckpointState cut = job.existing(job.counters().lastCheckpoint());
     if (cut.cause() != null) {
-      return UpgradeRules.rollBack(state, job, upgrade, aborted("its cut", cut));
+      boolean hangs = cut.abort() == AbortReason.TIMEOUT && isFreeToSwitch(state, job);
+      String obstacle = hangs ? obstacle(state, job, upgrade) : null;
+      if (hangs && obstacle == null) {
+        return UpgradeRules.switchOver(state, job, upgrade.withCutGivenUp(true));
+      }
+      String also =
+          obstacle == null ? "" : "; the newest checkpoint cannot replace it: " + obstacle;
+      return UpgradeRules.rollBack(state, job, upgrade, aborted("its cut", cut) + also);
     }
     if (cut.status().isUnfinished()) {
       return state;
@@ -155,7 +164,53 @@ public final class UpgradeSteps {
       return state;
     }
     long since = runs ? Math.max(1, state.elapsedMillis()) : 0;
-    return UpgradeRules.with(state, job, upgrade.withRunningElapsedMillis(since));
+    return UpgradeRules.with(
+        state, job, upgrade.withRunningElapsedMillis(since).withProbation(Probation.UNTRIED));
+  }
+
+  /** Records the work of the new version, as long as its first checkpoint has not begun. */
+  static Verdict tried(ClusterState state, VersionEvent.OperatorsTried event) {
+    JobState job = state.existing(event.job());
+    Upgrade upgrade = job.versions().starting();
+    if (upgrade == null
+        || job.status() != JobStatus.RUNNING
+        || !job.attemptNumber().equals(event.attempt())
+        || job.unfinishedProgress() > 0) {
+      return Verdict.ignored(state, "attempt " + event.attempt() + " is not on probation");
+    }
+    Probation now =
+        upgrade.probation().plus(event.operators(), job.spec().graph(), state.elapsedMillis());
+    return Verdict.accepted(UpgradeRules.with(state, job, upgrade.withProbation(now)));
+  }
+
+  /**
+   * Returns whether the new version could start from the newest checkpoint of an old version that
+   * still runs. It would process the input since then again, of which no output is committed.
+   */
+  public static boolean mayGiveUpCut(ClusterState state, JobState job) {
+    Upgrade upgrade = job.versions().pending();
+    return upgrade != null
+        && job.status() == JobStatus.RUNNING
+        && upgrade.cut().isNone()
+        && isFreeToSwitch(state, job)
+        && obstacle(state, job, upgrade) == null;
+  }
+
+  /** A checkpoint that is COMMITTING may yet become the newest one, so it must be awaited. */
+  private static boolean isFreeToSwitch(ClusterState state, JobState job) {
+    return state.hasLevel(RuleLevel.CUT_GIVEN_UP)
+        && job.unfinished().stream().allMatch(open -> open.status().wantsAcks());
+  }
+
+  static Verdict cutGivenUp(ClusterState state, VersionEvent.CutGivenUp event) {
+    JobState job = state.existing(event.job());
+    Upgrade upgrade = job.versions().pending();
+    return upgrade != null
+            && job.attemptNumber().equals(event.attempt())
+            && mayGiveUpCut(state, job)
+        ? Verdict.accepted(UpgradeRules.switchOver(state, job, upgrade.withCutGivenUp(true)))
+        : Verdict.ignored(
+            state, "attempt " + event.attempt() + " cannot be replaced without a cut");
   }
 
   private static String aborted(String what, CheckpointState checkpoint) {

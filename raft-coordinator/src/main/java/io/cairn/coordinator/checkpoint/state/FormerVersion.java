@@ -49,14 +49,24 @@ public record FormerVersion(
     return new FormerVersion(spec, scale, true, all);
   }
 
+  /** Returns a copy whose later upgrades have dropped only these operators and states. */
+  FormerVersion withDropped(SortedSet<String> now) {
+    return new FormerVersion(spec, scale, replaced, now);
+  }
+
   /** Returns a generous estimate of the bytes that this version takes in a Raft snapshot. */
   long estimatedBytes() {
+    return estimatedBytes(spec, dropped.size() + scale.former().size());
+  }
+
+  /** Estimates the size of a specification that is stored with some further names or rows. */
+  static long estimatedBytes(JobSpec spec, int further) {
     long characters = spec.entryClass().length();
     for (Map.Entry<String, String> argument : spec.arguments().entrySet()) {
       characters += argument.getKey().length() + argument.getValue().length();
     }
     long elements = (long) spec.graph().operators().size() + spec.graph().edges().size();
-    elements += spec.libraries().size() + dropped.size() + scale.former().size();
+    elements += spec.libraries().size() + further;
     return BYTES_PER_CHARACTER * characters + ELEMENT_BYTES * elements;
   }
 

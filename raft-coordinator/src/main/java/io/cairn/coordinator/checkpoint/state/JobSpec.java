@@ -117,4 +117,16 @@ public record JobSpec(
     }
     return hash.end();
   }
+
+  /** Returns whether both have the same jar, class, libraries and arguments. */
+  public boolean hasCodeOf(JobSpec other) {
+    return jarSha256.equals(other.jarSha256)
+        && entryClass.equals(other.entryClass)
+        && arguments.equals(other.arguments)
+        && libraryHashes().equals(other.libraryHashes());
+  }
+
+  private List<String> libraryHashes() {
+    return libraries.stream().map(Library::sha256).toList();
+  }
 }

@@ -122,7 +122,8 @@ public record JobState(
 
   /**
    * Returns the specifications whose jars may still be needed. Besides the present one, these are
-   * the two sides of an upgrade in progress, and those of checkpoints whose metadata still exists.
+   * the two sides of an upgrade in progress, those to which the job can be rolled back, and those
+   * of checkpoints whose metadata still exists.
    */
   public List<JobSpec> specsInUse() {
     List<JobSpec> specs = new ArrayList<>(List.of(spec));
@@ -130,6 +131,7 @@ public record JobState(
     if (upgrade != null) {
       specs.addAll(List.of(upgrade.before(), upgrade.request().spec()));
     }
+    versions.history().previous().forEach(version -> specs.add(version.spec()));
     for (CheckpointState checkpoint : checkpoints.live().values()) {
       FormerVersion version = versions.of(checkpoint.attempt());
       if (version != null) {
@@ -176,7 +178,7 @@ public record JobState(
 
   /**
    * Returns the COMPLETED checkpoints that are not savepoints, oldest first. The policy limits
-   * their number.
+   * their number, apart from the cuts that are kept for a rollback.
    */
   public List<CheckpointState> retained() {
     return completed().stream().filter(checkpoint -> !checkpoint.kind().isSavepoint()).toList();

@@ -5,8 +5,11 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.NotStored;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param former the versions of older attempts. The key is the last attempt that ran the version
  * @param done the number of upgrades that were done
  * @param rolledBack the number of upgrades that were rolled back
+ * @param history the versions to which the job can be rolled back
  * @param hash the hash of all this, which is computed once because specifications can be large
  * @param hashWithoutTexts the same hash, without the reason for a rollback
  */
@@ -28,11 +32,13 @@ public record JobVersions(
     @Field(2) SortedMap<Attempt, FormerVersion> former,
     @Field(3) long done,
     @Field(4) long rolledBack,
+    @Field(value = 5, level = RuleLevel.ROLLBACK, sparse = true) VersionHistory history,
     @NotStored("computed from the other components") long hash,
     @NotStored("computed from the other components") long hashWithoutTexts) {
 
   /** The value of a job that was never upgraded. */
-  public static final JobVersions NONE = new JobVersions(null, new TreeMap<>(), 0, 0);
+  public static final JobVersions NONE =
+      new JobVersions(null, new TreeMap<>(), 0, 0, VersionHistory.EMPTY);
 
   /**
    * The size of the former versions from which a further upgrade is refused. A job is one record of
@@ -43,17 +49,18 @@ public record JobVersions(
   /** Copies the map, and computes the hash. */
   public JobVersions {
     former = Collections.unmodifiableSortedMap(new TreeMap<>(former));
-    hash = hashOf(upgrade, former, done, rolledBack, true);
+    hash = hashOf(upgrade, former, done, rolledBack, history, true);
     boolean hasText = upgrade != null && !upgrade.reason().isEmpty();
-    hashWithoutTexts = hasText ? hashOf(upgrade, former, done, rolledBack, false) : hash;
+    hashWithoutTexts = hasText ? hashOf(upgrade, former, done, rolledBack, history, false) : hash;
   }
 
   private JobVersions(
       @Nullable Upgrade upgrade,
       SortedMap<Attempt, FormerVersion> former,
       long done,
-      long rolledBack) {
-    this(upgrade, former, done, rolledBack, 0, 0);
+      long rolledBack,
+      VersionHistory history) {
+    this(upgrade, former, done, rolledBack, history, 0, 0);
   }
 
   private static long hashOf(
@@ -61,12 +68,14 @@ public record JobVersions(
       SortedMap<Attempt, FormerVersion> former,
       long done,
       long rolledBack,
+      VersionHistory history,
       boolean withTexts) {
     Hash64 all = Hash64.of("versions").add(done).add(rolledBack);
     if (upgrade != null) {
       upgrade.addTo(all, withTexts);
     }
     former.forEach((last, version) -> version.addTo(all.add(last.value())));
+    history.previous().forEach(version -> version.addTo(all));
     return all.add(former.size()).end();
   }
 
@@ -116,7 +125,7 @@ public record JobVersions(
 
   /** Returns a copy in which the upgrade has come further, but is still in progress. */
   public JobVersions with(Upgrade now) {
-    return new JobVersions(now, former, done, rolledBack);
+    return new JobVersions(now, former, done, rolledBack, history);
   }
 
   /**
@@ -132,14 +141,40 @@ public record JobVersions(
           job.attemptNumber(),
           last == null ? new FormerVersion(job.spec(), job.scale(), false, new TreeSet<>()) : last);
     }
-    return new JobVersions(upgrade, kept, done, rolledBack);
+    return new JobVersions(upgrade, kept, done, rolledBack, history);
+  }
+
+  public JobVersions with(VersionHistory now) {
+    return new JobVersions(upgrade, former, done, rolledBack, now);
+  }
+
+  /**
+   * Returns a copy for a job that goes back to the cut of a previous version. That version gets the
+   * state again which later upgrades have dropped.
+   *
+   * @param attempt the attempt that took the cut
+   */
+  public JobVersions returnedTo(PreviousVersion version, Attempt attempt) {
+    FormerVersion writer = of(attempt);
+    SortedSet<String> regained =
+        new TreeSet<>(writer == null ? Set.<String>of() : writer.dropped());
+    regained.removeAll(version.lacking());
+    SortedMap<Attempt, FormerVersion> all = new TreeMap<>(former);
+    all.replaceAll(
+        (last, each) -> {
+          SortedSet<String> dropped = new TreeSet<>(each.dropped());
+          dropped.removeAll(regained);
+          return each.withDropped(dropped);
+        });
+    return new JobVersions(upgrade, all, done, rolledBack, history.withStateOf(version.number()));
   }
 
   /** Returns a copy in which the upgrade is DONE. */
   public JobVersions asDone(Upgrade ended) {
     SortedMap<Attempt, FormerVersion> all = new TreeMap<>(former);
     all.replaceAll((last, version) -> version.replacedWithout(ended.request().dropped()));
-    return new JobVersions(ended.withStatus(UpgradeStatus.DONE), all, done + 1, rolledBack);
+    return new JobVersions(
+        ended.withStatus(UpgradeStatus.DONE), all, done + 1, rolledBack, history);
   }
 
   /** Returns a copy in which the upgrade is ROLLED_BACK. */
@@ -149,12 +184,12 @@ public record JobVersions(
             .withStatus(UpgradeStatus.ROLLED_BACK)
             .withReason(reason)
             .withSinceElapsedMillis(elapsedMillis);
-    return new JobVersions(now, former, done, rolledBack + 1);
+    return new JobVersions(now, former, done, rolledBack + 1, history);
   }
 
-  /** Adds the versions to a hash. It adds nothing for a job that was never upgraded. */
+  /** Adds the versions to a hash. It adds nothing for a job that has only had one. */
   void addTo(Hash64 other, boolean withTexts) {
-    if (upgrade != null) {
+    if (upgrade != null || !history.previous().isEmpty()) {
       other.add("versions").add(withTexts ? hash : hashWithoutTexts);
     }
   }

@@ -33,7 +33,9 @@ public record RestoreWish(
     @Field(2) String savepoint,
     @Field(3) List<String> dropped,
     @Field(22) boolean rescales,
-    @Field(value = 23, level = RuleLevel.NAME_HISTORY) boolean older) {
+    @Field(value = 23, level = RuleLevel.NAME_HISTORY) boolean older,
+    @Field(value = 24, level = RuleLevel.ROLLBACK, feature = "a rollback", sparse = true)
+        VersionStep step) {
   private static final Pattern STATE = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
   /**
@@ -47,12 +49,17 @@ public record RestoreWish(
   /** Creates a wish that accepts no older state. */
   public RestoreWish(
       @Nullable JobId job, String savepoint, List<String> dropped, boolean rescales) {
-    this(job, savepoint, dropped, rescales, false);
+    this(job, savepoint, dropped, rescales, false, VersionStep.FORWARD);
   }
 
   /** Returns a copy that accepts, or does not accept, an older state. */
   public RestoreWish withOlder(boolean accepted) {
-    return new RestoreWish(job, savepoint, dropped, rescales, accepted);
+    return new RestoreWish(job, savepoint, dropped, rescales, accepted, step);
+  }
+
+  /** Returns a copy that says more about the change of the code. */
+  public RestoreWish withStep(VersionStep other) {
+    return new RestoreWish(job, savepoint, dropped, rescales, older, other);
   }
 
   /** Checks the bounds. */

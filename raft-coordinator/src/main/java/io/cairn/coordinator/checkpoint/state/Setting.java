@@ -92,7 +92,9 @@ public enum Setting implements Coded {
    * For the loss of how many agents automatic scaling leaves slots free when it makes the job
    * larger. The maximum is the number of agents that a cluster can have.
    */
-  SCALING_SPARE_AGENTS("scalingSpareAgents", 13, 0, 1_000, 0);
+  SCALING_SPARE_AGENTS("scalingSpareAgents", 13, 0, 1_000, 0),
+  /** How long the cut of an upgrade is kept for a rollback. The maximum is a year. */
+  ROLLBACK_WINDOW_MILLIS("rollbackWindowMillis", 13, 0, 31_536_000_000L, 86_400_000);
 
   private final String shown;
   private final int level;

@@ -21,6 +21,8 @@ import io.cairn.coordinator.checkpoint.value.Text;
  * @param reason why the upgrade was rolled back; empty in any other status
  * @param waiting whether a PREPARING upgrade waits for slots or for the job to run. Its time limit
  *     counts only then, and not while state is copied
+ * @param probation the work that the running attempt of the new version has done
+ * @param cutGivenUp whether the old version hung, so that its newest checkpoint became the cut
  */
 @Editable
 public record Upgrade(
@@ -32,15 +34,20 @@ public record Upgrade(
     @Field(6) long sinceElapsedMillis,
     @Field(7) long runningElapsedMillis,
     @Field(8) String reason,
-    @Field(value = 9, level = RuleLevel.KEPT_SLOTS) boolean waiting)
+    @Field(value = 9, level = RuleLevel.KEPT_SLOTS) boolean waiting,
+    @Field(value = 10, level = RuleLevel.PROBATION, sparse = true) Probation probation,
+    @Field(value = 11, level = RuleLevel.CUT_GIVEN_UP) boolean cutGivenUp)
     implements UpgradeEdit.With {
 
   /**
-   * How long the new version runs before its first checkpoint begins. That checkpoint makes the
-   * upgrade final, so code that fails on its first records must get the time to fail. The output
-   * pauses meanwhile, so the time is short.
+   * How long the new version runs at least before its first checkpoint begins. That checkpoint
+   * makes the upgrade final, so code that fails on its first records must get the time to fail. The
+   * output pauses meanwhile, so the time is short.
    */
   public static final long TRIAL_MILLIS = 500;
+
+  /** How long the first input gets to reach the other operators, if it comes late. */
+  private static final long INPUT_MILLIS = 250;
 
   /** Shortens the reason to its limit. */
   public Upgrade {
@@ -52,12 +59,36 @@ public record Upgrade(
     return status == UpgradeStatus.PREPARING || status == UpgradeStatus.CUTTING;
   }
 
+  /**
+   * Returns when the first checkpoint of the running new version is due. Without input, the
+   * probation takes at most half of the time that is left until the time limit.
+   */
+  public long firstCheckpointElapsedMillis() {
+    long left = sinceElapsedMillis + request.timeoutMillis() - runningElapsedMillis;
+    long end = runningElapsedMillis + Math.min(request.probationMillis(), left / 2);
+    if (probation.hadInput()) {
+      end = Math.min(end, probation.inputElapsedMillis() + INPUT_MILLIS);
+    }
+    return Math.max(end, runningElapsedMillis + TRIAL_MILLIS);
+  }
+
+  /** Returns whether the new version must wait for input, or for the end of its probation. */
+  public boolean isOnProbation(long elapsedMillis) {
+    return status == UpgradeStatus.STARTING
+        && request.probationMillis() > 0
+        && elapsedMillis < firstCheckpointElapsedMillis();
+  }
+
   void addTo(Hash64 hash, boolean withTexts) {
     request.addTo(hash.add(id).add(status.code()));
     hash.add(before.computeHash()).add(cut.value());
     hash.add(sinceElapsedMillis).add(runningElapsedMillis).addText(reason, withTexts);
     if (waiting) {
       hash.add("waiting");
+    }
+    probation.addTo(hash);
+    if (cutGivenUp) {
+      hash.add("cutGivenUp");
     }
   }
 }

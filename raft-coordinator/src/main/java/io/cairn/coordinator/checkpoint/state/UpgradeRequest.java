@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.Collections;
 import java.util.List;
@@ -16,19 +17,29 @@ import java.util.TreeMap;
  * @param settings the settings that change when the upgrade is done
  * @param timeoutMillis the time limit for each step of the upgrade that has none of its own
  * @param who the user's name, which is not empty
+ * @param probationMillis how long the new version waits for input before its first checkpoint
  */
 public record UpgradeRequest(
     @Field(1) JobSpec spec,
     @Field(2) List<String> dropped,
     @Field(3) SortedMap<Setting, Long> settings,
     @Field(4) long timeoutMillis,
-    @Field(5) String who) {
+    @Field(5) String who,
+    @Field(value = 6, level = RuleLevel.PROBATION, feature = "a probation") long probationMillis,
+    @Field(value = 7, level = RuleLevel.ROLLBACK, feature = "a rollback", sparse = true)
+        VersionStep step) {
 
   /**
    * The time limit if the user names none. A new version that hangs pauses the output for this
    * long. A sound one needs seconds, because its jars and its state are on the agents already.
    */
   public static final long DEFAULT_TIMEOUT_MILLIS = 120_000;
+
+  /**
+   * The probation if the user names none. It delays no output, because it ends with the first
+   * input. It outlasts the intervals at which sources look for files and partitions.
+   */
+  public static final long DEFAULT_PROBATION_MILLIS = 30_000;
 
   private static final long MAX_TIMEOUT_MILLIS = 24 * 3_600_000L;
 
@@ -40,14 +51,34 @@ public record UpgradeRequest(
       throw new IllegalArgumentException(
           "timeoutMillis must be 1 to " + MAX_TIMEOUT_MILLIS + ", is " + timeoutMillis);
     }
+    if (probationMillis < 0 || probationMillis > MAX_TIMEOUT_MILLIS) {
+      throw new IllegalArgumentException(
+          "probationMillis must be 0 to " + MAX_TIMEOUT_MILLIS + ", is " + probationMillis);
+    }
     if (Text.name("who", who).isEmpty()) {
       throw new IllegalArgumentException("the name of the user who upgrades the job is empty");
     }
   }
 
+  /** Creates a request without a probation, as format levels before 13 have it. */
+  public UpgradeRequest(
+      JobSpec spec,
+      List<String> dropped,
+      SortedMap<Setting, Long> settings,
+      long timeoutMillis,
+      String who) {
+    this(spec, dropped, settings, timeoutMillis, who, 0, VersionStep.FORWARD);
+  }
+
+  /** Returns the same request with another probation and step. */
+  public UpgradeRequest with(long otherProbationMillis, VersionStep otherStep) {
+    return new UpgradeRequest(
+        spec, dropped, settings, timeoutMillis, who, otherProbationMillis, otherStep);
+  }
+
   /** Returns the same request for another specification. */
   public UpgradeRequest withSpec(JobSpec other) {
-    return new UpgradeRequest(other, dropped, settings, timeoutMillis, who);
+    return new UpgradeRequest(other, dropped, settings, timeoutMillis, who, probationMillis, step);
   }
 
   /** Returns whether the new version loses all or some of an operator's state. */
@@ -61,5 +92,9 @@ public record UpgradeRequest(
     hash.add(dropped.size());
     settings.forEach((setting, value) -> hash.add(setting.code()).add(value));
     hash.add(settings.size());
+    if (probationMillis > 0) {
+      hash.add("probation").add(probationMillis);
+    }
+    step.addTo(hash);
   }
 }

@@ -23,5 +23,14 @@ public final class RuleLevel {
   /** The hash of the state leaves out the texts that are meant for people. */
   public static final int HASH_WITHOUT_TEXTS = 13;
 
+  /** A new version of a job is on probation until input has reached it. */
+  public static final int PROBATION = 13;
+
+  /** A job remembers its previous versions, and keeps the cut of each for a time. */
+  public static final int ROLLBACK = 13;
+
+  /** An upgrade replaces a version that hangs, without waiting for a cut. */
+  public static final int CUT_GIVEN_UP = 13;
+
   private RuleLevel() {}
 }

@@ -1,0 +1,132 @@
+package io.cairn.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.demo.JobJar;
+import io.cairn.localcluster.JobHandle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Versions that turn out to be bad after their probation are taken back with one command. */
+abstract class JobRollbackScenario extends SharedClusterScenario {
+  private static final String NAME = "flawed";
+
+  @TempDir Path directory;
+  private Path jar;
+
+  @Test
+  void onlyAReturnToTheCutRepeatsOutputAndItSaysSoFirst() throws Exception {
+    jar = JobJar.of(FlawedCounts.class, directory);
+    Map<String, String> arguments = Map.of("flaw", "none", "directory", directory.toString());
+    JobHandle.submit(
+            cluster,
+            new JobSubmission(
+                jar,
+                FlawedCounts.class.getName(),
+                NAME,
+                arguments,
+                JobSubmission.Policy.every(200)))
+        .awaitRunning();
+    assertSays(cairnLine(1, "job rollback flawed"), "knows no previous version");
+
+    replaceAVersionThatHangs();
+    takeBackAVersionThatHasFailed();
+    job().takeCheckpoint();
+    List<String> before = lines();
+    assertEquals(before.size(), Set.copyOf(before).size(), "nothing is repeated so far");
+    returnToTheCut();
+
+    job().drain();
+    List<String> right =
+        lines().stream().filter(line -> !line.endsWith(",wrong")).sorted().toList();
+    assertTrue(right.size() < lines().size(), "the bad version has committed output");
+    assertEquals(
+        LongStream.range(0, right.size())
+            .mapToObj(n -> n + "," + (n / FlawedCounts.KEYS + 1))
+            .sorted()
+            .toList(),
+        right);
+  }
+
+  private void replaceAVersionThatHangs() throws Exception {
+    assertFalse(upgrade("hangs").contains("without any input"));
+    job().client().changeSettings(Map.of("timeoutMillis", 2_000L));
+    long aborted = job().info().counts().aborted();
+    Files.createFile(directory.resolve(FlawedCounts.TRIGGER));
+    job().await("a checkpoint times out", now -> now.counts().aborted() > aborted);
+    long attempt = job().attempt();
+
+    assertSays(cairnLine(0, "job rollback flawed --dry-run"), "would roll back to version 1");
+    assertEquals(attempt, job().attempt());
+    cairnLine(0, "job rollback flawed --no-wait");
+    job().await("the old version starts", now -> now.attempt() > attempt);
+    job().client().changeSettings(Map.of("timeoutMillis", 600_000L));
+
+    assertSays(cairnLine(0, "job rollback flawed"), "has been rolled back to version 1");
+    assertTrue(job().info().upgrade().cutGivenUp());
+    Files.delete(directory.resolve(FlawedCounts.TRIGGER));
+  }
+
+  private void takeBackAVersionThatHasFailed() throws Exception {
+    upgrade("throws");
+    job().client().changeSettings(Map.of("maxRestarts", 0L));
+    Files.createFile(directory.resolve(FlawedCounts.TRIGGER));
+    job().await("it has failed", JobInfo::hasEnded);
+
+    assertSays(
+        cairnLine(0, "job rollback flawed"),
+        "roll back to version 3 on today's state",
+        "drops the state of count/last",
+        "drops the state of pass");
+    job().awaitRunning();
+  }
+
+  private void returnToTheCut() throws Exception {
+    upgrade("miscounts --drop-state count/count");
+    long cut = job().info().upgrade().cut();
+    job().await("the cut is old", now -> now.lastCompleted() > cut + 4);
+    assertSays(
+        cairnLine(0, "job versions flawed"), "job-" + job().id() + "/" + cut, "only the cut");
+
+    assertSays(
+        cairnLine(0, "job rollback flawed --yes"),
+        "roll back to version 5 and its cut, checkpoint " + cut,
+        "cannot be reversed",
+        "committed again by out");
+    long resumed = job().info().lastCompleted();
+    job().await("it takes checkpoints", now -> now.lastCompleted() > resumed);
+  }
+
+  @CanIgnoreReturnValue
+  private String upgrade(String flaw) {
+    return cairnLine(0, "job upgrade flawed " + jar + " --set flaw=" + flaw);
+  }
+
+  private JobHandle job() {
+    return JobHandle.of(cluster, NAME);
+  }
+
+  private List<String> lines() throws IOException {
+    List<String> lines = new ArrayList<>();
+    try (Stream<Path> files = Files.list(directory.resolve("out").resolve("committed"))) {
+      for (Path file : files.filter(each -> !each.toString().endsWith(".crc")).toList()) {
+        lines.addAll(Files.readAllLines(file));
+      }
+    }
+    return lines;
+  }
+}

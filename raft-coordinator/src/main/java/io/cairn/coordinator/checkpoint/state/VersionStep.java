@@ -1,0 +1,28 @@
+package io.cairn.coordinator.checkpoint.state;
+
+import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Hash64;
+
+/**
+ * What the user's client knows about a change of a job's code, and the coordinators cannot see.
+ *
+ * @param returnsTo the number of the {@link PreviousVersion} to which the change rolls back, or 0
+ * @param irreversible whether the old code will not be able to use the new version's state
+ */
+public record VersionStep(@Field(1) long returnsTo, @Field(2) boolean irreversible) {
+  /** A change that is no rollback, and that can be reversed as far as anybody knows. */
+  public static final VersionStep FORWARD = new VersionStep(0, false);
+
+  /** Checks the bounds. */
+  public VersionStep {
+    if (returnsTo < 0) {
+      throw new IllegalArgumentException("returnsTo must not be negative, is " + returnsTo);
+    }
+  }
+
+  void addTo(Hash64 hash) {
+    if (!equals(FORWARD)) {
+      hash.add("step").add(returnsTo).add(irreversible);
+    }
+  }
+}
