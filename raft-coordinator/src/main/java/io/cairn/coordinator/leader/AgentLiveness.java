@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,6 +201,13 @@ public final class AgentLiveness {
   public Optional<Contact> of(AgentId agent, Incarnation incarnation) {
     return Optional.ofNullable(rows.get(agent))
         .filter(row -> row.incarnation().equals(incarnation));
+  }
+
+  /** Forgets all other agents. Without this, each id that was ever used would keep its entry. */
+  public void retain(Predicate<AgentId> known) {
+    rows.keySet().removeIf(known.negate());
+    formats.keySet().removeIf(known.negate());
+    heartbeats.keySet().removeIf(known.negate());
   }
 
   private void put(AgentId agent, Contact fresh) {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Records which agents cannot connect to which other agents, according to their heartbeats. This
@@ -85,6 +86,12 @@ public final class FailedLinks {
     Long since = begun.get(agent);
     return since != null
         && report.nanos() - TimeUnit.MILLISECONDS.toNanos(link.lastMillis()) - since > 0;
+  }
+
+  /** Forgets all other agents. */
+  public void retain(Predicate<AgentId> known) {
+    rows.keySet().removeIf(known.negate());
+    begun.keySet().removeIf(known.negate());
   }
 
   void clear() {

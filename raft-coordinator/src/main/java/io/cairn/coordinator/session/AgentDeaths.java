@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +77,11 @@ final class AgentDeaths {
     if (session != null && session.wasOpen) {
       probeUntilDead(session, 0);
     }
+  }
+
+  /** Forgets all other agents. An agent that was never probed is forgotten only in this way. */
+  void retain(Predicate<AgentId> known) {
+    watched.keySet().removeIf(known.negate());
   }
 
   /** Forgets all agents, because this coordinator is no longer the leader. */

@@ -50,6 +50,7 @@ final class JobPush {
   void hosts(Set<JobId> jobs, ClusterState state, JobViewCache cache) {
     hosted = jobs;
     sent.values().removeIf(view -> view.getEnded() && !jobs.contains(new JobId(view.getJobId())));
+    deployed.keySet().retainAll(sent.keySet());
     for (JobId job : jobs) {
       if (!sent.containsKey(job)) {
         sync(job, state, cache);

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,5 +83,11 @@ final class JobViewCache {
       views.put(job.id(), known);
     }
     return known.view();
+  }
+
+  /** Drops the entries of all other jobs, which would otherwise stay until the term ends. */
+  void retain(Predicate<JobId> running) {
+    places.keySet().removeIf(running.negate());
+    views.keySet().removeIf(running.negate());
   }
 }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -329,14 +330,22 @@ final class Sessions {
       }
     }
     reports.retry();
-    ClusterState state = replicated.state();
-    progress
-        .tasks()
-        .retain(
-            jobId -> {
-              JobState job = state.job(jobId);
-              return job != null && !job.status().isEnded();
-            });
+    forgetWhatIsGone(replicated.state());
+  }
+
+  /** Drops what is kept about ended jobs, ended checkpoints and removed agents. */
+  private void forgetWhatIsGone(ClusterState state) {
+    Predicate<AgentId> known = agent -> state.agent(agent) != null;
+    liveness.retain(known);
+    deaths.retain(known);
+    progress.links().retain(known);
+    Predicate<JobId> running =
+        jobId -> {
+          JobState job = state.job(jobId);
+          return job != null && !job.status().isEnded();
+        };
+    cache.retain(running);
+    progress.tasks().retain(running);
     progress.retain(
         (jobId, id) -> {
           JobState job = state.job(jobId);
