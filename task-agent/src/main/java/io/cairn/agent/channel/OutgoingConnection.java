@@ -56,7 +56,10 @@ final class OutgoingConnection extends FrameHandler {
     } else if (context == null) {
       early.add(channel);
     } else {
-      lastChannel++;
+      // The number wraps around, and a job that runs for years may still use an early one.
+      do {
+        lastChannel++;
+      } while (open.containsKey(lastChannel) || opening.containsKey(lastChannel));
       opening.put(lastChannel, channel);
       DataFrame.write(context, DataFrame.open(context.alloc(), lastChannel, channel.key()));
     }

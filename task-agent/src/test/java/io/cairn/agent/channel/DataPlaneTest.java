@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -68,6 +71,33 @@ class DataPlaneTest {
     }
     sending.join(10_000);
     assertTrue(events.failures.isEmpty(), events.failures.toString());
+  }
+
+  @Test
+  void channelNumbersWrapAroundAndSkipThoseInUse() throws Exception {
+    List<OutputChannel> outputs = new ArrayList<>();
+    List<InputChannel> inputs = new ArrayList<>();
+    // The channels get the numbers 1 and -2^31. The third one would get the number 1 again.
+    for (int nextAfter : new int[] {Integer.MAX_VALUE, 0, 2}) {
+      ChannelKey key = new ChannelKey(outputs.size() + 1, 1, 0, 0, 1);
+      inputs.add(deploy(receiver, key));
+      outputs.add(open(key).get(10, TimeUnit.SECONDS));
+      Map<?, ?> connections =
+          (Map<?, ?>) field(DataConnections.class, "connections").get(sender.connections());
+      field(OutgoingConnection.class, "lastChannel")
+          .set(connections.values().iterator().next(), nextAfter);
+    }
+    for (int i = 0; i < outputs.size(); i++) {
+      ChannelEvents.send(outputs.get(i), (byte) i);
+      assertEquals(inputs.get(i), events.available.poll(10, TimeUnit.SECONDS));
+    }
+    assertTrue(events.failures.isEmpty(), events.failures.toString());
+  }
+
+  private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+    Field field = type.getDeclaredField(name);
+    field.setAccessible(true);
+    return field;
   }
 
   @Test
