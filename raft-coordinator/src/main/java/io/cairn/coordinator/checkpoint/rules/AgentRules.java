@@ -12,9 +12,12 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +58,10 @@ final class AgentRules {
     }
     AgentState known = state.agent(event.agent());
     if (known == null) {
-      return state.agents().size() >= MAX_AGENTS
+      ClusterState roomy = makeRoom(state);
+      return roomy.agents().size() >= MAX_AGENTS
           ? Verdict.rejected(state, Outcome.Code.LIMIT, "the cluster has " + MAX_AGENTS + " agents")
-          : grant(state, event, List.of(), null);
+          : grant(roomy, event, List.of(), null);
     }
     if (known.nonce().equals(event.nonce())) {
       AgentState back =
@@ -76,6 +80,21 @@ final class AgentRules {
           "agent " + event.agent() + " has a newer incarnation " + known.incarnation());
     }
     return replace(state, known, event);
+  }
+
+  /**
+   * Removes the lost agent that was started first, if the cluster is full. Where each new machine
+   * has a new id, lost agents would otherwise fill the cluster in the end, and keep new ones out.
+   */
+  private static ClusterState makeRoom(ClusterState state) {
+    if (state.agents().size() < MAX_AGENTS || !state.hasLevel(RuleLevel.FORGOTTEN_AGENTS)) {
+      return state;
+    }
+    return StreamSupport.stream(state.agents().values().spliterator(), false)
+        .filter(agent -> agent.status() == AgentStatus.LOST)
+        .min(Comparator.comparing(AgentState::incarnation))
+        .map(agent -> state.withAgents(state.agents().minus(agent.id())))
+        .orElse(state);
   }
 
   private static Verdict replace(ClusterState state, AgentState known, Event.RegisterAgent event) {

@@ -8,6 +8,9 @@ public final class RuleLevel {
   /** A job keeps its slots while it restarts, and an accepted change has its slots reserved. */
   public static final int KEPT_SLOTS = 13;
 
+  /** A full cluster forgets a lost agent to make room for a new one. */
+  public static final int FORGOTTEN_AGENTS = 13;
+
   /** The leader may give up the salvage of a checkpoint before the wait is over. */
   public static final int SHORT_SALVAGE = 13;
 
