@@ -1169,10 +1169,11 @@
       </modules>
     </profile>
     <profile>
-      <!-- What bin/bench nexmark and kafka compare with. -->
+      <!-- What bin/bench nexmark and kafka compare with, and what ageing runs. -->
       <id>flink</id>
       <modules>
         <module>benchmarks/flink</module>
+        <module>benchmarks/flink-home</module>
         <module>benchmarks/flink-kafka</module>
         <module>benchmarks/flink-sql</module>
       </modules>

@@ -1,5 +1,6 @@
 package io.cairn.benchmarks;
 
+import io.cairn.benchmarks.ageing.AgeingCommand;
 import io.cairn.benchmarks.coordinator.CoordinatorBench;
 import io.cairn.benchmarks.formats.FormatsCommand;
 import io.cairn.benchmarks.kafka.KafkaCommand;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Command;
       NexmarkCommand.class,
       ReleaseCommand.class,
       BusyMachineCommand.class,
+      AgeingCommand.class,
       FormsCommand.class,
       FormatsCommand.class,
       KafkaCommand.class
@@ -39,7 +41,8 @@ public final class BenchMain implements Runnable {
 
   /**
    * Runs one suite. The exit code is 0 if the suite finished its measurements, even if a result
-   * missed its performance target.
+   * missed its performance target. Only {@code ageing} is a test, which also fails if a value
+   * grows.
    */
   public static void main(String[] args) {
     CommonPool.prepare();

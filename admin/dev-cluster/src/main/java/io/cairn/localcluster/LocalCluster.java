@@ -194,6 +194,12 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
     return added.addresses().stream().map(Surroundings.Address::advertised).toList();
   }
 
+  /** Starts an agent that is not in the plan, and returns without waiting for it. */
+  public void startAddedAgent(String id) throws IOException {
+    workers.put(id, new NodeConfigs.Worker(id, surroundings.ofAgent(id), 0, plan.slots()));
+    startAgent(id);
+  }
+
   private void startCoordinator(String id) {
     NodeConfigs.Member self = member(id);
     List<NodeConfigs.Member> all = List.copyOf(members.values());

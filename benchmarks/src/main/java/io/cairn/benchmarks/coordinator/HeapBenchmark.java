@@ -1,6 +1,7 @@
 package io.cairn.benchmarks.coordinator;
 
 import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.Jcmd;
 import io.cairn.benchmarks.report.Target;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.cairn.benchmarks.coordinator;
+package io.cairn.benchmarks.report;
 
 import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Launch;
@@ -7,13 +7,14 @@ import java.time.Duration;
 import java.util.List;
 
 /** Sends diagnostic commands to a running JVM with the JDK's {@code jcmd} tool. */
-final class Jcmd {
+public final class Jcmd {
   private static final Duration BOUND = Duration.ofMinutes(10);
 
   private Jcmd() {}
 
   /** Runs a command and returns the lines of its output. */
-  static List<String> run(long pid, String... command) throws IOException, InterruptedException {
+  public static List<String> run(long pid, String... command)
+      throws IOException, InterruptedException {
     return Launch.of(command)
         .through(List.of(Jvm.tool("jcmd"), Long.toString(pid)))
         .run(BOUND)

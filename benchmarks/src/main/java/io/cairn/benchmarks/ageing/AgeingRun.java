@@ -1,0 +1,190 @@
+package io.cairn.benchmarks.ageing;
+
+import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.localcluster.Await;
+import io.cairn.localcluster.JobHandle;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Ages a cluster in rounds. In each round, submissions, commands and leader changes happen at the
+ * same time. Then the cluster only takes checkpoints for a while, and the round ends with a sample.
+ * So each sample finds the same jobs, the same processes and the same leader.
+ */
+final class AgeingRun {
+  /**
+   * The jobs that only add checkpoints, and their interval. The events of many jobs share entries
+   * of the Raft log, so this is cheaper than one job with a shorter interval.
+   */
+  private static final int ENDLESS_JOBS = 24;
+
+  private static final long ENDLESS_MILLIS = 400;
+
+  /** At least this share of a round's checkpoints has no other events beside it. */
+  private static final int CALM_DIVISOR = 5;
+
+  /** More frequent queries would distort the measured cost of a checkpoint. */
+  private static final long POLL_MILLIS = 2_000;
+
+  private final AgeingPlan plan;
+  private final AgeingCluster cluster;
+  private final OutputTable table;
+  private final Probes probes;
+  private final SmallJobs small;
+  private final VisitsJobs visits;
+  private final FlinkJobs flink;
+  private final List<JobHandle> lasting = new ArrayList<>();
+  private final List<Sample> samples = new ArrayList<>();
+
+  /** Submits the jobs that run from the beginning to the end. */
+  AgeingRun(AgeingPlan plan, AgeingCluster cluster, OutputTable table, Path flinkHome)
+      throws IOException, InterruptedException {
+    this.plan = plan;
+    this.cluster = cluster;
+    this.table = table;
+    this.probes = new Probes(cluster);
+    this.small = new SmallJobs(cluster);
+    this.flink = new FlinkJobs(cluster, flinkHome);
+    this.visits = new VisitsJobs(cluster, table, plan.steadyMillis());
+    lasting.addAll(List.of(visits.steady(), visits.restless(), flink.steady()));
+    for (int number = 1; number <= ENDLESS_JOBS; number++) {
+      lasting.add(small.submitEndless("endless-" + number, ENDLESS_MILLIS));
+    }
+  }
+
+  /** Runs all rounds, and returns their samples. */
+  List<Sample> run(Consumer<Sample> progress) throws Exception {
+    ExecutorService threads = Executors.newFixedThreadPool(2);
+    try {
+      for (int round = 1; round <= plan.rounds(); round++) {
+        Sample sample = round(round, threads);
+        samples.add(sample);
+        progress.accept(sample);
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+    return samples;
+  }
+
+  private Sample round(int round, ExecutorService threads) throws Exception {
+    Sample sample = new Sample(plan.tenthOf(round));
+    Events due = plan.events().dueAfter(round, plan.rounds());
+    boolean full = plan.isFull(round);
+    long jobs = due.jobs() + plan.firstJobs();
+    flink.feed();
+    Future<?> submissions = threads.submit(action(() -> small.runUntil(jobs)));
+    Future<?> commands = threads.submit(action(() -> command(due, full)));
+    if (full) {
+      sample.put(Quantity.START_TIME, "c3", (double) cluster.killLeader().toMillis());
+    }
+    while (cluster.leaderChanges() < due.leaderChanges()) {
+      cluster.changeLeader();
+      visits.steady().awaitNextCheckpoint();
+    }
+    cluster.lead(AgeingCluster.LEADER);
+    submissions.get();
+    commands.get();
+    if (full) {
+      replaceAgent();
+      visits.sampleDurations(sample);
+    }
+    calm(due.checkpoints(), sample);
+    if (full) {
+      probes.sampleRest(sample, lasting, round);
+    }
+    sample.put(Quantity.MARKS, "", (double) table.marks());
+    // Besides the versions of the visits, the small jobs and each Flink job have a jar.
+    sample.takenAt(new Sample.Age(events(), visits.upgrades() + 4L, visits.sinkStarts()));
+    return sample;
+  }
+
+  private void command(Events due, boolean full) throws IOException, InterruptedException {
+    visits.restartUntil(due.restarts());
+    visits.replaceSavepoint();
+    visits.upgrade();
+    if (full) {
+      flink.continueAndRestart();
+    }
+  }
+
+  /** Lets a new agent take the tasks that a rescale adds, and kills that agent. */
+  private void replaceAgent() throws Exception {
+    String agent = cluster.addAgent();
+    visits.whileRescaled(
+        () -> {
+          visits.restless().awaitNextCheckpoint();
+          cluster.loseAgent(agent);
+        });
+  }
+
+  /** Waits for the round's checkpoints, and samples what they cost. */
+  private void calm(long due, Sample sample) throws IOException, InterruptedException {
+    long before = checkpoints();
+    Duration used = cluster.processorTime();
+    long least = plan.events().checkpoints() / plan.rounds() / CALM_DIVISOR;
+    long now = before;
+    while (now < Math.max(due, before + least)) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      visits.sampleSizes(sample);
+      flink.sampleSizes(sample);
+      probes.sampleFiles(sample, lasting);
+      long counted = now;
+      now = Await.value(AgeingCluster.BOUND, this::checkpoints, n -> n > counted, "a checkpoint");
+    }
+    double millis = (double) cluster.processorTime().minus(used).toMillis();
+    sample.put(Quantity.PROCESSOR_TIME, "", millis / (double) (now - before));
+  }
+
+  private long checkpoints() throws InterruptedException {
+    long completed = 0;
+    for (JobHandle job : lasting) {
+      completed += job.info().counts().completed();
+    }
+    return completed;
+  }
+
+  private Events events() throws InterruptedException {
+    long jobs = small.finished() + ENDLESS_JOBS + 3 + visits.freshJobs() + flink.submitted();
+    return new Events(checkpoints(), jobs, visits.restarts(), cluster.leaderChanges());
+  }
+
+  /** Ends the jobs, checks their output, and adds the numbers of events to the report. */
+  void finish(BenchReport report) throws IOException, InterruptedException, SQLException {
+    Events events = events();
+    report.setting("checkpoints", events.checkpoints());
+    report.setting("of the steady job", visits.steady().info().counts().completed());
+    report.setting("submitted jobs", events.jobs());
+    report.setting("of them Flink jobs", flink.submitted());
+    report.setting("restarts", events.restarts());
+    report.setting("upgrades", visits.upgrades());
+    report.setting("rescales", visits.rescales());
+    report.setting("savepoints", visits.savepoints());
+    report.setting("leader changes", events.leaderChanges());
+    report.setting("of them by kills", cluster.leaderKills());
+    report.setting("new agents", cluster.addedAgents());
+    report.setting("exact rows", visits.finish() + flink.finish());
+  }
+
+  /** A part of a round. */
+  interface Action {
+    void run() throws Exception;
+  }
+
+  private static Callable<Boolean> action(Action action) {
+    return () -> {
+      action.run();
+      return true;
+    };
+  }
+}
