@@ -6,6 +6,7 @@ import io.cairn.storage.snapshot.DurableFiles;
 import io.cairn.storage.snapshot.LocalFiles;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,9 +14,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +67,7 @@ public final class LocalSnapshots {
         }
       }
     }
+    snapshots.deleteEmptyDirectories(Set.of());
     return snapshots;
   }
 
@@ -236,14 +240,45 @@ public final class LocalSnapshots {
     }
   }
 
+  /**
+   * Deletes the empty directories of all jobs but the given ones. Otherwise each job that has ever
+   * run on this agent would leave some behind.
+   */
+  void deleteEmptyDirectories(Set<Long> runningJobs) {
+    Set<Path> spared = runningJobs.stream().map(this::directoryOf).collect(Collectors.toSet());
+    try {
+      for (Path job : children(root)) {
+        if (!spared.contains(job)) {
+          for (Path task : children(job)) {
+            deleteIfEmpty(task);
+          }
+          deleteIfEmpty(job);
+        }
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // Another worker may have deleted the directory. If not, the next call tries again.
+      log.debug("cannot delete the empty directories in {}: {}", root, OneLine.of(e));
+    }
+  }
+
+  private static void deleteIfEmpty(Path path) throws IOException {
+    if (Files.isDirectory(path) && children(path).isEmpty()) {
+      Files.deleteIfExists(path);
+    }
+  }
+
   private void forget(@Nullable JournalEntry entry) {
     if (entry != null && entry.small() != null) {
       small.drop(entry.small());
     }
   }
 
+  private Path directoryOf(long jobId) {
+    return root.resolve("job-" + jobId);
+  }
+
   private Path directoryOf(SnapshotId id) {
-    return root.resolve("job-" + id.jobId())
+    return directoryOf(id.jobId())
         .resolve("task-" + id.task())
         .resolve("c" + id.checkpointId() + "-a" + id.attempt());
   }

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -285,7 +286,12 @@ public final class SnapshotPipeline {
     inherited.forgetJob(jobId);
     uploads.keySet().stream().filter(id -> id.jobId() == jobId).toList().forEach(this::drop);
     uploader.cancelAttempts(JobPaths.root(jobId), Long.MAX_VALUE);
-    workers.execute(() -> local.ofJob(jobId).forEach(local::delete));
+    Set<Long> running = Set.copyOf(views.keySet());
+    workers.execute(
+        () -> {
+          local.ofJob(jobId).forEach(local::delete);
+          local.deleteEmptyDirectories(running);
+        });
   }
 
   /**

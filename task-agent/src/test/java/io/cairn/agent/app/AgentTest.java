@@ -113,7 +113,7 @@ class AgentTest {
 
     send(JobView.newBuilder().setTerm(3).setJobId(JOB).setEnded(true).build());
     await(() -> isEmpty(directory.resolve("a1/work")));
-    await(() -> localSnapshots() == 0);
+    await(() -> isEmpty(directory.resolve("a1/snapshots")));
     assertEquals(2 * TASKS, QuietAcks.confirmed(directory.resolve("a1/history.jsonl")));
   }
 

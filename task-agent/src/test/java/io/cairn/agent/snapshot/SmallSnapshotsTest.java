@@ -124,6 +124,7 @@ final class SmallSnapshotsTest {
     for (int i = 0; i < whole.length; i++) {
       byte[] damaged = whole.clone();
       damaged[i] ^= 0x40;
+      Files.createDirectories(file.getParent()); // It is deleted when it has become empty.
       Files.write(file, damaged);
       LocalSnapshots after = LocalSnapshots.open(root);
       List<SnapshotId> left = after.ofJob(7);
