@@ -63,13 +63,20 @@ final class AgeingCluster implements Closeable {
   }
 
   private static final class Accelerated extends Loopback {
-    /** A heap of a fixed size can be subtracted from the resident memory. */
+    /**
+     * A heap of a fixed size can be subtracted from the resident memory. The last option keeps a
+     * full collection from leaving garbage in place, which would count as live.
+     */
     @Override
     public List<String> command(String id, Path cluster, List<String> command) {
       List<String> changed = new ArrayList<>(command);
       changed.addAll(
           changed.indexOf("-cp"),
-          List.of("-Xms" + HEAP_MIB + "m", "-Xmx" + HEAP_MIB + "m", "-XX:+AlwaysPreTouch"));
+          List.of(
+              "-Xms" + HEAP_MIB + "m",
+              "-Xmx" + HEAP_MIB + "m",
+              "-XX:+AlwaysPreTouch",
+              "-XX:MarkSweepDeadRatio=0"));
       return changed;
     }
 

@@ -23,18 +23,19 @@ import java.util.function.Consumer;
  */
 final class AgeingRun {
   /**
-   * The jobs that only add checkpoints, and their interval. The events of many jobs share entries
-   * of the Raft log, so this is cheaper than one job with a shorter interval.
+   * The jobs that only add checkpoints. The events of many jobs share entries of the Raft log, so
+   * this is cheaper than one job with a shorter interval.
    */
   private static final int ENDLESS_JOBS = 24;
 
-  private static final long ENDLESS_MILLIS = 400;
-
   /** At least this share of a round's checkpoints has no other events beside it. */
-  private static final int CALM_DIVISOR = 5;
+  private static final int CALM_DIVISOR = 10;
+
+  /** The median of this many readings ignores one that has met a Raft snapshot being written. */
+  private static final int READINGS = 3;
 
   /** More frequent queries would distort the measured cost of a checkpoint. */
-  private static final long POLL_MILLIS = 2_000;
+  private static final long POLL_MILLIS = 1_500;
 
   private final AgeingPlan plan;
   private final AgeingCluster cluster;
@@ -55,10 +56,10 @@ final class AgeingRun {
     this.probes = new Probes(cluster);
     this.small = new SmallJobs(cluster);
     this.flink = new FlinkJobs(cluster, flinkHome);
-    this.visits = new VisitsJobs(cluster, table, plan.steadyMillis());
+    this.visits = new VisitsJobs(cluster, table, plan.intervals().steadyMillis());
     lasting.addAll(List.of(visits.steady(), visits.restless(), flink.steady()));
     for (int number = 1; number <= ENDLESS_JOBS; number++) {
-      lasting.add(small.submitEndless("endless-" + number, ENDLESS_MILLIS));
+      lasting.add(small.submitEndless("endless-" + number, plan.intervals().endlessMillis()));
     }
   }
 
@@ -99,13 +100,14 @@ final class AgeingRun {
       replaceAgent();
       visits.sampleDurations(sample);
     }
-    calm(due.checkpoints(), sample);
+    calm(due.checkpoints(), full ? READINGS : 1, sample);
     if (full) {
       probes.sampleRest(sample, lasting, round);
     }
     sample.put(Quantity.MARKS, "", (double) table.marks());
     // Besides the versions of the visits, the small jobs and each Flink job have a jar.
-    sample.takenAt(new Sample.Age(events(), visits.upgrades() + 4L, visits.sinkStarts()));
+    sample.takenAt(
+        new Sample.Age(events(), visits.upgrades() + 4L, visits.sinkStarts(), flink.files()));
     return sample;
   }
 
@@ -129,12 +131,13 @@ final class AgeingRun {
   }
 
   /** Waits for the round's checkpoints, and samples what they cost. */
-  private void calm(long due, Sample sample) throws IOException, InterruptedException {
+  private void calm(long due, int readings, Sample sample)
+      throws IOException, InterruptedException {
     long before = checkpoints();
     Duration used = cluster.processorTime();
     long least = plan.events().checkpoints() / plan.rounds() / CALM_DIVISOR;
     long now = before;
-    while (now < Math.max(due, before + least)) {
+    for (int read = 0; read < readings || now < Math.max(due, before + least); read++) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       visits.sampleSizes(sample);
       flink.sampleSizes(sample);

@@ -88,6 +88,10 @@ final class FlinkJobs {
     return steady;
   }
 
+  int files() {
+    return files;
+  }
+
   int submitted() {
     return submitted;
   }
@@ -120,7 +124,7 @@ final class FlinkJobs {
 
   void sampleSizes(Sample sample) throws InterruptedException {
     sample.put(
-        Quantity.UPLOADED, "Flink", VisitsJobs.median(steady, CheckpointInfo::uploadedBytes));
+        Quantity.FLINK_UPLOADED, "Flink", VisitsJobs.median(steady, CheckpointInfo::uploadedBytes));
   }
 
   /** Waits for the output of all files, ends the jobs, and checks it. Returns the row count. */

@@ -1,8 +1,7 @@
 package io.cairn.benchmarks.ageing;
 
-import java.util.ArrayList;
-import io.cairn.localcluster.JobHandle;
 import io.cairn.benchmarks.report.Jcmd;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.history.HistoryWriter;
 import java.io.IOException;
@@ -16,11 +15,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +76,8 @@ final class Probes {
       List<String> metrics = process(sample, id, processes.adminAddress(id).toString(), round);
       sample.put(Quantity.COORDINATOR_NATIVE, id, nativeKib(id));
       sample.put(Quantity.COORDINATOR_SERIES, id, metrics.size());
-      sample.put(Quantity.RAFT_SNAPSHOT, id, number(metrics, "cairn_raft_snapshot_size_bytes ", 1) / KIB);
+      sample.put(
+          Quantity.RAFT_SNAPSHOT, id, number(metrics, "cairn_raft_snapshot_size_bytes ", 1) / KIB);
       List<Path> data = List.of(processes.dataDir(id));
       sample.put(Quantity.RAFT_LOG, id, Usage.of(data, this::isRaftLog).kib);
       sample.put(Quantity.AUDIT_LOG, id, Usage.of(data, Probes::isAudit).kib);
@@ -95,6 +95,7 @@ final class Probes {
   /** Samples one process, and returns its metrics. */
   private List<String> process(Sample sample, String id, String metricsAddress, int round)
       throws IOException, InterruptedException {
+    var unused = metrics(metricsAddress); // The first request allocates buffers, which then stay.
     // The histogram follows a full collection, which also unloads classes.
     List<String> histogram = Jcmd.run(processes.child(id).pid(), "GC.class_histogram");
     Files.write(cluster.directory("heaps").resolve(id + "-" + round + ".txt"), histogram);
@@ -102,7 +103,8 @@ final class Probes {
     List<String> metrics = metrics(metricsAddress);
     String metaspace = "jvm_memory_used_bytes{area=\"nonheap\",id=\"Metaspace\"}";
     sample.put(Quantity.METASPACE, id, number(metrics, metaspace, 1) / KIB);
-    sample.put(Quantity.HISTORY, id, Usage.of(List.of(processes.dataDir(id)), Probes::isHistory).kib);
+    sample.put(
+        Quantity.HISTORY, id, Usage.of(List.of(processes.dataDir(id)), Probes::isHistory).kib);
     return metrics;
   }
 
@@ -191,8 +193,8 @@ final class Probes {
     static Usage of(List<Path> roots, Predicate<Path> counts) throws IOException {
       Usage usage = new Usage(counts);
       for (Path root : roots) {
- Files.walkFileTree(root, usage);
-}
+        Files.walkFileTree(root, usage);
+      }
       return usage;
     }
 

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  */
 enum Quantity {
   UPLOADED("checkpoint, B"),
+  /** Flink's file source keeps the path of each file that it has read. */
+  FLINK_UPLOADED("checkpoint, B", sample -> (8 << 10) + 512 * sample.age().flinkInputs()),
   STATE("state, B"),
   CHECKPOINT_TIME("checkpoint time / fresh", sample -> 2),
   RESTORE_TIME("restore time / fresh", sample -> 2),

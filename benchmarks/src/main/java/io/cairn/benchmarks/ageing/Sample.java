@@ -1,10 +1,11 @@
 package io.cairn.benchmarks.ageing;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.DoubleSummaryStatistics;
-import java.util.Collections;
+import io.cairn.benchmarks.report.Contender;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,21 +31,22 @@ final class Sample {
    *
    * @param uploadedJars the different jars of jobs that were uploaded
    * @param sinkStarts how often a task of a database sink has started
+   * @param flinkInputs the files that a Flink job has been given
    */
-  record Age(Events events, long uploadedJars, long sinkStarts) {}
+  record Age(Events events, long uploadedJars, long sinkStarts, long flinkInputs) {}
 
   private final int tenth;
-  private final Map<Series, DoubleSummaryStatistics> readings = new HashMap<>();
-  private Age age = new Age(new Events(0, 0, 0, 0), 0, 0);
+  private final Map<Series, List<Double>> readings = new HashMap<>();
+  private Age age = new Age(new Events(0, 0, 0, 0), 0, 0, 0);
 
   /** Creates an empty sample in a tenth of the run, which is counted from 1. */
   Sample(int tenth) {
     this.tenth = tenth;
   }
 
-  /** Adds a reading. The sample's value is the mean of the readings. */
+  /** Adds a reading. The sample's value is the median of the readings. */
   void put(Quantity quantity, String owner, double value) {
-    readings.computeIfAbsent(new Series(quantity, owner), none -> new DoubleSummaryStatistics()).accept(value);
+    readings.computeIfAbsent(new Series(quantity, owner), none -> new ArrayList<>()).add(value);
   }
 
   void takenAt(Age now) {
@@ -60,8 +62,8 @@ final class Sample {
   }
 
   SortedMap<Series, Double> values() {
-    SortedMap<Series, Double> means = new TreeMap<>();
-    readings.forEach((series, all) -> means.put(series, all.getAverage()));
-    return means;
+    SortedMap<Series, Double> medians = new TreeMap<>();
+    readings.forEach((series, all) -> medians.put(series, Contender.median(all)));
+    return medians;
   }
 }

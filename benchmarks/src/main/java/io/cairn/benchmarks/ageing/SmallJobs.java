@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Submits each {@link NumbersJob} of a run. Only one thread at a time may use an instance. */
@@ -32,7 +33,7 @@ final class SmallJobs {
     this.cluster = cluster;
     this.outputs = cluster.directory("numbers");
     this.jar = cluster.admin().uploadJar(JobJars.pack(NumbersJob.class, 0, outputs)).sha256();
-    this.graph = cluster.admin().plan(code("plan", NUMBERS)).graph();
+    this.graph = Objects.requireNonNull(cluster.admin().plan(code("plan", NUMBERS)).graph());
   }
 
   private JobCode code(String name, int count) {

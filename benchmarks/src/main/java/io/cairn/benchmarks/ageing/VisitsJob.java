@@ -42,6 +42,7 @@ public final class VisitsJob implements Job {
   private static final int PROFILE_BYTES = 200;
 
   /** The state of a visitor. */
+  @SuppressWarnings("ArrayRecordComponent") // Visitors are never compared.
   public record Visitor(long visits, byte[] profile) {}
 
   /** A record, weighted by how often its visitor has come. A wrong state changes the weight. */

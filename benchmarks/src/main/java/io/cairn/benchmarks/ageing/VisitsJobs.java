@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.postgresql.Driver;
 
@@ -56,7 +57,8 @@ final class VisitsJobs {
   private long freshAttempts;
   private long furtherSinkStarts;
 
-  VisitsJobs(AgeingCluster cluster, OutputTable table, long steadyMillis) throws IOException, InterruptedException {
+  VisitsJobs(AgeingCluster cluster, OutputTable table, long steadyMillis)
+      throws IOException, InterruptedException {
     this.cluster = cluster;
     this.table = table;
     this.steadyMillis = steadyMillis;
@@ -67,7 +69,7 @@ final class VisitsJobs {
       libraries.add(new LibraryRef(cluster.admin().uploadLibrary(jar).sha256(), name));
     }
     this.firstJar = upload(0);
-    this.graph = cluster.admin().plan(code(firstJar, "plan")).graph();
+    this.graph = Objects.requireNonNull(cluster.admin().plan(code(firstJar, "plan")).graph());
     this.steady = submit("steady", "steady", steadyMillis);
     JobHandle young = submit("young", RESTLESS, RESTLESS_MILLIS);
     young.awaitCompletedCount(1);
@@ -205,7 +207,8 @@ final class VisitsJobs {
   void sampleDurations(Sample sample) throws InterruptedException {
     String name = "fresh-" + ++freshJobs;
     JobHandle fresh = submit(name, name, steadyMillis);
-    fresh.awaitCompletedCount(CHECKPOINTS + CHECKPOINTS / 2); // The first ones have hardly any state.
+    fresh.awaitCompletedCount(
+        CHECKPOINTS + CHECKPOINTS / 2); // The first ones have hardly any state.
     double old = median(steady, CheckpointInfo::durationMillis);
     double young = median(fresh, CheckpointInfo::durationMillis);
     sample.put(Quantity.CHECKPOINT_TIME, "steady", old / Math.max(1, young));

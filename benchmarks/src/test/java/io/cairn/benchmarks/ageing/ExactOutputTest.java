@@ -25,7 +25,8 @@ class ExactOutputTest {
     assertThrows(AssertionError.class, () -> check(rows -> rows.remove(5)));
     assertThrows(AssertionError.class, () -> check(rows -> rows.add(5, rows.get(5))));
     assertThrows(AssertionError.class, () -> check(rows -> rows.add(rows.get(11))));
-    assertThrows(AssertionError.class, () -> check(rows -> rows.set(4, new Total("run", 100, 0, 1))));
+    assertThrows(
+        AssertionError.class, () -> check(rows -> rows.set(4, new Total("run", 100, 0, 1))));
   }
 
   @Test

@@ -16,7 +16,7 @@ class TrendTest {
     for (int tenth = 1; tenth <= 10; tenth++) {
       Sample sample = new Sample(tenth);
       sample.put(quantity, "", valueOfTenth.applyAsDouble(tenth));
-      sample.takenAt(new Sample.Age(new Events(10_000L * tenth, 0, 0, 0), 0, 10L * tenth));
+      sample.takenAt(new Sample.Age(new Events(10_000L * tenth, 0, 0, 0), 0, 10L * tenth, 0));
       samples.add(sample);
     }
     return Trend.of(samples).get(0);
