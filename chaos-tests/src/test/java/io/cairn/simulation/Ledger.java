@@ -301,7 +301,7 @@ final class Ledger {
   /** A sink makes output visible. */
   void committed(long job, Position.Output output) {
     Violation.unless(
-        output.checkpoint() <= Math.max(transitions.newestCompleted(job), names.beginOf(job)),
+        output.checkpoint() <= Math.max(transitions.highestCompleted(job), names.beginOf(job)),
         "lane %d commits output of checkpoint %d, which is not completed",
         output.lane(),
         output.checkpoint());

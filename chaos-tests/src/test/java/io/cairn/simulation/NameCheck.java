@@ -1,6 +1,8 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -41,6 +43,9 @@ final class NameCheck {
   /** The histories in which a checkpoint has completed. */
   private final Set<JobId> advanced = new HashSet<>();
 
+  /** The histories in which a user has taken a running job back to a cut. */
+  private final Set<Long> repeating = new HashSet<>();
+
   NameCheck(World world) {
     this.world = world;
   }
@@ -54,6 +59,11 @@ final class NameCheck {
     return firstOf.get(job).id().value();
   }
 
+  /** Returns whether a user has accepted that output of this job's history is committed again. */
+  boolean repeatsOutput(long job) {
+    return repeating.contains(historyOf(job));
+  }
+
   /** Returns the checkpoint from which a job began, or 0. */
   long beginOf(long job) {
     return begins.get(job);
@@ -62,6 +72,17 @@ final class NameCheck {
   void observe(Event event, Outcome outcome, ClusterState before, ClusterState after) {
     if (outcome instanceof Outcome.Rejected rejected) {
       count(rejected);
+    }
+    if (outcome.isAccepted()
+        && (event instanceof VersionEvent || event instanceof CheckpointsDeleted)) {
+      world.count(event.getClass().getSimpleName());
+    }
+    if (event instanceof VersionEvent.ReturnToCut back && before.jobs() != after.jobs()) {
+      boolean inPlace = after.lastJob() == before.lastJob();
+      world.count(inPlace ? "rollback in place" : "rollback as a new job");
+      if (inPlace) {
+        repeating.add(historyOf(back.job().value()));
+      }
     }
     if (after.requests().next() > before.requests().next()) {
       int remembered = after.requests().answers().size();

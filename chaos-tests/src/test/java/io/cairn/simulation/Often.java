@@ -21,5 +21,7 @@ enum Often {
   /** Users give every kind of command, for a longer time, and slots are scarce. */
   COMMANDS,
   /** Jobs are upgraded. Some runs are an {@link UpgradeDrill}. */
-  UPGRADES
+  UPGRADES,
+  /** Jobs are upgraded with a probation, and are taken back to their cuts, for a longer time. */
+  ROLLBACKS
 }

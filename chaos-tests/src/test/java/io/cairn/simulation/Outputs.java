@@ -83,6 +83,9 @@ final class Outputs {
       return;
     }
     world.count("sink commits");
+    if (names.repeatsOutput(job)) {
+      return;
+    }
     Violation.unless(
         !rolledBack.contains(transaction),
         "job %d commits %s, which a restart has rolled back",
@@ -149,10 +152,12 @@ final class Outputs {
 
   /** Returns whether one of so many sinks has made all visible up to there. */
   boolean hasReached(long job, int number, int lanes, Position at) {
-    return visible.entrySet().stream()
-        .anyMatch(
-            entry ->
-                isOf(entry.getKey(), names.historyOf(job), number, lanes, at, entry.getValue()));
+    return names.repeatsOutput(job)
+        || visible.entrySet().stream()
+            .anyMatch(
+                entry ->
+                    isOf(
+                        entry.getKey(), names.historyOf(job), number, lanes, at, entry.getValue()));
   }
 
   private static boolean isOf(

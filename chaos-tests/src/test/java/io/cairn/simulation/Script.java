@@ -49,6 +49,9 @@ final class Script {
     cluster.ledger().transitions().watch(this::moved);
     jobs.start();
     people.start();
+    if (often == Often.ROLLBACKS) {
+      new Rollbacks(cluster, people, jobs, upgrades).start();
+    }
     world.after(world.delay(0, 900 * World.MILLI), cluster.eternal(), this::trouble);
     long raiseAt = cluster.setup().newestFormat() ? 0 : faultsUntil / 3;
     world.after(raiseAt, cluster.eternal(), this::raiseFormat);

@@ -17,6 +17,19 @@ public final class Simulate {
   private static final int THREADS = 2;
   private static final int AHEAD = 50;
 
+  private static final Map<String, Often> CLUSTER_WALKS =
+      Map.of(
+          "",
+          Often.NOTHING,
+          "drills",
+          Often.DRILLS,
+          "upgrades",
+          Often.UPGRADES,
+          "rollbacks",
+          Often.ROLLBACKS,
+          "commands",
+          Often.COMMANDS);
+
   private Simulate() {}
 
   /**
@@ -105,18 +118,15 @@ public final class Simulate {
       }
     }
     long begin = System.nanoTime();
-    boolean drills = only.equals("drills");
-    boolean upgrades = only.equals("upgrades");
-    boolean commands = only.equals("commands");
-    if (!only.isEmpty() && !drills && !upgrades && !commands) {
+    Often often = CLUSTER_WALKS.get(only);
+    if (often == null) {
       String failed =
           switch (only) {
             case "windows" -> windowWalks(from, seeds);
             case "joins" -> JoinWalk.firstFailure(from, seeds);
             case "bare" -> BareWalk.firstFailure(from, seeds);
             case "mirrors" -> MirrorWalk.firstFailure(from, seeds, new TreeMap<>());
-            default ->
-                "there are only drills, upgrades, commands, mirrors, windows, joins and bare";
+            default -> "there is no such walk; see --help";
           };
       System.out.printf(
           "%d seeds of %s from %d: %s, %.1f s%n",
@@ -127,8 +137,8 @@ public final class Simulate {
           (System.nanoTime() - begin) / 1e9);
       System.exit(failed == null ? 0 : 1);
     }
-    Often often = upgrades ? Often.UPGRADES : commands ? Often.COMMANDS : Often.NOTHING;
-    clusters(from, seeds, drills ? Often.DRILLS : often, only);
+
+    clusters(from, seeds, often, only);
   }
 
   private static void clusters(long from, long seeds, Often often, String only)

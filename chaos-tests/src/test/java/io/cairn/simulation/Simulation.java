@@ -47,7 +47,8 @@ public final class Simulation {
     }
     boolean commands = often == Often.NOTHING && plan == null && seed % COMMANDS_EVERY == 0;
     Often kind = commands ? Often.COMMANDS : often;
-    this.faultsUntil = kind == Often.COMMANDS ? COMMANDS_UNTIL : FAULTS_UNTIL;
+    this.faultsUntil =
+        kind == Often.COMMANDS || kind == Often.ROLLBACKS ? COMMANDS_UNTIL : FAULTS_UNTIL;
     this.cluster = new Cluster(world, 3, plan, kind);
     this.script = new Script(cluster, plan == null ? faultsUntil : 0, kind);
     this.progress = new OutputProgress(cluster);

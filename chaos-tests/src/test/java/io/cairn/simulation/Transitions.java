@@ -2,6 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -43,6 +44,7 @@ final class Transitions {
   private final StoredFiles stored;
   private final Map<JobId, CheckpointId> newestId = new HashMap<>();
   private final Map<Long, Long> newestCompleted = new HashMap<>();
+  private final Map<Long, Long> highestCompleted = new HashMap<>();
   private final SavepointMoves moves;
   private final ScaleMoves scales;
   private final Goals goals;
@@ -61,6 +63,11 @@ final class Transitions {
   /** Told of each checkpoint that goes on, after the checks. */
   void watch(BiConsumer<JobState, CheckpointState> then) {
     watcher = then;
+  }
+
+  /** Returns the highest checkpoint that a job has completed, even if it has gone back since. */
+  long highestCompleted(long job) {
+    return highestCompleted.getOrDefault(job, 0L);
   }
 
   long newestCompleted(long job) {
@@ -138,6 +145,10 @@ final class Transitions {
         watcher.accept(job, checkpoint);
       }
     }
+    if (event instanceof VersionEvent.ReturnToCut back && old != null && !job.status().isEnded()) {
+      newestCompleted.put(
+          job.id().value(), old.versions().history().version(back.version()).cut().value());
+    }
     Restarts.observe(world, faults, event, old, job);
     PolicyMoves.observe(world, old, job, new CheckpointId(newestCompleted(job.id().value())));
     stored.condemned(job);
@@ -181,6 +192,7 @@ final class Transitions {
     } else if (to == CheckpointStatus.COMPLETED) {
       if (now.kind() != CheckpointKind.SAVEPOINT) {
         newestCompleted.put(job.id().value(), now.id().value());
+        highestCompleted.put(job.id().value(), now.id().value());
         goals.completed(job, now);
       }
       stored.completed(job, now);

@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -93,6 +94,9 @@ final class UpgradeCheck {
         case DONE -> done(job, now);
         case ROLLED_BACK -> rolledBack(event, old, job, now);
       }
+    }
+    if (event instanceof VersionEvent.ReturnToCut back && old != null && !job.status().isEnded()) {
+      proven.put(job.id(), old.versions().history().version(back.version()).spec().jarSha256());
     }
     String jar = job.spec().jarSha256();
     Violation.unless(

@@ -72,6 +72,15 @@ class UpgradeSimulationTest {
     assertEquals(List.of(), UpgradeCheck.missed(holding(seeds).counts()), "never reached");
   }
 
+  @Test
+  @Tag("simulator")
+  void aJobThatIsRolledBackRestoresItsCutWhateverElseHappens() throws InterruptedException {
+    long seeds = Boolean.getBoolean("cairn.full") ? 3_000 : 80;
+    Simulate.Summary summary = Simulate.seeds(1, seeds, Often.ROLLBACKS);
+    assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only rollbacks"));
+    assertEquals(List.of(), Rollbacks.missed(summary.counts()), "never reached");
+  }
+
   private static Simulate.Summary holding(long seeds) throws InterruptedException {
     Simulate.Summary summary = Simulate.seeds(1, seeds, Often.UPGRADES);
     assertNull(summary.failed(), () -> Simulate.describe(summary.failed(), " --only upgrades"));
