@@ -61,6 +61,12 @@ public final class ShortLine {
     if (Character.isHighSurrogate(line.charAt(end - 1))) {
       end--;
     }
-    return line.substring(0, end).stripTrailing() + "…" + ending;
+    String start = line.substring(0, end).stripTrailing() + "…";
+    // The removed text may have begun or ended a private part.
+    boolean privateEnding = PrivateText.isInside(line, line.length() - ending.length());
+    if (ending.isEmpty() || PrivateText.isInside(line, end) == privateEnding) {
+      return start + ending;
+    }
+    return start + (privateEnding ? PrivateText.BEGIN : PrivateText.END) + ending;
   }
 }
