@@ -1580,6 +1580,14 @@ components:
         restarts: {$ref: "#/components/schemas/Count"}
         reason: {type: string, description: "Why the job last failed, restarted or ended. The reason stays when the job runs again"}
         reasonAt: {type: integer, format: int64, description: "When the reason arose, in milliseconds since 1970; absent without a reason, and for a reason that an older release recorded"}
+        failing:
+          type: object
+          description: Present while a failure keeps the job from working
+          required: [operator, restartLoop]
+          properties:
+            operator: {type: string, description: "The operator of the last failure; empty if no task caused it"}
+            restartLoop: {type: boolean, description: "Whether the job fails again after each restart. Its state may be RUNNING meanwhile"}
+        failures: {type: array, maxItems: 8, items: {$ref: "#/components/schemas/Failure"}, description: "The recent failures, beginning with the last; only in the answer about a single job that has failed"}
         lastCompleted: {$ref: "#/components/schemas/Count"}
         running: {type: array, items: {$ref: "#/components/schemas/Id"}}
         counts: {$ref: "#/components/schemas/Counts"}
@@ -2202,15 +2210,39 @@ components:
       description: The input that the sources have read and that is still unread, in bytes, records or another unit. It is absent if they do not report it
       required: [read, left]
       properties: {read: {$ref: "#/components/schemas/Count"}, left: {$ref: "#/components/schemas/Count"}}
+    Failure:
+      type: object
+      description: A group of failures in which the same operator has thrown the same classes of exceptions at the same places. A viewer gets an ellipsis in place of whatever may quote a record
+      required: [operator, reason, stackTrace, count, firstAt, occurrences]
+      properties:
+        operator: {type: string, description: "Empty if no task failed, as when an agent is lost"}
+        reason: {type: string, description: The newest failure of the group in one line}
+        stackTrace: {type: string, description: "Its stack trace, of at most 6 KiB; empty if there was no exception"}
+        count: {$ref: "#/components/schemas/Count"}
+        firstAt: {type: integer, format: int64, description: "When the failure first happened, in milliseconds since 1970"}
+        occurrences:
+          type: array
+          description: The last times, newest first
+          minItems: 1
+          maxItems: 5
+          items:
+            type: object
+            required: [at, attempt, task, agent]
+            properties:
+              at: {type: integer, format: int64, description: Milliseconds since 1970}
+              attempt: {$ref: "#/components/schemas/Count"}
+              task: {type: string, description: "A task such as count/3, or empty if no task failed"}
+              agent: {type: string, description: "The task's agent, or empty if no task failed"}
     JobLine:
       type: object
-      required: [atMillis, agent, task, level, text, leftOut]
+      required: [atMillis, agent, task, level, logger, text, leftOut]
       properties:
         atMillis: {type: integer, description: Milliseconds since 1970 by the agent's clock}
         agent: {type: string}
         task: {type: string, description: "A task such as count/3, or empty if the line belongs to no task"}
         level: {type: string, enum: [TRACE, DEBUG, INFO, WARN, ERROR]}
-        text: {type: string, description: May hold several lines}
+        logger: {type: string, description: "The logger's name; empty if the agent is older than release 0.5.0"}
+        text: {type: string, description: May hold several lines. A viewer gets an ellipsis in place of whatever may quote a record}
         leftOut: {$ref: "#/components/schemas/Count"}
     Settings:
       type: object

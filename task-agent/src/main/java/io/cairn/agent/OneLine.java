@@ -1,6 +1,7 @@
 package io.cairn.agent;
 
 import io.cairn.process.ShortLine;
+import io.cairn.process.UrlPasswords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class OneLine {
 
   /** The maximum length of a message. A longer one is truncated. */
-  private static final int MAX_CHARS = 300;
+  public static final int MAX_CHARS = 300;
 
   private OneLine() {}
 
@@ -35,14 +36,18 @@ public final class OneLine {
     if (frames.length == 0) {
       return "";
     }
-    StackTraceElement at = frames[0]; // the class loader's name is left out, as it never varies
-    return " at "
-        + new StackTraceElement(
-            at.getClassName(), at.getMethodName(), at.getFileName(), at.getLineNumber());
+    return " at " + frame(frames[0]);
   }
 
-  /** Returns the text's first non-blank line. */
+  /** Formats a stack frame without the name of its class loader, which never varies. */
+  static String frame(StackTraceElement at) {
+    return new StackTraceElement(
+            at.getClassName(), at.getMethodName(), at.getFileName(), at.getLineNumber())
+        .toString();
+  }
+
+  /** Returns the text's first non-blank line, without the passwords of URLs. */
   public static String of(String text) {
-    return ShortLine.cut(ShortLine.first(text), MAX_CHARS);
+    return ShortLine.cut(UrlPasswords.hide(ShortLine.first(text)), MAX_CHARS);
   }
 }

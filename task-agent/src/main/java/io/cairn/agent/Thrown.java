@@ -1,6 +1,8 @@
 package io.cairn.agent;
 
+import io.cairn.api.files.BrokenLineException;
 import io.cairn.process.Daemons;
+import io.cairn.process.SafePhrases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,19 +20,67 @@ import org.jspecify.annotations.Nullable;
 public final class Thrown {
   private static final long ANSWER_MILLIS = 1_000;
   private static final int MAX_CAUSES = 8;
-  private static final int MAX_FRAMES = 50;
+  static final int MAX_FRAMES = 50;
 
   private Thrown() {}
 
   /**
    * A copy of a job's exception for the log. It has a bounded size and contains no code of the job.
    */
-  public static final class ByJob extends Exception {
+  public static final class ByJob extends Exception implements SafePhrases.Source {
     private static final long serialVersionUID = 1L;
 
-    private ByJob(String line, @Nullable ByJob cause, StackTraceElement[] frames) {
-      super(line, cause, false, true);
+    private final String type;
+    private final String shortType;
+    private final @Nullable String withoutValues;
+    private final transient SafePhrases safePhrases;
+
+    private ByJob(Throwable original, @Nullable ByJob cause) {
+      super(OneLine.of(original), cause, false, true);
+      StackTraceElement[] frames = framesOf(original);
       setStackTrace(Arrays.copyOf(frames, Math.min(frames.length, MAX_FRAMES)));
+      type = original.getClass().getName();
+      shortType = nameOf(original);
+      withoutValues =
+          original instanceof BrokenLineException broken
+              ? OneLine.of(broken.withoutValues())
+              : null;
+      safePhrases =
+          ExceptionPhrases.of(this)
+              .plus(SafePhrases.of(withoutValues == null ? List.of() : List.of(withoutValues)));
+    }
+
+    /** Returns what a viewer may see of the messages of this exception and its causes. */
+    @Override
+    public SafePhrases safePhrases() {
+      return safePhrases;
+    }
+
+    /** Returns the original's class and message, as {@link OneLine} gives them. */
+    public String line() {
+      return String.valueOf(getMessage());
+    }
+
+    String type() {
+      return type;
+    }
+
+    String shortType() {
+      return shortType;
+    }
+
+    /** Returns the first line of the original's message, or an empty string. */
+    public String message() {
+      return line().startsWith(shortType + ": ") ? line().substring(shortType.length() + 2) : "";
+    }
+
+    /** Returns the message for the coordinators, which leaves out the content of a bad line. */
+    String reportedMessage() {
+      return withoutValues == null ? message() : withoutValues;
+    }
+
+    @Nullable ByJob copiedCause() {
+      return (ByJob) getCause();
     }
   }
 
@@ -39,9 +89,9 @@ public final class Thrown {
     List<Throwable> chain = chainOf(thrown);
     ByJob copy = null;
     for (int i = chain.size() - 1; i >= 0; i--) {
-      copy = new ByJob(OneLine.of(chain.get(i)), copy, framesOf(chain.get(i)));
+      copy = new ByJob(chain.get(i), copy);
     }
-    return copy == null ? new ByJob(OneLine.of(thrown), null, framesOf(thrown)) : copy;
+    return copy == null ? new ByJob(thrown, null) : copy;
   }
 
   /** Returns whether the exception or one of its causes is of this class. */

@@ -82,11 +82,24 @@ public final class CairnMain implements Runnable {
     help.replaceAll((key, section) -> shown -> Colours.ofHelp(section.render(shown)));
     line.setHelpSectionMap(help);
     line.setOut(new Screen(line.getOut(), Colours.terminal(), columns));
+    line.setExecutionStrategy(
+        parsed -> {
+          if (printsRecords(parsed) && line.getOut() instanceof Screen out) {
+            out.showRecords();
+          }
+          return new CommandLine.RunLast().execute(parsed);
+        });
     line.setErr(new Screen(line.getErr(), Colours.errorsGoToTerminal(), columns));
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionExceptionHandler(main::explain);
     line.setParameterExceptionHandler(CairnMain::explainUsage);
     return line;
+  }
+
+  private static boolean printsRecords(ParseResult parsed) {
+    List<String> words =
+        parsed.asCommandLineList().stream().map(CommandLine::getCommandName).toList();
+    return words.contains("state") || words.contains("tap");
   }
 
   /**

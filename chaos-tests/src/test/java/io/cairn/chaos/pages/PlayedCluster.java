@@ -257,7 +257,8 @@ public final class PlayedCluster implements AutoCloseable {
               why,
               SalvageWait.NONE,
               false,
-              false));
+              false,
+              ""));
     }
     log.append(playedUntil, events);
   }

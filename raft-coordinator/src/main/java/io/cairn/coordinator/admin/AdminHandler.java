@@ -4,6 +4,7 @@ import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.views.EventStream;
 import io.cairn.coordinator.health.Readiness;
 import io.cairn.coordinator.http.AccessControl;
+import io.cairn.coordinator.http.Audience;
 import io.cairn.coordinator.http.AuditLog;
 import io.cairn.coordinator.http.BodyReader;
 import io.cairn.coordinator.http.Call;
@@ -14,6 +15,7 @@ import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.process.security.Role;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdminHandler extends Handler.Abstract {
   private static final String API = "/api/";
+
+  /** The request's attribute that holds its {@link Audience}. Without it, a viewer is assumed. */
+  private static final String AUDIENCE = Audience.class.getName();
+
   private static final String EVENTS = "/api/v1/events";
   private static final List<String> PREFIX = List.of("api", "v1");
   private static final Set<String> OUTSIDE_API =
@@ -137,6 +143,7 @@ final class AdminHandler extends Handler.Abstract {
       return afterBody(request, CompletableFuture.completedFuture(pages.texts().openapi()));
     }
     List<String> segments = segments(path);
+    request.setAttribute(AUDIENCE, audience(request, segments, caller));
     boolean isCommand = routes.isCommand(request.getMethod(), segments);
     try {
       routes
@@ -171,6 +178,12 @@ final class AdminHandler extends Handler.Abstract {
               : jars.receive(request, request.getLength(), routes.libraryNaming()));
     }
     return read(request).thenCompose(body -> command(call(request, segments, body, caller)));
+  }
+
+  private static Audience audience(Request request, List<String> segments, Caller caller) {
+    return Routes.isInspection(segments) && caller.principal().role() == Role.ADMIN
+        ? Audience.VERBATIM
+        : Audience.of(caller, query(request).containsKey(Audience.WITH_MARKS));
   }
 
   private CompletableFuture<Reply> command(Call call) {
@@ -257,6 +270,14 @@ final class AdminHandler extends Handler.Abstract {
   private void write(Request request, Response response, Reply reply, Callback callback) {
     long nanos = System.nanoTime() - request.getBeginNanoTime();
     pages.meters().answered(request.getMethod(), reply.status(), nanos);
-    reply.write(response, callback);
+    Audience audience =
+        request.getAttribute(AUDIENCE) instanceof Audience known ? known : Audience.VIEWER;
+    Reply shown;
+    try {
+      shown = audience.shown(reply);
+    } catch (UncheckedIOException unreadable) { // A proxy before the leader may answer anything.
+      shown = replyOf(null, unreadable);
+    }
+    shown.write(response, callback);
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.alarm;
 
+import io.cairn.process.PrivateText;
 import java.util.List;
 
 /**
@@ -62,7 +63,8 @@ public record Alarm(
   }
 
   private Alarm because(String brief, String cause) {
-    String more = brief.equals(cause.strip()) ? "" : cause.strip();
+    String more =
+        PrivateText.plain(brief).equals(PrivateText.plain(cause).strip()) ? "" : cause.strip();
     return new Alarm(severity, kind, subjects, count, what, brief, more, since, next);
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.alarm;
 
+import io.cairn.process.PrivateText;
 import io.cairn.process.ShortLine;
 import java.util.regex.Pattern;
 
@@ -26,7 +27,8 @@ public final class Brief {
       Pattern.compile(" (?:at |< )[\\w.$/<>]{1,200}\\([^)]{0,80}\\)");
 
   /** Matches a prefix that names the task twice, such as {@code say/0 failed: job-3/say/0: }. */
-  private static final Pattern TWICE = Pattern.compile("^(\\S{1,100}) failed: job-\\d+/\\1: ");
+  private static final Pattern TWICE =
+      Pattern.compile("^(\\S{1,100}) failed: ([\\x{FDD0}\\x{FDD1}]*)job-\\d+/\\1: ");
 
   private Brief() {}
 
@@ -40,8 +42,10 @@ public final class Brief {
 
   /** Works like {@link #of(String)}, with another length limit. */
   static String of(String text, int maxChars) {
-    String once = TWICE.matcher(ShortLine.first(text)).replaceFirst("$1: ");
+    // Shortening may remove the words by which the text of an older release is recognized.
+    String line = ShortLine.first(PrivateText.ofOlderRelease(text));
+    String once = TWICE.matcher(line).replaceFirst("$1: $2");
     String brief = PACKAGES.matcher(PLACE.matcher(once).replaceAll("")).replaceAll("");
-    return ShortLine.cut(brief, maxChars);
+    return PrivateText.cut(brief, maxChars);
   }
 }

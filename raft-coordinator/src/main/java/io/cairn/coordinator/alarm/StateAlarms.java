@@ -17,6 +17,7 @@ import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.process.Advice;
 import io.cairn.process.HostPort;
+import io.cairn.process.PrivateText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -119,7 +120,7 @@ public final class StateAlarms {
     String name = job.spec().name();
     return critical(job, AlarmKind.JOB_FAILED, "has FAILED for good")
         .next(
-            Advice.in(job.reason())
+            advice(job)
                 .map(Advice::command)
                 .orElse("cairn job restart " + name + ", or 'cairn job cancel " + name + "'"));
   }
@@ -269,10 +270,14 @@ public final class StateAlarms {
     return worse(job, Optional.of(alarm.lessened())).orElse(alarm);
   }
 
+  private static Optional<Advice> advice(JobState job) {
+    return Advice.in(PrivateText.ofOlderRelease(job.reason()));
+  }
+
   private static Alarm critical(JobState job, AlarmKind kind, String what) {
     String name = job.spec().name();
     Alarm alarm = Alarm.critical(kind, name, what).since(job.counters().statusSinceWallMillis());
-    return Advice.in(job.reason())
+    return advice(job)
         .map(advice -> alarm.becauseAtLength(advice.failure()).next(advice.command()))
         .orElseGet(() -> alarm.because(job.reason()).next("cairn job show " + name));
   }

@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.SettingsChange;
 import io.cairn.coordinator.replication.AppliedListener.Applied;
+import io.cairn.process.PrivateText;
 import io.cairn.process.history.HistoryLine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -185,13 +186,13 @@ final class AppliedEvents {
     fields.put("acks", checkpoint.acks());
     fields.put("tasks", checkpoint.taskCount());
     if (!checkpoint.salvage().isEmpty()) {
-      fields.put("salvage", checkpoint.salvage());
+      fields.put("salvage", PrivateText.plain(checkpoint.salvage()));
     }
     AbortCause cause = checkpoint.cause();
     if (cause != null) {
       putReason(fields, cause.reason().name());
       if (!cause.detail().isEmpty()) {
-        fields.put("detail", cause.detail());
+        fields.put("detail", PrivateText.plain(cause.detail()));
       }
       if (cause.hasTask()) {
         fields.put("task", cause.task());
@@ -205,7 +206,7 @@ final class AppliedEvents {
 
   private static void putReason(Map<String, Object> fields, String reason) {
     if (!reason.isEmpty()) {
-      fields.put("reason", reason);
+      fields.put("reason", PrivateText.plain(reason));
     }
   }
 

@@ -5,6 +5,7 @@ import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.RankedAlarms;
 import io.cairn.coordinator.alarm.Severity;
 import io.cairn.coordinator.replication.Leadership;
+import io.cairn.process.PrivateText;
 import io.cairn.process.Repeated;
 import io.cairn.process.metrics.Metrics;
 import java.util.LinkedHashMap;
@@ -92,8 +93,8 @@ public final class AlarmWatch {
                   "alarm: {}: {}; {}; {}",
                   alarm.subject(),
                   alarm.what(),
-                  alarm.why(),
-                  alarm.next());
+                  PrivateText.plain(alarm.why()),
+                  PrivateText.plain(alarm.next()));
             }
           });
       logged.forEach(

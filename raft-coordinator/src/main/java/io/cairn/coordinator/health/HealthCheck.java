@@ -5,6 +5,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
+import io.cairn.coordinator.http.Audience;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Limits;
@@ -165,8 +166,13 @@ public final class HealthCheck {
     long wait = Math.max(1, timeout.toMillis() - SHORTEST.toMillis());
     String path =
         status.appliedIndex() == 0
-            ? "replica"
-            : "replica?index=" + status.appliedIndex() + "&waitMillis=" + wait;
+            ? "replica?" + Audience.WITH_MARKS
+            : "replica?"
+                + Audience.WITH_MARKS
+                + "&index="
+                + status.appliedIndex()
+                + "&waitMillis="
+                + wait;
     List<CompletableFuture<Answer>> asked = new ArrayList<>();
     for (ClusterMember member : cluster.members().members()) {
       if (member.id().equals(cluster.members().selfId())) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.coordinator.replication.Leadership;
+import io.cairn.process.UrlPasswords;
 import io.cairn.process.VisibleText;
 import io.cairn.process.security.Principal;
 import java.time.Instant;
@@ -52,16 +53,17 @@ public final class AuditLog {
     this.lines = lines;
   }
 
-  /** Records a request and its reply. */
+  /** Records a request, and what a viewer would see of its reply. */
   public void answered(Call call, Reply reply, long tookMillis) {
     JsonNode body = parse(call.body());
     ObjectNode line = begin(call, call.path(), body, reply);
-    JsonNode answer = parse(reply.body());
+    String shown = Audience.VIEWER.shown(reply).body();
+    JsonNode answer = parse(shown);
     if (reply.status() >= 400) {
       line.put("code", answer.path("code").asText(""));
       line.put("detail", answer.path("detail").asText(""));
     } else {
-      line.set("answer", bounded(answer, reply.body()));
+      line.set("answer", bounded(answer, shown));
     }
     end(line, tookMillis, request(body, call.body()));
   }
@@ -135,7 +137,7 @@ public final class AuditLog {
   private void end(ObjectNode line, long tookMillis, JsonNode request) {
     line.put("millis", tookMillis);
     line.set("request", request);
-    lines.accept(VisibleText.json(line.toString()));
+    lines.accept(VisibleText.json(UrlPasswords.hide(line.toString())));
   }
 
   /**
@@ -158,7 +160,7 @@ public final class AuditLog {
   private static JsonNode bounded(JsonNode parsed, String text) {
     return parsed.isObject() && text.length() <= MAX_BODY
         ? parsed
-        : JSON.getNodeFactory().textNode(cut(text));
+        : JSON.getNodeFactory().textNode(cut(UrlPasswords.hide(text)));
   }
 
   private static String cut(String text) {

@@ -10,10 +10,12 @@ import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.process.PrivateText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +115,11 @@ final class CheckpointDuties {
       String trouble =
           open.isAcked(task) ? "" : plan.view().troubles().trouble(job.id(), open.id(), task);
       if (!trouble.isEmpty()) {
-        return job.graphOf(open).taskName(task) + " cannot upload its snapshot: " + trouble;
+        // The text is stored, and coordinators of older releases would show its marks.
+        boolean marks = plan.view().state().hasLevel(FailureHistory.LEVEL);
+        return job.graphOf(open).taskName(task)
+            + " cannot upload its snapshot: "
+            + (marks ? trouble : PrivateText.plain(trouble));
       }
     }
     String own = plan.view().troubles().storeTrouble();

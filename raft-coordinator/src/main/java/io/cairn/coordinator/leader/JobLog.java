@@ -34,7 +34,7 @@ public final class JobLog {
   private long characters;
 
   private static int costs(LogLine line) {
-    return LINE_COSTS + line.text().length();
+    return LINE_COSTS + line.logger().length() + line.text().length();
   }
 
   /** Adds a line that an agent has reported. */

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.progress;
 
+import io.cairn.process.UrlPasswords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,12 @@ public record TaskHealth(
       long pausedMillis,
       long waitingBytes,
       long deliveredRecords,
-      String lastError) {}
+      String lastError) {
+    /** Hides a password in the store's name, which becomes the label of metrics. */
+    public Delivery {
+      store = UrlPasswords.hide(store);
+    }
+  }
 
   /** The reason that a source gives for being unable to read, and how long this has lasted. */
   public record InputTrouble(String why, long forMillis) {}

@@ -54,8 +54,14 @@ public final class TroubleRules {
    */
   static final long RECENT_MILLIS = 5 * 60_000;
 
-  /** Matches the exception name and the store's address at the start of a sink's error. */
-  private static final Pattern PREAMBLE = Pattern.compile("^IOException: (?:\\S+://\\S+: )?");
+  /**
+   * Matches the exception name and the store's address at the start of a sink's error. The groups
+   * capture the marks of {@link io.cairn.process.PrivateText}, which must stay.
+   */
+  private static final Pattern PREAMBLE =
+      Pattern.compile(
+          "^(\\x{FDD0}\\x{FDD1})?IOException: "
+              + "(?:(\\x{FDD0})?[^\\s\\x{FDD1}]+://[^\\s\\x{FDD1}]+(\\x{FDD1})?: )?");
 
   private final JobProgress job;
   private final JobHealth health;
@@ -132,7 +138,7 @@ public final class TroubleRules {
    */
   private static String cause(Sink sink) {
     String error = sink.lastError();
-    return sink.store().isEmpty() ? error : PREAMBLE.matcher(error).replaceFirst("");
+    return sink.store().isEmpty() ? error : PREAMBLE.matcher(error).replaceFirst("$1$2$3");
   }
 
   private void input(UnreachableInput input) {

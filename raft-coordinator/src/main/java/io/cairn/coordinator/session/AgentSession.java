@@ -18,6 +18,7 @@ import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.TaskCopy;
 import io.cairn.coordinator.leader.TaskKey;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.process.PrivateText;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.AgentHeartbeat;
@@ -116,12 +117,12 @@ final class AgentSession {
   /**
    * Checks a report, records it as pending, and returns the events that the caller must propose.
    */
-  List<Event> report(AgentReport report, boolean storeIsOut) {
+  List<Event> report(AgentReport report, boolean storeIsOut, int formatLevel) {
     if (report.getBatch() <= lastBatch) {
       throw new IllegalArgumentException(
           "batch " + report.getBatch() + " after batch " + lastBatch);
     }
-    List<Event> events = ReportEvents.of(report, storeIsOut);
+    List<Event> events = ReportEvents.of(report, storeIsOut, formatLevel);
     lastBatch = report.getBatch();
     pending.add(new Pending(lastBatch));
     Failpoint.BEFORE_PROPOSE.reached();
@@ -231,7 +232,11 @@ final class AgentSession {
           new JobId(upload.getJobId()),
           new CheckpointId(upload.getCheckpointId()),
           upload.getTask(),
-          RecordCodec.decode(LiveProgress.Upload.class, upload));
+          RecordCodec.decode(
+              LiveProgress.Upload.class,
+              upload.toBuilder()
+                  .setTrouble(AgentTexts.error(upload.getTrouble(), upload.getPublicRangesList()))
+                  .build()));
     }
     for (AlignmentProgress alignment : heartbeat.getAligningList()) {
       progress.put(
@@ -263,7 +268,8 @@ final class AgentSession {
                   self.agent().toString(),
                   line.getTask(),
                   line.getLevel(),
-                  line.getText(),
+                  line.getLogger(),
+                  PrivateText.of(line.getText(), line.getPublicRangesList()),
                   line.getLeftOut()));
     }
     for (PlanAnswer plan : heartbeat.getPlansList()) {

@@ -2,11 +2,13 @@ package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
+import io.cairn.process.PrivateText;
 import io.cairn.process.ShortLine;
 import io.cairn.protocol.v1.InputTrouble;
 import io.cairn.protocol.v1.RecordTally;
 import io.cairn.protocol.v1.SinkDelivery;
 import io.cairn.protocol.v1.TaskActivity;
+import java.util.List;
 
 /**
  * Converts the activity that a heartbeat reports for one task from its protobuf message into the
@@ -62,7 +64,8 @@ final class ProgressReports {
         new TaskHealth(
             task.hasDelivery() ? delivery(task.getDelivery()) : null,
             task.hasInputTrouble()
-                ? new TaskHealth.InputTrouble(line(trouble.getWhy()), trouble.getForMillis())
+                ? new TaskHealth.InputTrouble(
+                    marked(trouble.getWhy(), trouble.getPublicRangesList()), trouble.getForMillis())
                 : null,
             tally(task.getLate()),
             tally(task.getFuture()),
@@ -79,13 +82,17 @@ final class ProgressReports {
         message.getPausedMillis(),
         message.getWaitingBytes(),
         message.getDeliveredRecords(),
-        line(message.getLastError()));
+        marked(message.getLastError(), message.getPublicRangesList()));
   }
 
   private static TaskHealth.Tally tally(RecordTally message) {
     return message.getTotal() <= 0
         ? TaskHealth.Tally.NONE
         : new TaskHealth.Tally(message.getTotal(), message.getAgoMillis());
+  }
+
+  private static String marked(String text, List<Integer> publicRanges) {
+    return PrivateText.cut(ShortLine.first(AgentTexts.error(text, publicRanges)), MAX_CHARS);
   }
 
   private static String line(String text) {

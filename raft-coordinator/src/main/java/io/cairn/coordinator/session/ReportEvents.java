@@ -3,10 +3,12 @@ package io.cairn.coordinator.session;
 import com.google.protobuf.ByteString;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.codec.AckRunCodec;
 import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.process.PrivateText;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SinkCommitted;
@@ -29,14 +31,14 @@ final class ReportEvents {
    * @param storeIsOut whether this coordinator cannot use the blob store at present
    * @throws IllegalArgumentException if a value is out of range, or if there are too many events
    */
-  static List<Event> of(AgentReport report, boolean storeIsOut) {
+  static List<Event> of(AgentReport report, boolean storeIsOut, int formatLevel) {
     checkCount(report.getStatusesCount() + report.getAcksCount() + report.getCommitsCount());
     List<Event> events = new ArrayList<>();
     for (TaskStatusUpdate status : report.getStatusesList()) {
       Event.TaskStatusUpdate given = RecordCodec.decode(Event.TaskStatusUpdate.class, status);
       boolean ends = given.phase() == TaskPhase.FAILED;
       events.add(
-          given
+          marked(given, status, formatLevel)
               .with(ends ? SalvageWait.OFFERED : SalvageWait.NONE)
               .withStoreOutage(blamesStore(given, storeIsOut)));
     }
@@ -52,6 +54,19 @@ final class ReportEvents {
     }
     checkCount(Batch.count(events));
     return events;
+  }
+
+  /**
+   * Marks the private parts of the texts. Below the format level of the marks, a coordinator of an
+   * older release may read the event. The reason is then stored as that release would store it.
+   */
+  private static Event.TaskStatusUpdate marked(
+      Event.TaskStatusUpdate event, TaskStatusUpdate status, int formatLevel) {
+    return formatLevel < FailureHistory.LEVEL
+        ? event.withTexts(event.reason(), "")
+        : event.withTexts(
+            AgentTexts.error(status.getReason(), status.getPublicRangesList()),
+            PrivateText.of(status.getTrace(), status.getTracePublicRangesList()));
   }
 
   /**

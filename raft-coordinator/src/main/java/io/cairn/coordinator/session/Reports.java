@@ -57,7 +57,9 @@ final class Reports {
       return false;
     }
     AgentReport report = message.getReport();
-    List<Event> events = session.report(report, !troubles.storeTrouble().isEmpty());
+    List<Event> events =
+        session.report(
+            report, !troubles.storeTrouble().isEmpty(), replicated.state().members().format());
     if (events.isEmpty()) {
       session.applied(report.getBatch());
       return false;

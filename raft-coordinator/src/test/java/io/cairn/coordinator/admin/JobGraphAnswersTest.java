@@ -93,7 +93,10 @@ final class JobGraphAnswersTest {
   @Test
   void aCoordinatorThatDoesNotLeadNeverAnswersWithAnEmptyLog() throws Exception {
     long job = admin.run(1);
-    admin.progress.log().add(new JobId(job), new LogLine(1, "a1", "in/0", "INFO", "hello", 0));
+    admin
+        .progress
+        .log()
+        .add(new JobId(job), new LogLine(1, "a1", "in/0", "INFO", "x.Job", "hello", 0));
     assertEquals("hello", admin.get("jobs/flights/logs").json().at("/lines/0/text").asText());
     admin.replica.loseLeadership();
     admin.progress.clear();

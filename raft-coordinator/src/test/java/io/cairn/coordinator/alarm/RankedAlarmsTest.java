@@ -3,6 +3,7 @@ package io.cairn.coordinator.alarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.PrivateText;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -66,8 +67,10 @@ class RankedAlarmsTest {
     assertEquals(
         "flights/0 failed: FileSystemException: /var/lib/cairn/agent/data/work/job-…:"
             + " No space left on device",
-        Brief.of(
-            "flights/0 failed: FileSystemException: /var/lib/cairn/agent/data/work/job-1/attempt-7"
-                + "/flights-0: No space left on device"));
+        PrivateText.plain(
+            Brief.of(
+                "flights/0 failed: FileSystemException:"
+                    + " /var/lib/cairn/agent/data/work/job-1/attempt-7"
+                    + "/flights-0: No space left on device")));
   }
 }

@@ -20,6 +20,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.process.PrivateText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,15 @@ class StateAlarmsTest {
     Ages now = seen.at(scenario.state(), 1_000 * seconds);
     List<String> told =
         RankedAlarms.of(StateAlarms.of(scenario.state(), now)).alarms().stream()
-            .map(a -> a.severity().word() + " " + a.subject() + ": " + a.what() + "; " + a.why())
+            .map(
+                a ->
+                    a.severity().word()
+                        + " "
+                        + a.subject()
+                        + ": "
+                        + a.what()
+                        + "; "
+                        + PrivateText.plain(a.why()))
             .toList();
     return String.join("\n", told);
   }
@@ -113,7 +122,7 @@ class StateAlarmsTest {
                     new CheckpointId(0),
                     reason));
     Alarm alarm = StateAlarms.of(failed.state(), Ages.first(failed.state())).get(0);
-    assertEquals(command, alarm.next());
+    assertEquals(command, PrivateText.plain(alarm.next()));
     assertTrue(alarm.why().contains(position + ": it cannot be read"), alarm.why());
   }
 

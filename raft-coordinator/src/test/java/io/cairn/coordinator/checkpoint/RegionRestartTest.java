@@ -90,7 +90,8 @@ class RegionRestartTest {
             "its state does not fit",
             SalvageWait.NONE,
             true,
-            false);
+            false,
+            "");
     Scenario isNew =
         Scenario.bootstrapped()
             .then(new MemberEvent.FormatRaised(5))

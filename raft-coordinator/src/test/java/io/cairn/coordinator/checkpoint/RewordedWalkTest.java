@@ -55,7 +55,8 @@ class RewordedWalkTest {
           text,
           e.salvage(),
           e.incurable(),
-          e.storeOutage());
+          e.storeOutage(),
+          text);
     }
     if (event instanceof Event.AbortCheckpoint e) {
       return new Event.AbortCheckpoint(

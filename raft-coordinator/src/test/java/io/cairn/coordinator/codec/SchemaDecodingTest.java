@@ -261,9 +261,22 @@ class SchemaDecodingTest {
         FormatLevelTest.aScaledJobOnAStoppingAgent().get(4),
         FormatLevelTest.aScaledJobOnAStoppingAgent().get(5),
         new Event.SubmitJob("side", Samples.spec("side", withSideOutput, Samples.POLICY)),
-        new Event.TaskStatusUpdate(
-            job, attempt, 0, TaskPhase.FAILED, checkpoint, "why", SalvageWait.NONE, true, true),
+        failure(job, attempt, checkpoint),
         new Event.AbortCheckpoint(job, checkpoint, AbortReason.TIMEOUT, "why", 0, "", "", true));
+  }
+
+  private static Event failure(JobId job, Attempt attempt, CheckpointId checkpoint) {
+    return new Event.TaskStatusUpdate(
+        job,
+        attempt,
+        0,
+        TaskPhase.FAILED,
+        checkpoint,
+        "why",
+        SalvageWait.NONE,
+        true,
+        true,
+        "trace");
   }
 
   @Test

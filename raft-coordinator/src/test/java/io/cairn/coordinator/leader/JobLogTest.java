@@ -11,7 +11,7 @@ class JobLogTest {
   private final JobLog log = new JobLog();
 
   private void add(long job, long atMillis, String text) {
-    log.add(new JobId(job), new LogLine(atMillis, "a1", "count/0", "INFO", text, 0));
+    log.add(new JobId(job), new LogLine(atMillis, "a1", "count/0", "INFO", "", text, 0));
   }
 
   private List<String> newest(long job, int limit) {

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.UnknownFieldSet;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.process.PrivateText;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import io.cairn.storage.blob.StoreTrouble;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,7 +34,8 @@ final class ReportEventsTest {
                     .addField(7, UnknownFieldSet.Field.newBuilder().addVarint(3_600_000).build())
                     .build());
     AgentReport report = AgentReport.newBuilder().addStatuses(status).build();
-    Event.TaskStatusUpdate event = (Event.TaskStatusUpdate) ReportEvents.of(report, false).get(0);
+    Event.TaskStatusUpdate event =
+        (Event.TaskStatusUpdate) ReportEvents.of(report, false, 13).get(0);
     boolean ends = phase == TaskPhase.TASK_PHASE_FAILED;
     assertEquals(ends ? SalvageWait.OFFERED : SalvageWait.NONE, event.salvage());
   }
@@ -51,6 +54,29 @@ final class ReportEventsTest {
     TaskStatusUpdate.Builder status =
         TaskStatusUpdate.newBuilder().setJobId(1).setAttempt(1).setPhase(phase).setReason(reason);
     AgentReport report = AgentReport.newBuilder().addStatuses(status).build();
-    return ((Event.TaskStatusUpdate) ReportEvents.of(report, storeIsOut).get(0)).storeOutage();
+    return ((Event.TaskStatusUpdate) ReportEvents.of(report, storeIsOut, 13).get(0)).storeOutage();
+  }
+
+  @Test
+  void onlyWhatTheAgentCallsPublicIsShownToViewers() {
+    TaskStatusUpdate.Builder status =
+        TaskStatusUpdate.newBuilder()
+            .setJobId(1)
+            .setAttempt(1)
+            .setPhase(TaskPhase.TASK_PHASE_FAILED)
+            .setReason("IOException: key 42 is odd")
+            .setTrace("42");
+
+    assertEquals("IOException: …", PrivateText.forViewer(event(status, 13).reason()));
+    assertEquals("…", PrivateText.forViewer(event(status, 13).trace()));
+    status.addAllPublicRanges(List.of(0, 17, 19, 26));
+    assertEquals("IOException: key … is odd", PrivateText.forViewer(event(status, 13).reason()));
+    assertEquals(status.getReason(), event(status, 12).reason());
+    assertEquals("", event(status, 12).trace());
+  }
+
+  private static Event.TaskStatusUpdate event(TaskStatusUpdate.Builder status, int level) {
+    AgentReport report = AgentReport.newBuilder().addStatuses(status).build();
+    return (Event.TaskStatusUpdate) ReportEvents.of(report, false, level).get(0);
   }
 }

@@ -69,7 +69,8 @@ class TaskRestoresTest {
         "a state is not declared",
         SalvageWait.NONE,
         true,
-        false);
+        false,
+        "");
   }
 
   @Test

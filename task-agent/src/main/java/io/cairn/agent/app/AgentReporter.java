@@ -1,18 +1,25 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.OneLine;
+import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.snapshot.SnapshotId;
 import io.cairn.agent.snapshot.SnapshotReports;
 import io.cairn.process.Advice;
+import io.cairn.process.PrivateText;
+import io.cairn.process.SafePhrases;
+import io.cairn.process.ShortLine;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SinkCommitted;
 import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reports the events of this agent's tasks to the coordinators and to the event history. This class
@@ -25,6 +32,9 @@ final class AgentReporter implements SnapshotReports {
    * UTF-8.
    */
   static final int MAX_REASON_BYTES = 512;
+
+  /** Matches the beginning of a reason such as {@code the local snapshot failed: IOException}. */
+  private static final Pattern OWN_TEXT = Pattern.compile("[^:]*(?:: [A-Z][\\w.]*)?");
 
   private final AgentHistory history;
   private final AgentMeters meters;
@@ -46,7 +56,7 @@ final class AgentReporter implements SnapshotReports {
 
   void running(HostedTask task) {
     history.task(task, AgentHistory.TaskTransition.RUNNING);
-    report(task, TaskPhase.TASK_PHASE_RUNNING, 0, "");
+    report(task, TaskPhase.TASK_PHASE_RUNNING, 0);
   }
 
   void stopped(HostedTask task) {
@@ -68,8 +78,15 @@ final class AgentReporter implements SnapshotReports {
    *     another reason
    * @param incurable whether every retry would fail too
    */
-  void reportFailed(HostedTask task, String reason, long damagedCheckpoint, boolean incurable) {
-    report(task, TaskPhase.TASK_PHASE_FAILED, damagedCheckpoint, reason, incurable);
+  void reportFailed(
+      HostedTask task, TaskFailure failure, long damagedCheckpoint, boolean incurable) {
+    String trace = failure.markedTrace();
+    send(
+        status(task, TaskPhase.TASK_PHASE_FAILED, damagedCheckpoint)
+            .setIncurable(incurable)
+            .setTrace(PrivateText.plain(trace))
+            .addAllTracePublicRanges(PrivateText.publicRanges(trace)),
+        failure.markedReason());
   }
 
   /**
@@ -81,11 +98,11 @@ final class AgentReporter implements SnapshotReports {
   }
 
   void endOfInput(HostedTask task) {
-    report(task, TaskPhase.TASK_PHASE_END_OF_INPUT, 0, "");
+    report(task, TaskPhase.TASK_PHASE_END_OF_INPUT, 0);
   }
 
   void barrierTaken(HostedTask task, long checkpointId) {
-    report(task, TaskPhase.TASK_PHASE_STARTED, checkpointId, "");
+    report(task, TaskPhase.TASK_PHASE_STARTED, checkpointId);
   }
 
   void committed(HostedTask task, long checkpointId) {
@@ -132,39 +149,43 @@ final class AgentReporter implements SnapshotReports {
   @Override
   public void declined(SnapshotId id, String reason) {
     meters.declined();
-    report(id, TaskPhase.TASK_PHASE_DECLINED, reason);
+    // What follows the class of an exception is not Cairn's own text.
+    Matcher own = OWN_TEXT.matcher(reason);
+    SafePhrases phrases = SafePhrases.of(List.of(own.lookingAt() ? own.group() : ""));
+    report(id, TaskPhase.TASK_PHASE_DECLINED, phrases.plus(SafePhrases.SYSTEM).mark(reason));
   }
 
-  private void report(HostedTask task, TaskPhase phase, long checkpointId, String reason) {
-    report(task, phase, checkpointId, reason, false);
+  private void report(HostedTask task, TaskPhase phase, long checkpointId) {
+    send(status(task, phase, checkpointId), "");
   }
 
-  private void report(
-      HostedTask task, TaskPhase phase, long checkpointId, String reason, boolean incurable) {
-    session.accept(
-        new Report.Status(
-            TaskStatusUpdate.newBuilder()
-                .setJobId(task.jobId())
-                .setAttempt(task.attempt())
-                .setTask(task.task())
-                .setPhase(phase)
-                .setCheckpointId(checkpointId)
-                .setReason(bounded(OneLine.of(reason)))
-                .setIncurable(incurable)
-                .build()));
+  private static TaskStatusUpdate.Builder status(
+      HostedTask task, TaskPhase phase, long checkpointId) {
+    return TaskStatusUpdate.newBuilder()
+        .setJobId(task.jobId())
+        .setAttempt(task.attempt())
+        .setTask(task.task())
+        .setPhase(phase)
+        .setCheckpointId(checkpointId);
   }
 
-  private void report(SnapshotId id, TaskPhase phase, String reason) {
-    session.accept(
-        new Report.Status(
-            TaskStatusUpdate.newBuilder()
-                .setJobId(id.jobId())
-                .setAttempt(id.attempt())
-                .setTask(id.task())
-                .setPhase(phase)
-                .setCheckpointId(id.checkpointId())
-                .setReason(bounded(OneLine.of(reason)))
-                .build()));
+  private void report(SnapshotId id, TaskPhase phase, String markedReason) {
+    send(
+        TaskStatusUpdate.newBuilder()
+            .setJobId(id.jobId())
+            .setAttempt(id.attempt())
+            .setTask(id.task())
+            .setPhase(phase)
+            .setCheckpointId(id.checkpointId()),
+        markedReason);
+  }
+
+  private void send(TaskStatusUpdate.Builder status, String markedReason) {
+    String reason = bounded(PrivateText.cut(ShortLine.first(markedReason), OneLine.MAX_CHARS));
+    status
+        .setReason(PrivateText.plain(reason))
+        .addAllPublicRanges(PrivateText.publicRanges(reason));
+    session.accept(new Report.Status(status.build()));
   }
 
   /**

@@ -10,6 +10,7 @@ import io.cairn.agent.snapshot.CopyId;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AligningTask;
 import io.cairn.agent.task.TapPoint;
+import io.cairn.process.PrivateText;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.Deploy;
@@ -163,9 +164,11 @@ final class AttemptHost implements HostedJobs.Host {
       log.atWarn()
           .addKeyValue(LogFields.JOB, jobId())
           .log("job-{} attempt {} cannot be deployed: {}", jobId(), attempt(), reason);
-      log.debug("stack trace of the failed deployment", Thrown.copyOf(e));
+      Thrown.ByJob copy = Thrown.copyOf(e);
+      log.debug("stack trace of the failed deployment", copy);
       boolean incurable = Thrown.isCausedBy(e, IncompatibleStateException.class);
-      TaskFailure failure = new TaskFailure(known.task(), reason, null, false, incurable);
+      TaskFailure failure =
+          new TaskFailure(known.task(), OneLine.of(reason), copy, false, incurable);
       services.agentThread().execute(() -> failed(failure, known.damagedCheckpoint()));
     }
   }
@@ -189,17 +192,20 @@ final class AttemptHost implements HostedJobs.Host {
         new TaskEvents(
             tasks, services.reporter(), services.pipeline(), services.meters(), this::failureSeen);
     AttemptRuntime made = null;
-    String trouble = "";
+    TaskFailure trouble = null;
     try {
       made = new AttemptRuntime(prepared.spec(), services.runtime(), directories, events);
       made.start(prepared.code().code().loader());
     } catch (RuntimeException | Error e) {
       // usually the operating system's limit on threads was reached
       log.debug("stack trace of the failure to start the tasks", e);
-      trouble = "the tasks cannot be started: " + OneLine.of(e);
+      Thrown.ByJob copy =
+          Thrown.copyOf(
+              new DeploymentException("the tasks cannot be started: " + OneLine.of(e), e));
+      trouble = new TaskFailure(-1, copy.message(), copy, false, false);
     }
     AttemptRuntime started = made;
-    String failure = trouble;
+    TaskFailure failure = trouble;
     services.agentThread().execute(() -> started(started, failure));
   }
 
@@ -207,11 +213,11 @@ final class AttemptHost implements HostedJobs.Host {
    * Continues after the worker thread has tried to start the tasks. Some tasks may already be
    * running, and one may already have failed.
    */
-  private void started(@Nullable AttemptRuntime started, String trouble) {
+  private void started(@Nullable AttemptRuntime started, @Nullable TaskFailure trouble) {
     starting = false;
     runtime = started;
-    if (!trouble.isEmpty()) {
-      failed(new TaskFailure(-1, trouble, false));
+    if (trouble != null) {
+      failed(trouble);
     } else if (started == null || state != State.PREPARING) {
       clear();
     } else {
@@ -307,7 +313,8 @@ final class AttemptHost implements HostedJobs.Host {
                         .setJobId(jobId())
                         .setCheckpointId(checkpoint.getCheckpointId())
                         .setTask(task)
-                        .setTrouble(trouble)
+                        .setTrouble(PrivateText.plain(trouble))
+                        .addAllPublicRanges(PrivateText.publicRanges(trouble))
                         .build()));
       }
     }
@@ -348,7 +355,7 @@ final class AttemptHost implements HostedJobs.Host {
           services
               .agentThread()
               .schedule(
-                  () -> reportIfStillFailed(blamed, failure.reason()),
+                  () -> reportIfStillFailed(blamed, failure),
                   services.grace().millis(),
                   TimeUnit.MILLISECONDS);
     } else {
@@ -356,9 +363,7 @@ final class AttemptHost implements HostedJobs.Host {
       if (code != null) {
         code.classes().failed();
       }
-      services
-          .reporter()
-          .reportFailed(blamed, failure.reason(), damagedCheckpoint, failure.incurable());
+      services.reporter().reportFailed(blamed, failure, damagedCheckpoint, failure.incurable());
     }
     clear();
   }
@@ -375,9 +380,9 @@ final class AttemptHost implements HostedJobs.Host {
     }
   }
 
-  private void reportIfStillFailed(HostedTask blamed, String reason) {
+  private void reportIfStillFailed(HostedTask blamed, TaskFailure failure) {
     if (state == State.FAILED) {
-      services.reporter().reportFailed(blamed, reason, 0, false);
+      services.reporter().reportFailed(blamed, failure, 0, false);
     }
   }
 

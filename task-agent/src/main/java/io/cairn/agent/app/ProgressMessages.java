@@ -4,6 +4,7 @@ import io.cairn.agent.OneLine;
 import io.cairn.agent.runtime.TaskHealth;
 import io.cairn.agent.runtime.TaskLoad;
 import io.cairn.api.InputProgress;
+import io.cairn.process.PrivateText;
 import io.cairn.process.ShortLine;
 import io.cairn.protocol.v1.InputLeft;
 import io.cairn.protocol.v1.InputTrouble;
@@ -73,6 +74,7 @@ final class ProgressMessages {
   private static void add(TaskHealth health, TaskActivity.Builder message) {
     TaskHealth.Delivery delivery = health.delivery();
     if (delivery != null) {
+      String error = PrivateText.cut(ShortLine.first(delivery.lastError()), OneLine.MAX_CHARS);
       message.setDelivery(
           SinkDelivery.newBuilder()
               .setStore(ShortLine.cut(delivery.store(), MAX_STORE_CHARS))
@@ -80,12 +82,16 @@ final class ProgressMessages {
               .setPausedMillis(millis(delivery.pausedNanos()))
               .setWaitingBytes(delivery.waitingBytes())
               .setDeliveredRecords(delivery.deliveredRecords())
-              .setLastError(OneLine.of(delivery.lastError())));
+              .setLastError(PrivateText.plain(error))
+              .addAllPublicRanges(PrivateText.publicRanges(error)));
     }
     TaskHealth.InputTrouble trouble = health.inputTrouble();
     if (trouble != null) {
       message.setInputTrouble(
-          InputTrouble.newBuilder().setWhy(trouble.why()).setForMillis(millis(trouble.forNanos())));
+          InputTrouble.newBuilder()
+              .setWhy(PrivateText.plain(trouble.why()))
+              .addAllPublicRanges(PrivateText.publicRanges(trouble.why()))
+              .setForMillis(millis(trouble.forNanos())));
     }
     add(health.late(), message::setLate);
     add(health.future(), message::setFuture);

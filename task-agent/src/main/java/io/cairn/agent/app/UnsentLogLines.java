@@ -35,7 +35,9 @@ final class UnsentLogLines {
               .setAtMillis(line.atMillis())
               .setTask(line.task())
               .setLevel(line.level().toString())
+              .setLogger(line.logger())
               .setText(line.text())
+              .addAllPublicRanges(line.publicRanges())
               .setLeftOut(sent == 0 ? 0 : line.number() - sent - 1)
               .build());
       sent = line.number();

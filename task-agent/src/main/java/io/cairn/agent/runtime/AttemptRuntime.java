@@ -1,6 +1,5 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.OneLine;
 import io.cairn.agent.channel.ChannelException;
 import io.cairn.agent.channel.ChannelKey;
 import io.cairn.agent.channel.ChannelLimits;
@@ -147,7 +146,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
       Thread thread = jobThreads.make(chain, chain.tasks().shown());
       thread.setContextClassLoader(code);
       thread.setUncaughtExceptionHandler(
-          (dead, e) -> failed(new TaskFailure(chain.tasks().first().task(), OneLine.of(e), false)));
+          (dead, e) -> failed(TaskFailure.of(chain.tasks().first().task(), e, false)));
       threads.add(thread);
     }
     threads.forEach(Thread::start);

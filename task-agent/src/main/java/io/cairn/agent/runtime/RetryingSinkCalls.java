@@ -1,6 +1,7 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
+import io.cairn.agent.Thrown;
 import io.cairn.agent.task.SinkCalls;
 import io.cairn.api.DeliveryProgress;
 import io.cairn.process.Daemons;
@@ -113,7 +114,10 @@ final class RetryingSinkCalls implements SinkCalls {
     return done;
   }
 
-  /** Returns the error of the call that is being retried, or an empty string if there is none. */
+  /**
+   * Returns the error of the call that is being retried, or an empty string if there is none. The
+   * error has the marks of {@link io.cairn.process.PrivateText}.
+   */
   String trouble() {
     return trouble;
   }
@@ -161,7 +165,8 @@ final class RetryingSinkCalls implements SinkCalls {
           if (trouble.isEmpty()) {
             log.warn("the output of {} waits for its store: {}", name, OneLine.of(e));
           }
-          trouble = OneLine.of(e);
+          Thrown.ByJob copy = Thrown.copyOf(e);
+          trouble = copy.safePhrases().mark(copy.line());
           pause = rest(pause);
         }
       } catch (Throwable e) { // the job's code may throw anything

@@ -143,7 +143,7 @@ final class Snapshotter implements TaskSnapshots {
     } catch (CancellationException e) {
       // The task has been stopped.
     } catch (CorruptStateException | RuntimeException | Error e) {
-      failures.accept(new TaskFailure(task, OneLine.of(e), false));
+      failures.accept(TaskFailure.of(task, e, false));
     } catch (IOException e) {
       synchronized (reporting) {
         if (!closed) {
@@ -161,7 +161,7 @@ final class Snapshotter implements TaskSnapshots {
     try {
       report(atBarrier, local, beside);
     } catch (RuntimeException | Error e) {
-      failures.accept(new TaskFailure(task, OneLine.of(e), false));
+      failures.accept(TaskFailure.of(task, e, false));
     }
   }
 

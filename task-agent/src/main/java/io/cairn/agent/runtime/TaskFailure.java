@@ -1,9 +1,13 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
+import io.cairn.agent.StackTraces;
 import io.cairn.agent.Thrown;
 import io.cairn.api.files.BrokenLineException;
+import io.cairn.process.PrivateText;
+import io.cairn.process.SafePhrases;
 import io.cairn.storage.state.IncompatibleStateException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record TaskFailure(
     int task, String reason, @Nullable Exception thrown, boolean consequence, boolean incurable) {
+  private static final String INTERRUPTED =
+      "InterruptedException: the job's own code interrupted the task";
+
   /** Returns the failure for an exception that the job's code has thrown. */
   static TaskFailure of(int task, Throwable thrown, boolean consequence) {
     return new TaskFailure(
@@ -29,17 +36,15 @@ public record TaskFailure(
   }
 
   /**
-   * Returns the failure's reason. The content of a bad record is left out, because every user who
-   * may view the job can see the reason.
+   * Returns the failure's reason. The content of a bad record is left out, because the reason is
+   * written to the Raft log.
    */
   public static String reasonOf(Throwable thrown) {
     if (thrown instanceof BrokenLineException broken) {
       return "BrokenLineException: " + OneLine.of(broken.withoutValues());
     }
     boolean bare = thrown.getClass() == InterruptedException.class && thrown.getMessage() == null;
-    return bare
-        ? "InterruptedException: the job's own code interrupted the task"
-        : OneLine.of(thrown);
+    return bare ? INTERRUPTED : OneLine.of(thrown);
   }
 
   /**
@@ -52,7 +57,25 @@ public record TaskFailure(
         : reason;
   }
 
-  /** Creates a failure that no exception of the job's code has caused. */
+  /** Returns the reason with the marks of {@link PrivateText}. */
+  public String markedReason() {
+    if (thrown instanceof Thrown.ByJob copy) {
+      return copy.safePhrases().plus(SafePhrases.of(List.of(INTERRUPTED))).mark(reason);
+    }
+    return thrown == null
+        ? PrivateText.of(reason, List.of(0, reason.length()))
+        : PrivateText.ofError(reason);
+  }
+
+  /** Returns the marked stack trace, or an empty string if there is none. */
+  public String markedTrace() {
+    return thrown instanceof Thrown.ByJob copy ? StackTraces.marked(copy) : "";
+  }
+
+  /**
+   * Creates a failure that no exception has caused. Viewers see the whole reason, so it must not
+   * quote a record or an exception.
+   */
   public TaskFailure(int task, String reason, boolean consequence) {
     this(task, reason, null, consequence, false);
   }

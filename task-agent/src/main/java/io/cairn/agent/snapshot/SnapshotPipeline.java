@@ -272,6 +272,7 @@ public final class SnapshotPipeline {
                     .setUploadedBytes(upload.uploadedBytes)
                     .setTotalBytes(upload.totalBytes)
                     .setTrouble(upload.trouble)
+                    .addAllPublicRanges(Upload.ALL_PUBLIC)
                     .build());
           }
         });

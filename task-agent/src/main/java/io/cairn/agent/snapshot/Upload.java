@@ -5,10 +5,14 @@ import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.snapshot.UploadListener;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A snapshot that is being uploaded, or waits for its upload. */
 final class Upload implements UploadListener {
+  /** An upload handles only bytes, so viewers may see the whole of its trouble. */
+  static final List<Integer> ALL_PUBLIC = List.of(0, Integer.MAX_VALUE);
+
   final TaskSnapshot snapshot;
   final String taskName;
 

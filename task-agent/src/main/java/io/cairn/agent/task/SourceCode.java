@@ -5,6 +5,8 @@ import io.cairn.api.Poll;
 import io.cairn.api.Source;
 import io.cairn.api.SplitSource;
 import io.cairn.api.TaskContext;
+import io.cairn.process.PrivateText;
+import io.cairn.process.SafePhrases;
 import io.cairn.storage.state.OperatorStateStore;
 import java.util.List;
 import java.util.Map;
@@ -75,13 +77,22 @@ public final class SourceCode<T> implements TaskCode {
     if (atOnce || now - checkedAtNanos >= CHECK_EVERY_NANOS) {
       checkedAtNanos = now;
       progress = source.inputProgress().orElse(null);
-      inputTrouble = source.inputTrouble().orElse("");
+      inputTrouble = marked(source.inputTrouble().orElse(""));
     }
   }
 
+  /** Cairn's sources of files and topics name only servers. Any other may quote a record. */
+  private String marked(String trouble) {
+    String type = source.getClass().getName();
+    return type.startsWith("io.cairn.api.files.") || type.startsWith("io.cairn.kafka.")
+        ? PrivateText.of(trouble, List.of(0, trouble.length()))
+        : SafePhrases.SYSTEM.mark(trouble);
+  }
+
   /**
-   * Returns why the source could not read its input at the last check. The result is empty if the
-   * source could read, or if it has stopped. Any thread may call this method.
+   * Returns why the source could not read its input at the last check, with the marks of {@link
+   * PrivateText}. The result is empty if the source could read, or if it has stopped. Any thread
+   * may call this method.
    */
   public String inputTrouble() {
     return stopped ? "" : inputTrouble;

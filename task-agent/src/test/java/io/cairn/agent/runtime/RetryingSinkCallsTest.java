@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.PrivateText;
 import io.cairn.storage.blob.BlobRefusedException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -45,7 +46,7 @@ class RetryingSinkCallsTest {
     sinkCalls.add(() -> made.add("second"));
     CompletableFuture<Void> done = sinkCalls.done();
     tried.await();
-    assertEquals("IOException: no route to the NameNode", sinkCalls.trouble());
+    assertEquals("IOException: no route to the NameNode", PrivateText.plain(sinkCalls.trouble()));
     assertFalse(done.isDone());
     back.countDown();
     done.get();

@@ -12,6 +12,7 @@ import io.cairn.api.Serializers;
 import io.cairn.api.Source;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
+import io.cairn.process.PrivateText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,7 +157,7 @@ class TaskHealthTest {
     assertEquals("", hanging.lastError());
     answers.countDown();
     TaskHealth.Delivery refused = awaitDelivery(seen -> !seen.lastError().isEmpty());
-    assertEquals("IOException: read-only", refused.lastError());
+    assertEquals("IOException: read-only", PrivateText.plain(refused.lastError()));
     assertTrue(refused.waitingNanos() > hanging.waitingNanos(), "a new try does not make it young");
     refuses = false;
     awaitDelivery(seen -> seen.waitingNanos() == 0 && seen.lastError().isEmpty());
@@ -182,7 +183,9 @@ class TaskHealthTest {
   void aSourcesTroubleAndItsBadRecordsAreReportedAtThatTaskAlone() throws Exception {
     inputTrouble = "Kafka at k:9092 does not answer\n\tat a.Stack.frame";
     TaskHealth health = await(IN, seen -> seen.health().inputTrouble() != null).health();
-    assertEquals("Kafka at k:9092 does not answer", health.inputTrouble().why());
+    String why = health.inputTrouble().why();
+    assertEquals("Kafka at k:9092 does not answer", PrivateText.plain(why));
+    assertEquals("…", PrivateText.forViewer(why));
     assertEquals(3, health.bad().total());
     TaskHealth ofSink = await(OUT, seen -> true).health();
     assertEquals(null, ofSink.inputTrouble());

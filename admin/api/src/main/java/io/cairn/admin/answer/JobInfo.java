@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param runningTasks the number of tasks that have reported RUNNING
  * @param reason why the job last failed, restarted or ended; empty if none of this has happened.
  *     The text is kept when the job runs again
+ * @param failing present while a failure keeps the job from working
+ * @param failures the recent failures, beginning with the last; only in the answer about a single
+ *     job
  * @param waitsFor what the next attempt waits for, and the remedy; absent if it waits for nothing
  * @param lastCompleted the newest completed checkpoint, or 0 if there is none
  * @param lastCompletedAt when that checkpoint completed, in milliseconds since 1970; absent if
@@ -61,6 +64,8 @@ public record JobInfo(
     long restarts,
     String reason,
     @JsonInclude(NON_DEFAULT) long reasonAt,
+    @JsonInclude(NON_NULL) FailureInfo.@Nullable Failing failing,
+    @JsonInclude(NON_EMPTY) List<FailureInfo> failures,
     @JsonInclude(NON_NULL) @Nullable String waitsFor,
     long lastCompleted,
     @JsonInclude(NON_NULL) @Nullable Long lastCompletedAt,

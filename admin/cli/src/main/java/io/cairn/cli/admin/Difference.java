@@ -1,5 +1,6 @@
 package io.cairn.cli.admin;
 
+import io.cairn.process.UrlPasswords;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,17 @@ record Difference(String what, String name, @Nullable String from, @Nullable Str
     return Objects.equals(from, to);
   }
 
+  /** Returns a value without the password that it may have if it is a URL. */
+  static @Nullable String shown(@Nullable String value) {
+    return value == null ? null : UrlPasswords.hide(value);
+  }
+
   /** Describes the difference in one line. */
   String line() {
-    String values =
-        from == null ? to + " (new)" : to == null ? from + " (removed)" : from + " -> " + to;
+    String old = shown(from);
+    String now = shown(to);
+    String change = Objects.equals(old, now) ? now + " (another password)" : old + " -> " + now;
+    String values = old == null ? now + " (new)" : now == null ? old + " (removed)" : change;
     return "  %-12s%s%s".formatted(what, name.isEmpty() ? "" : name + ": ", values);
   }
 }

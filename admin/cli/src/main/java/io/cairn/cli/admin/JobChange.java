@@ -141,8 +141,8 @@ record JobChange(
           .addObject()
           .put("what", one.what())
           .put("name", one.name())
-          .put("from", one.from())
-          .put("to", one.to());
+          .put("from", Difference.shown(one.from()))
+          .put("to", Difference.shown(one.to()));
     }
     kept.forEach(json.putObject("keptParallelism")::put);
     return json;

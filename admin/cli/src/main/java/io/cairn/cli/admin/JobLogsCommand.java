@@ -7,6 +7,7 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.LogLine;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.ExitCode;
+import io.cairn.process.PrivateText;
 import io.cairn.process.VisibleText;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Show a job's recent log lines, and the agents' lines about the job.",
       "",
-      "The leader keeps the last 500 lines. The agents' own logs have all lines."
+      "The leader keeps the last 500 lines. The agents' own logs have all lines. Of the job's"
+          + " own lines, a viewer sees the time, the level and the logger."
     },
     footer = {
       "",
@@ -179,7 +181,10 @@ final class JobLogsCommand implements Callable<Integer> {
     if (look.wide()) {
       from = line.agent() + " " + from;
     }
-    List<String> text = line.text().lines().toList();
+    List<String> text = new ArrayList<>(line.text().lines().toList());
+    if (!text.isEmpty() && (look.wide() || text.get(0).equals(PrivateText.HIDDEN))) {
+      text.set(0, line.logger().isEmpty() ? text.get(0) : line.logger() + ": " + text.get(0));
+    }
     lines.add(
         "%s %-5s %s %s"
             .formatted(

@@ -39,8 +39,7 @@ final class JobProgress {
   }
 
   /** Renders a table with one row for each task that is placed on an agent. */
-  static Iterable<String> table(
-      List<JobInfo.Task> placement, List<ProgressInfo.Task> progress, Look look) {
+  static Iterable<String> table(JobInfo job, List<ProgressInfo.Task> progress, Look look) {
     Map<Integer, ProgressInfo.Task> paces = new HashMap<>();
     progress.forEach(task -> paces.put(task.task(), task));
 
@@ -50,7 +49,13 @@ final class JobProgress {
     };
     int columns = paces.isEmpty() ? 3 : timed ? heads.length : heads.length - 1;
     Table table = new Table(Arrays.copyOf(heads, columns));
-    placement.forEach(task -> table.row(Arrays.copyOf(row(task, paces.get(task.task())), columns)));
+    for (JobInfo.Task task : job.placement()) {
+      Object[] row = Arrays.copyOf(row(task, paces.get(task.task())), columns);
+      if (FailureLines.isFailing(job, task)) {
+        row[0] = task.name() + " !!";
+      }
+      table.row(row);
+    }
     return table.lines(look);
   }
 

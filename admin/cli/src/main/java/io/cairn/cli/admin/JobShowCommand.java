@@ -30,6 +30,9 @@ import picocli.CommandLine.Spec;
           + " have caught up. Each 'sink' line says how much output has been delivered, and how"
           + " much is still waiting. '!!' and '!' mark alarms.",
       "",
+      "The job's recent failures come last, with equal ones in one group. '-o wide' shows their"
+          + " whole stack traces. '!!' beside a task marks the operator that is failing.",
+      "",
       "For a job with standbys, a second table says where each standby is, and whether it is"
           + " in step. The line 'move' shows the copying before a drain or a rescale."
     },
@@ -79,6 +82,7 @@ final class JobShowCommand implements Callable<Integer> {
     if (job.since() != null) {
       lines.add(job.state() + " since " + look.since(job.since()));
     }
+    lines.addAll(FailureLines.loop(job, look));
     lines.addAll(reason(job, look));
     if (job.waitsFor() != null) {
       lines.add("waits: " + job.waitsFor());
@@ -113,12 +117,17 @@ final class JobShowCommand implements Callable<Integer> {
     }
     progress.ifPresent(known -> lines.addAll(progress(known)));
     lines.add("");
-    List<JobInfo.Task> placement = job.placement();
-    if (placement.isEmpty()) {
-      lines.add("no tasks are placed");
-      return lines;
+    lines.addAll(tables(job, progress, look));
+    lines.addAll(FailureLines.history(job, look));
+    return lines;
+  }
+
+  private static List<String> tables(JobInfo job, Optional<ProgressInfo> progress, Look look) {
+    if (job.placement().isEmpty()) {
+      return List.of("no tasks are placed");
     }
-    JobProgress.table(placement, progress.map(ProgressInfo::tasks).orElse(List.of()), look)
+    List<String> lines = new ArrayList<>();
+    JobProgress.table(job, progress.map(ProgressInfo::tasks).orElse(List.of()), look)
         .forEach(lines::add);
     if (job.standby() != null) {
       lines.addAll(CopyLines.table(job.standby(), look));
@@ -155,7 +164,7 @@ final class JobShowCommand implements Callable<Integer> {
     if (reason.isEmpty()) {
       return List.of();
     }
-    if (job.state().equals("RUNNING")) {
+    if (job.state().equals("RUNNING") && job.failing() == null) {
       // The cluster keeps the reason after the job has recovered. For a running job, the reason
       // therefore describes an earlier problem.
       long at = job.reasonAt();

@@ -1,5 +1,6 @@
 package io.cairn.cli.terminal;
 
+import io.cairn.process.UrlPasswords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,6 @@ public record Look(
    * rows their output needs.
    */
   public List<String> wrap(String line) {
-    return wraps() ? LineWrap.of(line, columns) : List.of(line);
+    return wraps() ? LineWrap.of(UrlPasswords.hide(line), columns) : List.of(line);
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.cli.terminal;
 
+import io.cairn.process.UrlPasswords;
 import io.cairn.process.VisibleText;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -9,6 +10,8 @@ import java.util.List;
 /**
  * The writer through which every command prints. It replaces control characters with visible codes.
  * Thus text from users or jobs cannot control the terminal.
+ *
+ * <p>It also hides the passwords of URLs, wherever they come from.
  *
  * <p>{@code println} treats its argument as one line. A line break inside the argument is shown as
  * {@code \n}. If the output goes to a terminal, a line that is too long is wrapped. Output to a
@@ -20,6 +23,7 @@ import java.util.List;
 public final class Screen extends PrintWriter {
   private final boolean terminal;
   private final int columns;
+  private volatile boolean showsRecords;
 
   /**
    * Creates a writer that never wraps lines. It flushes after each line.
@@ -59,8 +63,17 @@ public final class Screen extends PrintWriter {
     out.flush();
   }
 
+  /** Prints the passwords of URLs from now on, because records must be shown as they are. */
+  public void showRecords() {
+    showsRecords = true;
+  }
+
+  private String withoutPasswords(String text) {
+    return showsRecords ? text : UrlPasswords.hide(text);
+  }
+
   private List<String> wrap(String line) {
-    return terminal ? LineWrap.of(line, columns) : List.of(line);
+    return terminal ? LineWrap.of(withoutPasswords(line), columns) : List.of(line);
   }
 
   @Override
@@ -77,7 +90,7 @@ public final class Screen extends PrintWriter {
 
   @Override
   public void write(String text, int offset, int length) {
-    String shown = VisibleText.lines(text.substring(offset, offset + length));
+    String shown = VisibleText.lines(withoutPasswords(text.substring(offset, offset + length)));
     String sent = Sequence.sent(shown, terminal);
     super.write(sent, 0, sent.length());
   }

@@ -56,11 +56,13 @@ const nodeView = (job, operator, box, { pace, sink, trouble, isBottleneck, selec
   // A sink shows the rate at which its store accepts records. The edge before it shows the rate at which it receives them.
   const delivered = sink?.deliveredPerSecond !== undefined;
   const rate = delivered ? sink.deliveredPerSecond : pace ? pace.readPerSecond || pace.emittedPerSecond : 0;
-  const tone = trouble ? 'stuck' : isBottleneck ? 'slow' : (pace?.busyPercent ?? 0) >= 80 ? 'full' : '';
+  const failing = job.failing?.operator === operator.id;
+  const tone = failing ? 'stuck failing' : trouble ? 'stuck' : isBottleneck ? 'slow' : (pace?.busyPercent ?? 0) >= 80 ? 'full' : '';
   const lag = pace?.timeMillis === undefined ? '' : watermarkLag(pace.timeMillis);
   const tooltip = [
     pace ? `busy ${pace.busyPercent} %, ${compact(rate)} records/s${delivered ? ' delivered' : ''}` : 'no metrics yet',
     lag && `watermark ${lag}`,
+    failing && 'the last failure was here',
     trouble?.what,
     isBottleneck && 'the other operators wait for it',
   ].filter(Boolean).join('; ');
@@ -68,7 +70,7 @@ const nodeView = (job, operator, box, { pace, sink, trouble, isBottleneck, selec
   return html`<a class="operator ${tone} ${operator.kind.toLowerCase()} ${small ? 'small' : ''}" href=${link} aria-current=${selected ? 'true' : 'false'} title="${operator.id}: ${tooltip}" .style=${`left:${box.x}px;top:${box.y}px;width:${box.width}px;height:${box.height}px`}>
     <span class="fill" .style=${`width:${pace?.busyPercent ?? 0}%`}></span>
     <span class="name">${operator.id}</span>
-    <span class="share">${pace ? `${pace.busyPercent} %` : ''}</span>
+    <span class="share">${failing ? 'fails' : pace ? `${pace.busyPercent} %` : ''}</span>
     <span class="load"><span class="rate">${pace ? `${compact(rate)}/s${delivered ? ' delivered' : ''}` : ''} <span class="tasks">×${operator.parallelism}</span></span>${pace ? bars(pace) : ''}</span>
     ${lag ? html`<span class="watermark">${lag}</span>` : ''}
   </a>`;

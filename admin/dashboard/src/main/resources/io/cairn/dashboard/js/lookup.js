@@ -8,6 +8,9 @@ import { bytes, visible } from './format.js';
 /** The coordinator gives up after 20 s, and then says why. */
 const PATIENCE_MILLIS = 25_000;
 
+/** More entries than this need scrolling; see `.inspect .rows` in pages.css. */
+const FEW_ENTRIES = 6;
+
 /** The newest look-up. An answer is shown only if its look-up is still this one. */
 let current = {};
 
@@ -34,8 +37,13 @@ const lookUp = async (job, event) => {
   redraw();
 };
 
+/** Draws the entries of a list or a map. They scroll in a box of their own, so that the rest of the page stays in reach. */
+const entries = ({ name, value: all }) => html`
+  <div class="rows" tabindex="0" role="group" aria-label="Entries of ${visible(name)}">${all.map((entry) => html`<div>${json(entry)}</div>`)}</div>
+  ${all.length > FEW_ENTRIES ? html`<div class="quiet">${all.length} entries</div>` : ''}`;
+
 const value = (state) => html`
-  ${state.kind !== 'value' && Array.isArray(state.value) ? state.value.map((entry) => html`<div>${json(entry)}</div>`) : json(state.value)}
+  ${state.kind !== 'value' && Array.isArray(state.value) ? entries(state) : json(state.value)}
   ${state.truncated ? html`<div class="quiet">and more; "cairn state get" shows them</div>` : ''}`;
 
 const unlessEmpty = (caption, columns, rows = []) => (rows.length ? table(caption, columns, rows, '') : '');

@@ -5,6 +5,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.AppenderBase;
+import io.cairn.process.ShortLine;
+import io.cairn.process.UrlPasswords;
 import io.cairn.process.VisibleText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +27,8 @@ public final class JobLines implements AutoCloseable {
 
   private static final int MAX_CHARACTERS = 2_000;
 
+  private static final int MAX_LOGGER_CHARACTERS = 200;
+
   /**
    * The maximum number of lines that one call of {@link #after} returns. A caller that polls often
    * enough misses no line.
@@ -41,9 +45,17 @@ public final class JobLines implements AutoCloseable {
    * @param task the task's name, such as {@code count/3}, or empty if the line is not about a
    *     particular task
    * @param text the message, followed by the stack trace if there is one
+   * @param publicRanges the parts of the text that a viewer may see, as pairs of a start and an end
    */
   public record Line(
-      long number, long jobId, long atMillis, String task, Level level, String text) {}
+      long number,
+      long jobId,
+      long atMillis,
+      String task,
+      Level level,
+      String logger,
+      String text,
+      List<Integer> publicRanges) {}
 
   private final Keeper keeper = new Keeper();
   private final JobLoggers loggers = new JobLoggers();
@@ -92,6 +104,8 @@ public final class JobLines implements AutoCloseable {
     if (event.getThrowableProxy() instanceof ThrowableProxy thrown) {
       text = text + "\n" + VisibleText.trace(thrown.getThrowable()).stripTrailing();
     }
+    text = UrlPasswords.hide(text);
+    text = text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "…";
     newest++;
     lines.add(
         new Line(
@@ -100,7 +114,9 @@ public final class JobLines implements AutoCloseable {
             event.getTimeStamp(),
             task,
             event.getLevel(),
-            text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "…"));
+            ShortLine.cut(VisibleText.of(event.getLoggerName()), MAX_LOGGER_CHARACTERS),
+            text,
+            PrivateLine.publicRanges(event, text, jobId, task)));
     if (lines.size() > MAX_LINES) {
       lines.remove();
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
+import io.cairn.process.PrivateText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
@@ -27,11 +28,42 @@ class JobLinesTest {
       assertEquals(2, kept.size());
       JobLines.Line first = kept.get(0);
       assertEquals(
-          new JobLines.Line(1, 7, first.atMillis(), "count/3", Level.WARN, first.text()), first);
+          new JobLines.Line(
+              1,
+              7,
+              first.atMillis(),
+              "count/3",
+              Level.WARN,
+              log.getName(),
+              first.text(),
+              first.publicRanges()),
+          first);
       assertTrue(first.text().startsWith("one\\x07\n"), first.text());
       assertTrue(first.text().contains("IllegalStateException: why"), first.text());
       assertEquals(List.of("two"), lines.after(1).stream().map(JobLines.Line::text).toList());
       assertEquals("", kept.get(1).task());
+    }
+  }
+
+  @Test
+  void aViewerSeesCairnsWordingAndTheFramesButNoValue() {
+    String value = "card" + System.nanoTime();
+    try (JobLines lines = JobLines.begin()) {
+      for (String name : List.of("org.example.Job", getClass().getName())) {
+        LoggerFactory.getLogger(name)
+            .atWarn()
+            .addKeyValue(LogFields.JOB, 7L)
+            .setCause(new IllegalStateException(value + "\n\tat " + value))
+            .log("the record {} is skipped", value);
+      }
+      List<String> seen =
+          lines.after(0).stream()
+              .map(line -> PrivateText.forViewer(PrivateText.of(line.text(), line.publicRanges())))
+              .toList();
+
+      String trace = "\njava.lang.IllegalStateException: …\n\tat " + getClass().getName();
+      assertTrue(seen.get(0).startsWith("…" + trace), seen.get(0));
+      assertTrue(seen.get(1).startsWith("the record … is skipped" + trace), seen.get(1));
     }
   }
 

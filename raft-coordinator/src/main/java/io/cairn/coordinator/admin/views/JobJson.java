@@ -26,6 +26,7 @@ import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
+import io.cairn.coordinator.progress.FailingJob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -87,12 +88,15 @@ final class JobJson {
         wish == null ? "DEPLOYING" : "CUT", operators, wish == null ? "" : wish.who());
   }
 
-  private static JobInfo.@Nullable Scaling scaling(JobState job) {
+  private static JobInfo.@Nullable Scaling scaling(JobState job, FailingJob failing) {
     CheckpointPolicy policy = job.policy();
     if (job.status().isEnded() || !policy.isScaled()) {
       return null;
     }
-    String reason = job.scaling().reason();
+    String reason =
+        failing == FailingJob.RESTART_LOOP
+            ? "waits until the restart loop is over"
+            : job.scaling().reason();
     return new JobInfo.Scaling(
         policy.get(Setting.MIN_PARALLELISM),
         policy.get(Setting.MAX_PARALLELISM),
@@ -112,14 +116,20 @@ final class JobJson {
    * @param state the whole cluster state, or null if the JSON depends only on the job. The cluster
    *     state is needed if the job waits for slots, or if its checkpoint interval is adjusted over
    *     time
+   * @param failing whether the job is failing, which depends on the time
    * @param placement the placement as JSON; only in the answer about a single job
    */
   record Inputs(
-      JobState job, Integer formatLevel, @Nullable ClusterState state, @Nullable Json placement)
+      JobState job,
+      Integer formatLevel,
+      @Nullable ClusterState state,
+      FailingJob failing,
+      @Nullable Json placement)
       implements JsonCache.Inputs {
     static Inputs of(ClusterState state, JobState job, @Nullable Json placement) {
       boolean alone = !waits(job) && !job.policy().hasGoal();
-      return new Inputs(job, state.members().format(), alone ? null : state, placement);
+      FailingJob failing = FailingJob.of(job, System.currentTimeMillis());
+      return new Inputs(job, state.members().format(), alone ? null : state, failing, placement);
     }
   }
 
@@ -173,6 +183,8 @@ final class JobJson {
         job.counters().restarts(),
         job.reason(),
         job.counters().reasonWallMillis(),
+        FailureJson.failing(job, inputs.failing()),
+        inputs.placement() == null ? List.of() : FailureJson.history(job),
         waitsFor(state, job),
         job.newestCompleted().value(),
         completedAt(job),
@@ -183,7 +195,7 @@ final class JobJson {
         origin(job),
         rescale(job),
         StopJson.of(job),
-        scaling(job),
+        scaling(job, inputs.failing()),
         UpgradeJson.of(job),
         copies == null ? null : copies.standby(),
         copies == null ? null : copies.move(),

@@ -10,6 +10,7 @@ import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.coordinator.progress.JobProgress;
 import io.cairn.coordinator.progress.ProgressText;
 import io.cairn.coordinator.progress.RecentPaces;
@@ -184,23 +185,25 @@ public final class JobPaces {
     long agoMillis = recent.millisAgo();
     for (JobState job : live()) {
       RecentProgress past = curves ? RecentJson.of(recent.of(job.id()), TOGETHER, agoMillis) : null;
-      jobs.add(view(job.id(), progressQueries.of(job), progressQueries.troubles(job), past));
+      jobs.add(view(job, progressQueries.of(job), progressQueries.troubles(job), past));
     }
     return jobs;
   }
 
   private static JobPace view(
-      JobId id, JobProgress job, List<Trouble> troubles, @Nullable RecentProgress past) {
+      JobState state, JobProgress job, List<Trouble> troubles, @Nullable RecentProgress past) {
     int busiest = job.busiest();
     TaskPace pace = job.tasks().get(busiest);
-    TaskCounters.Input input = job.input();
+    FailingJob failing = FailingJob.of(state, System.currentTimeMillis());
+    boolean steady = failing == FailingJob.NO;
+    TaskCounters.Input input = steady ? job.input() : null;
     OptionalDouble rate = job.recordsPerSecond();
-    OptionalLong caughtUp = job.caughtUpInMillis();
+    OptionalLong caughtUp = steady ? job.caughtUpInMillis() : OptionalLong.empty();
     OptionalLong time = WatermarkText.millis(job);
     long ahead = Watermarks.aheadMillis(job, System.currentTimeMillis());
     return new JobPace(
-        id.value(),
-        ProgressText.of(job, troubles),
+        state.id().value(),
+        steady ? ProgressText.of(job, troubles) : failing.text(state),
         rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
         pace == null ? null : job.graph().taskName(busiest),
         pace == null ? null : busyPercent(pace),

@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.health.JobTroubles;
+import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.coordinator.progress.FlowRates;
 import io.cairn.coordinator.progress.HealthFigures;
 import io.cairn.coordinator.progress.JobProgress;
@@ -35,7 +36,7 @@ final class ProgressJson {
     }
   }
 
-  private static ProgressInfo.Task task(JobGraph graph, int task, TaskPace pace) {
+  private static ProgressInfo.Task task(JobGraph graph, int task, TaskPace pace, boolean steady) {
     TaskCounters now = pace.now();
     TaskPace.Recent recent = pace.recent();
     return new ProgressInfo.Task(
@@ -50,7 +51,7 @@ final class ProgressJson {
         recent.blockedPercent(),
         pace.idlePercent(),
         now.still().millis(),
-        input(now.input()),
+        steady ? input(now.input()) : null,
         now.time() == null || !now.time().isTime() ? null : now.time().millis(),
         now.queuePercent());
   }
@@ -62,6 +63,9 @@ final class ProgressJson {
       Predicate<OperatorNode> shown,
       RecentProgress recent,
       long nowMillis) {
+    FailingJob failing = FailingJob.of(state, nowMillis);
+    // What a failing job has read is read again after the restart, so its lag would mislead.
+    boolean steady = failing == FailingJob.NO;
     String time = WatermarkText.of(job, nowMillis);
     List<ProgressInfo.Task> tasks = new ArrayList<>();
     int first = 0;
@@ -70,16 +74,16 @@ final class ProgressJson {
       if (shown.test(node)) {
         job.tasks()
             .subMap(first, next)
-            .forEach((task, pace) -> tasks.add(task(job.graph(), task, pace)));
+            .forEach((task, pace) -> tasks.add(task(job.graph(), task, pace, steady)));
       }
       first = next;
     }
     OptionalDouble rate = job.recordsPerSecond();
     return new ProgressInfo(
-        ProgressText.of(job, troubles.ofOutput()),
+        steady ? ProgressText.of(job, troubles.ofOutput()) : failing.text(state),
         job.slowest().map(slowest -> job.graph().taskName(slowest.task())).orElse(null),
-        input(job.input()),
-        job.caughtUpInMillis().isPresent() ? job.caughtUpInMillis().getAsLong() : null,
+        steady ? input(job.input()) : null,
+        steady && job.caughtUpInMillis().isPresent() ? job.caughtUpInMillis().getAsLong() : null,
         time.isEmpty() ? null : time,
         rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
         FlowRates.of(job),

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -188,27 +189,34 @@ public sealed interface Event
       @Field(6) String reason,
       @Field({7, 8}) SalvageWait salvage,
       @Field(value = 9, level = 5, ignorable = true) boolean incurable,
-      @Field(value = 10, level = RuleLevel.STORE_OUTAGES, ignorable = true) boolean storeOutage)
+      @Field(value = 10, level = RuleLevel.STORE_OUTAGES, ignorable = true) boolean storeOutage,
+      @Field(value = 11, level = FailureHistory.LEVEL) String trace)
       implements OfJob {
     public TaskStatusUpdate {
       reason = Text.reason(reason);
+      trace = Text.cut(trace, Text.MAX_TRACE_BYTES);
     }
 
     /** Creates the event as a task reports it, without a salvage wait. */
     public TaskStatusUpdate(
         JobId job, Attempt attempt, int task, TaskPhase phase, CheckpointId cut, String reason) {
-      this(job, attempt, task, phase, cut, reason, SalvageWait.NONE, false, false);
+      this(job, attempt, task, phase, cut, reason, SalvageWait.NONE, false, false, "");
     }
 
     /** Returns a copy with the leader's salvage wait. */
     public TaskStatusUpdate with(SalvageWait wait) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, checkpoint, reason, wait, incurable, storeOutage);
+          job, attempt, task, phase, checkpoint, reason, wait, incurable, storeOutage, trace);
     }
 
     public TaskStatusUpdate withStoreOutage(boolean outage) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, checkpoint, reason, salvage, incurable, outage);
+          job, attempt, task, phase, checkpoint, reason, salvage, incurable, outage, trace);
+    }
+
+    public TaskStatusUpdate withTexts(String why, String stack) {
+      return new TaskStatusUpdate(
+          job, attempt, task, phase, checkpoint, why, salvage, incurable, storeOutage, stack);
     }
   }
 

@@ -66,7 +66,7 @@ final class JobRules {
       JobStatus to,
       long waitMillis,
       Set<Integer> down) {
-    JobState now = state.existing(id);
+    JobState now = FailureHistoryRules.noticed(state, state.existing(id), cause);
     AttemptState attempt = now.attempt();
     if (attempt == null) {
       return state;

@@ -23,6 +23,10 @@ final class TaskRules {
   private TaskRules() {}
 
   static Verdict report(ClusterState state, Event.TaskStatusUpdate event) {
+    return apply(FailureHistoryRules.reported(state, event), event);
+  }
+
+  private static Verdict apply(ClusterState state, Event.TaskStatusUpdate event) {
     JobState job = state.job(event.job());
     if (job == null) {
       return Verdict.ignored(state, "no " + event.job());

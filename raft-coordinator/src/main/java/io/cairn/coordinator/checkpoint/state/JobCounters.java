@@ -24,6 +24,7 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
  * @param reasonWallMillis when {@link JobState#reason} was set, or 0 if that is unknown; only
  *     displayed, and not hashed
  * @param backups the times of the newest backups; not hashed
+ * @param history the recent failures; not hashed
  */
 @Editable
 public record JobCounters(
@@ -43,7 +44,8 @@ public record JobCounters(
     @Field(
             value = {54, 55},
             level = 13)
-        Backups backups)
+        Backups backups,
+    @Field(value = 59, level = FailureHistory.LEVEL, sparse = true) FailureHistory history)
     implements JobCountersEdit.With {
   /** The counters of a new job. */
   public static final JobCounters ZERO =
@@ -57,7 +59,8 @@ public record JobCounters(
           FailureGap.NONE,
           0,
           0,
-          Backups.NONE);
+          Backups.NONE,
+          FailureHistory.NONE);
 
   public JobCounters plusCompleted() {
     return with().completed(completed + 1).done();

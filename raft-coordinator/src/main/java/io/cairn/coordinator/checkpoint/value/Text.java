@@ -7,6 +7,9 @@ public final class Text {
   /** The maximum length of a reason or detail, in bytes of UTF-8. */
   public static final int MAX_REASON_BYTES = 512;
 
+  /** The maximum length of a stack trace, in bytes of UTF-8. That is about 50 frames. */
+  public static final int MAX_TRACE_BYTES = 6 << 10;
+
   /** The maximum length of a request id, nonce or host name, in characters. */
   public static final int MAX_NAME_LENGTH = 255;
 

@@ -3,6 +3,7 @@ import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import * as curves from '../curves.js';
 import { delivery, troubles } from '../delivery.js';
+import { failures } from '../failures.js';
 import { graph } from '../flow.js';
 import { plot } from '../plots.js';
 import { offered } from '../session.js';
@@ -99,11 +100,11 @@ const left = (progress) => {
 
 const metrics = (job, progress, list) => html`<dl class="figures">
   ${metric('records per second', progress?.recordsPerSecond === undefined ? '–' : compact(progress.recordsPerSecond))}
-  ${progress?.input ? metric(progress.caughtUpInMillis === undefined ? 'left to read' : 'until caught up', left(progress)) : ''}
+  ${progress?.input && !job.failing ? metric(progress.caughtUpInMillis === undefined ? 'left to read' : 'until caught up', left(progress)) : ''}
   ${metric('last checkpoint', job.lastCompletedAt ? ago(job.lastCompletedAt) : 'none yet')}
   ${metric('median duration', duration(list.summary?.end_to_end_duration.p50))}
   ${metric('tasks running', `${job.runningTasks} of ${job.tasks}`)}
-  ${metric('restarts', job.restarts)}
+  ${metric('restarts', job.restarts, job.failing ? 'bad' : '')}
 </dl>`;
 
 const UPGRADE_STEPS = {
@@ -118,15 +119,21 @@ const upgrade = ({ upgrade: one }) => (UPGRADE_STEPS[one?.status]
   ? html`<p role="status" class=${one.status === 'ROLLED_BACK' ? 'trouble' : ''}><strong>Upgrade ${one.id}</strong>${one.who ? ` by ${one.who}` : ''} ${UPGRADE_STEPS[one.status]}${one.reason ? `: ${one.reason}` : '.'}</p>`
   : '');
 
+/** Sums the job up in one line. The answer about its progress may be older than the one about the job. */
+const lead = ({ failing }, progress) => {
+  if (failing?.restartLoop) return html`<p class="lead trouble" role="status">It is in a restart loop${failing.operator ? html`: <strong>${failing.operator}</strong> keeps failing` : ''}.</p>`;
+  return progress?.told && !failing ? html`<p class="lead">${progress.told}</p>` : '';
+};
+
 const story = (job, progress) => html`
-  ${progress?.told ? html`<p class="lead">${progress.told}</p>` : ''}
+  ${lead(job, progress)}
   ${troubles(progress)}
   ${upgrade(job)}
   ${job.scaling ? html`<p><strong>Scaling:</strong> ${job.scaling.reason}</p>` : ''}
   ${moving(job)}
   ${progress?.time ? html`<p><strong>Watermark:</strong> ${progress.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
-  ${job.reason ? html`<p class=${job.state === 'RUNNING' ? '' : 'trouble'}><strong>Last failure${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>` : ''}`;
+  ${job.reason ? html`<p class=${job.state === 'RUNNING' && !job.failing ? '' : 'trouble'}><strong>Last failure${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>` : ''}`;
 
 const plots = (job) => {
   const points = curves.of(job.id);
@@ -153,11 +160,12 @@ export const view = ({ job, list, progress }, { operator }) => {
   const chosen = job.operators.find(({ id }) => id === operator);
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / ${job.name}`)}
-    <h1>${job.name} ${badge(job.state)} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span> ${actions(job)}</h1>
+    <h1>${job.name} ${badge(job.state)} ${job.failing?.restartLoop ? html`<span class="badge bad">RESTART LOOP</span>` : ''} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span> ${actions(job)}</h1>
     ${story(job, progress)}
     ${metrics(job, progress, list)}
     <section class="card flow">${graph(job, progress, operator)}</section>
     ${chosen ? tasksView(job, progress, chosen) : ''}
+    ${job.failing ? failures(job) : ''}
     ${delivery(progress)}
     ${standbys(job)}
     <section class="card">
@@ -165,6 +173,7 @@ export const view = ({ job, list, progress }, { operator }) => {
         <a href="#/jobs/${job.id}/settings">Settings</a> <a href="#/jobs/${job.id}/savepoints">Savepoints</a></div>
       ${timeline(job, list.checkpoints)}
     </section>
+    ${job.failing ? '' : failures(job)}
     ${plots(job)}
     <section class="card">${table(`Checkpoints, the last ${LISTED} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>
     ${recentEvents()}`;

@@ -102,7 +102,7 @@ const lastCheckpoint = (job) => {
 };
 
 const row = (job, pace, troubled) => {
-  const [text, tone] = behind(pace);
+  const [text, tone] = job.failing?.restartLoop ? ['restart loop', 'bad'] : behind(pace);
   const points = curves.of(job.id);
   const why = job.waitsFor ?? (troubled ? (pace?.delayed ? pace.told : job.reason || pace?.told) : '');
   return html`<tr class=${troubled ? 'troubled' : ''}>
