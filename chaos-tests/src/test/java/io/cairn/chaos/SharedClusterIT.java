@@ -34,6 +34,9 @@ class SharedClusterIT {
   }
 
   @Nested
+  class Erasure extends ErasureScenario {}
+
+  @Nested
   class Inspection extends InspectionScenario {}
 
   @Nested

@@ -73,6 +73,12 @@ public final class SegmentVerifier {
     }
   }
 
+  /** Returns the entries that the footer of a segment lists. */
+  static List<SegmentFormat.Entry> entries(BlobInput in, String path) throws IOException {
+    var origin = new SealedBytes.Origin(path, 0, "");
+    return readFooter(in, origin, readTrailer(in, origin));
+  }
+
   private record Layout(long footerOffset, int footerLength) {}
 
   private static Layout readTrailer(BlobInput in, SealedBytes.Origin origin) throws IOException {

@@ -64,6 +64,11 @@ public final class SnapshotReader implements Closeable {
     return files;
   }
 
+  /** Returns a file of no known task. Its first segment takes the task's place in errors. */
+  StoredFile file(List<SnapshotIndex.Block> parts) {
+    return new StoredFile(parts.get(0).segment(), parts, Bytes.EMPTY);
+  }
+
   /** Returns the number of bytes that were read so far, from the store or from local copies. */
   public long fetchedBytes() {
     return fetchedBytes;

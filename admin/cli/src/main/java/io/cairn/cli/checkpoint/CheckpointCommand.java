@@ -6,6 +6,7 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.admin.CheckpointName;
 import io.cairn.cli.admin.Confirmation;
+import io.cairn.cli.offline.DeleteCommand;
 import io.cairn.cli.offline.InspectCommand;
 import io.cairn.cli.offline.VerifyCommand;
 import io.cairn.process.ExitCode;
@@ -24,14 +25,15 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "checkpoint",
-    description = "List, watch, trigger and abort checkpoints; pause and resume them.",
+    description = "List, watch, trigger, abort, pause and delete checkpoints.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       ShowCommand.class,
       WatchCommand.class,
       VerifyCommand.class,
-      InspectCommand.class
+      InspectCommand.class,
+      DeleteCommand.class
     })
 public final class CheckpointCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();

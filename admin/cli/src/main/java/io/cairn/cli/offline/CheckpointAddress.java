@@ -140,7 +140,7 @@ public final class CheckpointAddress {
   }
 
   private CheckpointPlace place(String typed, @Nullable String id) throws InterruptedException {
-    if (id == null && (!NAME.matcher(typed).matches() || isCheckpointDirectory(typed))) {
+    if (id == null && isDirectory(typed)) {
       return CheckpointPlace.parse(typed, root);
     }
     CheckpointName name = CheckpointName.parse(typed, id);
@@ -161,13 +161,19 @@ public final class CheckpointAddress {
         : CheckpointPlace.parse(job + "/" + name.checkpoint(), storeRoot());
   }
 
+  /** Returns whether the user has typed a path or a URI, and not a name. */
+  static boolean isDirectory(String typed) {
+    return !NAME.matcher(typed).matches() || isCheckpointDirectory(typed);
+  }
+
   /** A directory of the job's name is often its source code, so its content decides. */
   private static boolean isCheckpointDirectory(String typed) {
     return Files.exists(Path.of(StorePaths.metadata(typed)))
         || Files.exists(Path.of(StorePaths.pending(typed)));
   }
 
-  private String storeRoot() throws InterruptedException {
+  /** Returns the root of the blob store, which the user has given or the cluster reports. */
+  public String storeRoot() throws InterruptedException {
     String store = hasRoot() ? root : admin.ask(AdminClient::cluster).blobStore();
     if (store == null || store.isEmpty()) {
       throw new CliException(

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A checkpoint as its metadata file describes it. Reading the file needs no cluster. An instance is
@@ -53,6 +54,31 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
   public static StoredCheckpoint read(BlobStore store, String jobRoot, String directory)
       throws IOException {
     String path = StorePaths.metadata(directory);
+    try {
+      return read(store, jobRoot, directory, path);
+    } catch (NoSuchFileException e) {
+      boolean pending = store.exists(StorePaths.pending(directory));
+      throw corrupt(
+          path, 0, pending ? "is missing: the checkpoint was not published" : "is missing");
+    }
+  }
+
+  /** Works like {@link #read}, but also reads pending metadata. The directory may have none. */
+  public static Optional<StoredCheckpoint> readEvenIfPending(
+      BlobStore store, String jobRoot, String directory) throws IOException {
+    // A leader renames the pending file, so this order cannot miss both.
+    for (String path : List.of(StorePaths.pending(directory), StorePaths.metadata(directory))) {
+      try {
+        return Optional.of(read(store, jobRoot, directory, path));
+      } catch (NoSuchFileException e) {
+        // The other name may exist.
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static StoredCheckpoint read(
+      BlobStore store, String jobRoot, String directory, String path) throws IOException {
     byte[] file;
     try (BlobInput in = store.open(path)) {
       if (in.length() > MAX_METADATA_BYTES) {
@@ -60,10 +86,6 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
       }
       file = new byte[(int) in.length()];
       in.readFully(0, file, 0, file.length);
-    } catch (NoSuchFileException e) {
-      boolean pending = store.exists(StorePaths.pending(directory));
-      throw corrupt(
-          path, 0, pending ? "is missing: the checkpoint was not published" : "is missing");
     }
     try {
       return new StoredCheckpoint(jobRoot, directory, MetadataCodec.decode(file));

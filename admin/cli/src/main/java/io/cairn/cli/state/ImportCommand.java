@@ -348,6 +348,12 @@ final class ImportCommand implements Callable<Integer> {
             ? "When the job is stopped, start it from the new savepoint:"
             : "Start the job from the new savepoint:");
     lines.add("  cairn job restore " + answer.path("savepoint").asText());
+    if (!erased.isEmpty() && answer.has("original")) {
+      lines.add("");
+      lines.add(
+          "To complete the erasure, delete what 'cairn state find %s --key KEY' then lists."
+              .formatted(answer.at("/original/job").asText()));
+    }
     return lines;
   }
 }

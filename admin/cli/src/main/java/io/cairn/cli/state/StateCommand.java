@@ -12,6 +12,7 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       GetCommand.class,
+      FindCommand.class,
       TopCommand.class,
       DiffCommand.class,
       ExportCommand.class,

@@ -44,7 +44,9 @@ final class StateEdit implements Closeable {
     this.patch = new RowPatch(reader.operator(), scratch);
   }
 
-  /** Leaves out a key. Returns whether it has any state. */
+  /**
+   * Leaves out a key. Returns whether it has any state, or deleted rows that are still in a file.
+   */
   boolean erase(byte[] key) throws IOException {
     erased.add(Bytes.copyOf(key));
     for (StateLayout state : table.states()) {
@@ -52,7 +54,7 @@ final class StateEdit implements Closeable {
         return true;
       }
     }
-    return false;
+    return KeySearch.hasTraces(reader, key);
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.cli.CliException;
+import io.cairn.cli.offline.DeleteCommand;
 import io.cairn.cli.terminal.Screen;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
@@ -38,8 +39,19 @@ final class StateCli {
 
   record Result(int exitCode, String output) {}
 
+  /** Runs {@code cairn checkpoint delete}, and confirms it. */
+  static String delete(int exitCode, Object... words) {
+    Result result = execute("delete", List.of(words), "--yes");
+    assertEquals(exitCode, result.exitCode(), result::output);
+    return result.output();
+  }
+
   static Result attempt(Object... words) {
-    List<String> arguments = new ArrayList<>(List.of("state"));
+    return execute("state", words);
+  }
+
+  private static Result execute(String command, Object... words) {
+    List<String> arguments = new ArrayList<>(List.of(command));
     for (Object word : words) {
       if (word instanceof List<?> several) {
         several.forEach(one -> arguments.add(one.toString()));
@@ -51,10 +63,11 @@ final class StateCli {
     PrintWriter both = new Screen(output, false);
     CommandLine line = new CommandLine(CommandSpec.create().name("cairn"));
     line.addSubcommand("state", StateCommand.class);
+    line.addSubcommand("delete", DeleteCommand.class);
     KeyOption.rename(Objects.requireNonNull(line.getSubcommands().get("state")));
     line.setOut(both).setErr(both).setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionExceptionHandler(
-        (thrown, command, parsed) -> {
+        (thrown, failed, parsed) -> {
           if (thrown instanceof CliException refusal) {
             both.println(refusal.getMessage());
             return refusal.exitCode();

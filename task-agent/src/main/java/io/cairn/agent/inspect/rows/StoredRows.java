@@ -100,6 +100,16 @@ public final class StoredRows {
     return rows;
   }
 
+  /** Returns whether any file of the snapshot has a trace of a key. */
+  public boolean has(KeyTraces traces) throws IOException {
+    for (Map.Entry<String, SnapshotReader.StoredFile> file : files.entrySet()) {
+      if (traces.areIn(file.getKey(), file.getValue())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   static IOException unsupported(String what) {
     return new IOException(
         "the state has " + what + ", which this release cannot read: use a newer release");
