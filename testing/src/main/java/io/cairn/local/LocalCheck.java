@@ -9,6 +9,7 @@ import io.cairn.agent.task.OperatorPreflight;
 import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskPlace;
+import io.cairn.api.CheckFinding;
 import io.cairn.api.GraphDescription;
 import io.cairn.api.Internal;
 import io.cairn.api.OperatorDescription;
@@ -35,9 +36,10 @@ import java.util.TreeSet;
  *
  * @param refusals why the new version cannot start, one line each
  * @param findings what the check says besides, one line each
+ * @param undeclared the stored states that the version does not declare, as {@code operator/state}
  */
 @Internal
-public record LocalCheck(List<String> refusals, List<String> findings) {
+public record LocalCheck(List<String> refusals, List<String> findings, Set<String> undeclared) {
 
   /** No running job has this id, so the check cannot disturb one. */
   private static final long JOB_ID = Long.MAX_VALUE;
@@ -48,10 +50,9 @@ public record LocalCheck(List<String> refusals, List<String> findings) {
     GraphDescription graph = next.job().graph();
     Optional<String> misfit = misfit(cut.graph(), graph, inherited.dropped());
     if (misfit.isPresent()) {
-      return new LocalCheck(List.of(misfit.get()), List.of());
+      return new LocalCheck(List.of(misfit.get()), List.of(), Set.of());
     }
-    List<String> refusals = new ArrayList<>();
-    List<String> findings = new ArrayList<>();
+    LocalCheck all = new LocalCheck(new ArrayList<>(), new ArrayList<>(), new TreeSet<>());
     Path work = Files.createTempDirectory(next.directory(), "check-");
     LocalDirectories directories = new LocalDirectories(work, 1);
     try (StateResources resources = StateResources.ofDefaultSizes()) {
@@ -59,34 +60,52 @@ public record LocalCheck(List<String> refusals, List<String> findings) {
       AttemptSpec spec = spec(next, inherited);
       for (int operator = 0; operator < graph.operators().size(); operator++) {
         TaskIdentity task = TaskIdentity.of(spec, graph.firstTask(operator));
-        String id = task.node().id();
-        try {
-          check(task, directories.state(task.task()), resources)
-              .forEach(line -> findings.add(id + ": " + line));
-        } catch (IncompatibleStateException e) {
-          refusals.add("FAILED " + id + ": " + e.getMessage());
-        } catch (Exception | LinkageError e) {
-          refusals.add("FAILED " + id + ": " + TaskFailure.reasonOf(e));
-        }
+        all.add(task, directories.state(task.task()), resources);
       }
     } catch (IncompatibleStateException e) {
-      refusals.add(String.valueOf(e.getMessage())); // The state cannot be rescaled.
+      all.refusals.add(String.valueOf(e.getMessage())); // The state cannot be rescaled.
     } finally {
       Directories.delete(work);
     }
-    return new LocalCheck(List.copyOf(refusals), List.copyOf(findings));
+    return all;
   }
 
-  private static List<String> check(TaskIdentity task, Path state, StateResources resources)
-      throws Exception {
+  /**
+   * Returns what a return to an earlier version drops without being told, as {@code cairn job
+   * rollback} does: the operators and the states that only the later version has.
+   */
+  public static Set<String> onlyInLater(LocalAttempt.Run earlier, LocalSavepoint cut)
+      throws IOException {
+    Set<String> dropped = new TreeSet<>();
+    for (OperatorDescription operator : cut.graph().operators()) {
+      if (find(earlier.job().graph(), operator.id()).isEmpty()) {
+        dropped.add(operator.id());
+      }
+    }
+    dropped.addAll(of(earlier, cut, new InheritedStates(true, dropped)).undeclared());
+    return dropped;
+  }
+
+  private void add(TaskIdentity task, Path state, StateResources resources) throws IOException {
+    String id = task.node().id();
     StateSettings settings =
         new StateSettings(resources, task.plan().keyGroups(), task.keyGroups());
     Files.createDirectories(state);
     try (KeyedStateStore store = KeyedStateStore.open(state, settings)) {
       StoreContext context = new StoreContext(task, store, Map.of(), TaskMetrics.unseen());
-      List<String> lines = new ArrayList<>(OperatorPreflight.run(task, context).warnings());
-      context.findings().all().forEach(finding -> lines.add(finding.text()));
-      return lines;
+      try {
+        OperatorPreflight.run(task, context)
+            .warnings()
+            .forEach(line -> findings.add(id + ": " + line));
+        context.findings().all().forEach(found -> findings.add(id + ": " + found.text()));
+      } catch (IncompatibleStateException e) {
+        refusals.add("FAILED " + id + ": " + e.getMessage());
+        context.findings().all().stream()
+            .filter(found -> found.kind() == CheckFinding.Kind.UNDECLARED)
+            .forEach(found -> undeclared.add(id + "/" + found.text()));
+      } catch (Exception | LinkageError e) {
+        refusals.add("FAILED " + id + ": " + TaskFailure.reasonOf(e));
+      }
     }
   }
 
@@ -109,8 +128,8 @@ public record LocalCheck(List<String> refusals, List<String> findings) {
 
   /**
    * Returns why a job with one graph cannot take over the state of a job with another. In a cluster
-   * the coordinators' state machine decides that, which the test kit must not depend on. A test in
-   * {@code chaos-tests} keeps the rules and the words of both equal.
+   * the coordinators' state machine decides that, which the test kit must not depend on. The rules
+   * and the words here must stay those of {@code RestoreRules.misfit}.
    *
    * @param dropped operators and states, as {@code --drop-state} names them
    */

@@ -114,8 +114,8 @@ final class ProcessCheck {
     // The restart counts as an upgrade, because the same code must not change its keys.
     List<VersionRun.Stage> stages =
         List.of(
-            new VersionRun.Stage(same, baseline.traffic(), 0.5, Optional.empty()),
-            new VersionRun.Stage(same, baseline.traffic(), 1, Optional.of(List.of())));
+            new VersionRun.Stage(same, baseline.traffic(), 0.5, VersionRun.Start.UNCHANGED),
+            new VersionRun.Stage(same, baseline.traffic(), 1, VersionRun.Start.UPGRADE));
     return baseline.wrong(new VersionRun(runs, List.of(keys)).through(stages));
   }
 

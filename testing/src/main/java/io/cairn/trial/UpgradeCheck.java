@@ -53,7 +53,7 @@ final class UpgradeCheck {
 
   private Runs.Outcome alone(Version version, String name) throws Exception {
     VersionRun.Stage whole =
-        new VersionRun.Stage(version, Traffic.sum(List.of()), 1, Optional.empty());
+        new VersionRun.Stage(version, Traffic.sum(List.of()), 1, VersionRun.Start.UNCHANGED);
     Runs.Outcome outcome = new VersionRun(runs, List.of()).through(List.of(whole));
     if (!outcome.failed().isEmpty()) {
       throw new AssertionError(
@@ -65,18 +65,18 @@ final class UpgradeCheck {
   /**
    * Does one run.
    *
-   * @param back what the old version drops on the way back, or empty if the job stays with the new
-   *     version
+   * @param back whether the job returns to the old version later in the run
    */
-  void upgradeAt(double share, Optional<List<String>> back) throws Exception {
+  void upgradeAt(double share, boolean back) throws Exception {
     double halfOfRest = (1 + share) / 2;
     List<VersionRun.Stage> stages =
         List.of(
-            new VersionRun.Stage(old, oldAlone.traffic(), share, Optional.empty()),
-            new VersionRun.Stage(next, newAlone.traffic(), halfOfRest, Optional.of(dropped)),
-            back.isPresent()
-                ? new VersionRun.Stage(old, oldAlone.traffic(), 1, back)
-                : new VersionRun.Stage(next, newAlone.traffic(), 1, Optional.empty()));
+            new VersionRun.Stage(old, oldAlone.traffic(), share, VersionRun.Start.UNCHANGED),
+            new VersionRun.Stage(
+                next, newAlone.traffic(), halfOfRest, VersionRun.Start.UPGRADE, dropped),
+            back
+                ? new VersionRun.Stage(old, oldAlone.traffic(), 1, VersionRun.Start.ROLLBACK)
+                : new VersionRun.Stage(next, newAlone.traffic(), 1, VersionRun.Start.UNCHANGED));
     VersionRun run = new VersionRun(runs, List.of());
     Runs.Outcome outcome = run.through(stages);
     String upgrade = "the upgrade at %.0f%% of the input".formatted(100 * share);
@@ -85,14 +85,14 @@ final class UpgradeCheck {
     for (int i = 0; i < run.checks().size(); i++) {
       LocalCheck check = run.checks().get(i);
       if (!check.refusals().isEmpty()) {
-        throw refusal(i == 0 ? upgrade : wayBack, i == 0 ? "drop" : "andBack", check);
+        throw refusal(i == 0 ? upgrade : wayBack, i > 0, check);
       }
       for (String finding : check.findings()) {
         said.add(i == 0 ? finding : "on the way back, " + finding);
       }
     }
-    String after =
-        back.isPresent() ? "after %s and %s".formatted(upgrade, wayBack) : "after " + upgrade;
+    run.droppedByRollback().forEach(name -> said.add("the way back drops " + name));
+    String after = back ? "after %s and %s".formatted(upgrade, wayBack) : "after " + upgrade;
     if (!outcome.failed().isEmpty()) {
       String failed =
           switch (run.begun()) {
@@ -100,28 +100,30 @@ final class UpgradeCheck {
             case 2 -> "after " + upgrade + ", the new version fails: ";
             default ->
                 after
-                    + (back.isPresent()
+                    + (back
                         ? ", the old version fails: "
                         : " and a restart, the new version fails: ");
           };
       throw withChecks(Finding.of(failed + outcome.failed()), said).error();
     }
     if (expectation.isPresent()) {
-      expect(expectation.get(), runOf(share, back.isPresent(), outcome), after, said);
+      expect(expectation.get(), runOf(share, back, outcome), after, said);
     } else {
-      compare(outcome, back.isPresent(), after, said);
+      compare(outcome, back, after, said);
     }
     notes.addAll(said);
     passed++;
   }
 
-  private static AssertionError refusal(String what, String method, LocalCheck check) {
+  private static AssertionError refusal(String what, boolean isWayBack, LocalCheck check) {
     Finding finding = Finding.of(what + " is refused");
     for (String refusal : check.refusals()) {
       finding = finding.with(refusal);
     }
-    if (finding.text().contains("--drop-")) {
-      finding = finding.with("in this trial, pass the names after --drop-… to " + method + "(…)");
+    if (isWayBack) {
+      finding = finding.with("cairn job rollback would have to return to the state of the cut");
+    } else if (finding.text().contains("--drop-")) {
+      finding = finding.with("in this trial, pass the names after --drop-… to drop(…)");
     }
     return finding.error();
   }

@@ -37,7 +37,7 @@ public final class UpgradeTrial {
   private final Map<String, String> oldArguments = new TreeMap<>();
   private final List<String> dropped = new ArrayList<>();
   private List<Double> points = List.of(0.2, 0.5, 0.8);
-  private Optional<List<String>> back = Optional.empty();
+  private boolean back;
   private Optional<Expectation> expectation = Optional.empty();
   private Optional<String> oldClass = Optional.empty();
 
@@ -141,12 +141,11 @@ public final class UpgradeTrial {
 
   /**
    * Also tests the way back. In one more run for each point, the job returns to the old version
-   * with the state that the new version has left.
-   *
-   * @param names what the old version drops of the new version's state, as in {@link #drop}
+   * with the state that the new version has left. As in {@code cairn job rollback}, that drops the
+   * operators and states that only the new version has.
    */
-  public UpgradeTrial andBack(String... names) {
-    back = Optional.of(lowerCase(names));
+  public UpgradeTrial andBack() {
+    back = true;
     return this;
   }
 
@@ -174,10 +173,10 @@ public final class UpgradeTrial {
       Version before = new Version(loaded.job(), Map.copyOf(oldArguments), loaded.loader());
       UpgradeCheck check = new UpgradeCheck(runs, before, List.copyOf(dropped), expectation);
       for (double point : points) {
-        check.upgradeAt(point, Optional.empty());
+        check.upgradeAt(point, false);
       }
-      for (double point : back.isPresent() ? points : List.<Double>of()) {
-        check.upgradeAt(point, back);
+      for (double point : back ? points : List.<Double>of()) {
+        check.upgradeAt(point, true);
       }
       return check.result();
     }

@@ -10,8 +10,8 @@ import io.cairn.local.LocalSavepoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +24,7 @@ final class VersionRun {
   private final SourceGate gate = new SourceGate();
   private final List<Traffic> traffic = new ArrayList<>();
   private final List<LocalCheck> checks = new ArrayList<>();
+  private final Set<String> droppedByRollback = new TreeSet<>();
   private @Nullable LocalSavepoint cut;
 
   /**
@@ -31,10 +32,21 @@ final class VersionRun {
    *
    * @param alone the traffic of this version in a run of its own, which tells how long the input is
    * @param upTo the share of the input at which the turn ends; it is 1 for the last turn
-   * @param upgrade the states and operators to drop, if the turn begins with an upgrade. It is
-   *     empty for the first turn, and for a restart of the same version.
+   * @param dropped the states and operators that an upgrade drops
    */
-  record Stage(Version version, Traffic alone, double upTo, Optional<List<String>> upgrade) {}
+  record Stage(Version version, Traffic alone, double upTo, Start start, List<String> dropped) {
+    Stage(Version version, Traffic alone, double upTo, Start start) {
+      this(version, alone, upTo, start, List.of());
+    }
+  }
+
+  /** How a turn begins. */
+  enum Start {
+    /** The turn is the first one, or the same version restarts. */
+    UNCHANGED,
+    UPGRADE,
+    ROLLBACK
+  }
 
   VersionRun(Runs runs, List<Probe> probes) {
     this.runs = runs;
@@ -63,6 +75,11 @@ final class VersionRun {
     return List.copyOf(checks);
   }
 
+  /** Returns the operators and states that a rollback has dropped. */
+  List<String> droppedByRollback() {
+    return List.copyOf(droppedByRollback);
+  }
+
   /** Returns how many stages have begun. */
   int begun() {
     return traffic.size();
@@ -71,14 +88,20 @@ final class VersionRun {
   /** Runs a stage, unless the check before its upgrade refuses it. */
   private boolean run(Stage stage) throws Exception {
     JobArguments arguments = stage.version().argumentsIn(run.arguments().asMap());
-    InheritedStates inherited =
-        stage
-            .upgrade()
-            .map(dropped -> new InheritedStates(true, Set.copyOf(dropped)))
-            .orElse(InheritedStates.KEPT);
-    if (cut != null && inherited.checked()) {
-      JobDefinition checked = runs.defined(stage.version().job(), arguments);
-      LocalCheck check = LocalCheck.of(run.unwatched(checked, arguments), cut, inherited);
+    InheritedStates inherited = InheritedStates.KEPT;
+    if (cut != null && stage.start() != Start.UNCHANGED) {
+      LocalAttempt.Run checked =
+          run.unwatched(runs.defined(stage.version().job(), arguments), arguments);
+      inherited =
+          new InheritedStates(
+              true,
+              stage.start() == Start.ROLLBACK
+                  ? LocalCheck.onlyInLater(checked, cut)
+                  : Set.copyOf(stage.dropped()));
+      if (stage.start() == Start.ROLLBACK) {
+        droppedByRollback.addAll(inherited.dropped());
+      }
+      LocalCheck check = LocalCheck.of(checked, cut, inherited);
       checks.add(check);
       if (!check.refusals().isEmpty()) {
         return false;

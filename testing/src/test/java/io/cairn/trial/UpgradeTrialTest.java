@@ -181,21 +181,51 @@ class UpgradeTrialTest {
 
   @Test
   @Tag("full")
-  void theWayBackIsCheckedToo() throws Exception {
+  void theWayBackDropsWhatOnlyTheNewVersionHas() throws Exception {
+    Supplier<KeyedOperator<Long, Long, String>> withLast =
+        keyed(
+            context -> {
+              ValueState<Long> sum = context.value("sum", Long.class);
+              ValueState<Long> last = context.value("last", Long.class);
+              return (key, number) -> {
+                last.put(number);
+                sum.put(sum.getOr(0L) + number);
+                return number + ": " + sum.get();
+              };
+            });
     Job withMore =
         writing(
             job ->
                 byKey(numbers(job, "numbers", 1))
-                    .process("sums", 2, runningSums(), String.class)
+                    .process("sums", 2, withLast, String.class)
                     .<String>process(
                         "added", 1, () -> (line, out) -> out.emit(line), String.class));
-    assertFails(
-        upgradeTo(withMore).andBack(),
-        "the way back at 75% of the input is refused",
-        "--drop-state added",
-        "to andBack(…)");
 
-    assertEquals(2, upgradeTo(withMore).andBack("added").check().runs());
+    assertEquals(
+        List.of("the way back drops added", "the way back drops sums/last"),
+        upgradeTo(withMore).andBack().check().notes());
+  }
+
+  @Test
+  @Tag("full")
+  void aWayBackThatIsClosedIsReported() {
+    Job withText =
+        sums(
+            "sums",
+            2,
+            keyed(
+                context -> {
+                  ValueState<String> sum = context.value("sum", String.class);
+                  return (key, number) -> {
+                    sum.put("n" + number);
+                    return sum.getOr("");
+                  };
+                }));
+
+    assertFails(
+        upgradeTo(withText).drop("sums/sum").andBack().expecting(run -> {}),
+        "the way back at 75% of the input is refused",
+        "FAILED sums: ");
   }
 
   @Test
