@@ -243,6 +243,7 @@ public final class StoreContext implements KeyedContext {
   SortedSet<String> undeclaredStates() {
     SortedSet<String> undeclared = new TreeSet<>(store.storedStates());
     undeclared.removeAll(declared);
+    undeclared.remove(TaskParameters.CHANGED);
     for (KeyTimers of : new @Nullable KeyTimers[] {timers, eventTimers}) {
       undeclared.removeIf(name -> of != null && of.isOwn(name));
     }

@@ -5,6 +5,7 @@ import io.cairn.api.KeyGroupRange;
 import io.cairn.api.OperatorKind;
 import io.cairn.api.OperatorState.Redistribution;
 import io.cairn.api.ParameterStore;
+import io.cairn.api.Serializers;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
@@ -35,6 +36,13 @@ import java.util.function.LongSupplier;
  * an older agent would multiply a list that every task gets.
  */
 public final class TaskParameters implements ParameterStore {
+  /**
+   * An empty state that a task has once its parameters have changed. An older release would not
+   * find the rows of later generations, and refuses a savepoint with a state that it does not
+   * declare.
+   */
+  static final String CHANGED = "cairn.generations";
+
   private static final long UNKNOWN = WatermarkValues.UNKNOWN;
   private static final String REDISTRIBUTION = "redistribution";
 
@@ -60,6 +68,7 @@ public final class TaskParameters implements ParameterStore {
   private final long[] firstWatermarks;
   private final long[] restoredWatermarks;
   private final boolean wasHint;
+  private boolean isMarked;
   private long watermark = UNKNOWN;
   private long clockMillis = UNKNOWN;
 
@@ -125,6 +134,10 @@ public final class TaskParameters implements ParameterStore {
 
   @Override
   public void put(String state, int keyGroup, List<Generation> generations) {
+    if (!isMarked && generations.get(generations.size() - 1).number() > 0) {
+      isMarked = true;
+      var unused = store.value(CHANGED, Serializers.integers());
+    }
     declared
         .computeIfAbsent(
             state, name -> new ArrayList<>(Collections.nCopies(restored.size(), List.of())))

@@ -14,6 +14,7 @@ import io.cairn.api.Preflight;
 import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
+import io.cairn.api.Ttl;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.protocol.v1.JobCheck;
 import io.cairn.protocol.v1.OperatorCheck;
@@ -48,6 +49,7 @@ class VersionCheckTest {
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private Duration patience = Duration.ofSeconds(60);
   private String keySchema = "long";
+  private String stored = "value<long>";
 
   private class Unchecked implements Sink<Long> {
     @Override
@@ -122,7 +124,7 @@ class VersionCheckTest {
                 .sink("out", 1, sink);
     JobArguments none = JobArguments.of(Map.of());
     var outline =
-        new StateOutline(keySchema, new TreeMap<>(Map.of("total", "value<long>")), new TreeMap<>());
+        new StateOutline(keySchema, new TreeMap<>(Map.of("total", stored)), new TreeMap<>());
     JobCheck asked =
         JobCheck.newBuilder()
             .setFormatLevel(11)
@@ -143,6 +145,23 @@ class VersionCheckTest {
         .getFindingsList()
         .forEach(one -> line.append(" | " + one.getKind() + " " + one.getText()));
     return line.toString();
+  }
+
+  @Test
+  void aTtlThatWasNotRecordedIsNamedAsNotChecked() throws Exception {
+    stored = "spans<int,pair(long,long)>";
+    Ttl ttl = Ttl.of(Duration.ofDays(30)).processingTime();
+    String line = check(state -> state.value("total", Long.class, ttl), Unchecked::new).get(1);
+    assertTrue(
+        line.matches("RESULT_PASSED.*NOT_CHECKED .*which TTL .* state total .*format level 13"),
+        line);
+  }
+
+  @Test
+  void aTtlForAStateThatHadNoneIsRefused() throws Exception {
+    Ttl ttl = Ttl.of(Duration.ofDays(30)).processingTime();
+    String line = check(state -> state.value("total", Long.class, ttl), Unchecked::new).get(1);
+    assertTrue(line.matches("RESULT_FAILED.* from none to 30 d.*--drop-state sum/total"), line);
   }
 
   @Test

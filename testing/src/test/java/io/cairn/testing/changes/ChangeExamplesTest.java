@@ -110,9 +110,7 @@ class ChangeExamplesTest {
         List.of("600..660: 3", "660..1440: 1"),
         after(state, counts(tumbling(ofDays(1))), 630, 640L, 665L));
     assertRefused(
-        state,
-        counts(tumbling(ofHours(1)).processingTime()),
-        "from event time to processing time");
+        state, counts(tumbling(ofHours(1)).processingTime()), "from event time to processing time");
   }
 
   @Test
@@ -196,7 +194,8 @@ class ChangeExamplesTest {
     }
     try (var resources = StateResources.ofDefaultSizes();
         var store = open(end, resources)) {
-      assertEquals(Set.of("cairn.timers.stream", "panes-1"), store.storedStates());
+      assertEquals(
+          Set.of("cairn.generations", "cairn.timers.stream", "panes-1"), store.storedStates());
     }
   }
 
@@ -212,9 +211,7 @@ class ChangeExamplesTest {
     try (var resources = StateResources.ofDefaultSizes();
         var store = open(end, resources)) {
       var longs = Serializers.longs();
-      var rows =
-          store.spans(
-              "last", Serializers.integers(), Serializers.pairOf(longs, longs));
+      var rows = store.spans("last", Serializers.integers(), Serializers.pairOf(longs, longs));
       store.setCurrentKey(new byte[Long.BYTES]);
       assertEquals(1, rows.spansBefore(store.currentKeyGroup(), Long.MAX_VALUE).length);
     }

@@ -22,8 +22,8 @@ import java.util.function.Function;
 
 /**
  * Runs one built-in operator on a single key. A record is its own time, in minutes since {@link
- * #BEGIN}. This class needs only the API of release 0.4.0, with whose jars {@link #main} has written
- * the states in {@code golden/state-0.4.0}.
+ * #BEGIN}. This class needs only the API of release 0.4.0, with whose jars {@link #main} has
+ * written the states in {@code golden/state-0.4.0}.
  */
 final class OneOperator {
   /** 2026-01-01T00:00Z. */

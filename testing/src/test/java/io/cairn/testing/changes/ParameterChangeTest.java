@@ -219,7 +219,8 @@ class ParameterChangeTest {
     Set<String> listed = new TreeSet<>(WITHOUT_PARAMETERS);
     SUBJECTS.forEach(subject -> listed.addAll(subject.get().classes()));
     List<Class<?>> stateful =
-        List.of(KeyedOperator.class, Operator.class, ValueState.class, MapState.class, ListState.class);
+        List.of(
+            KeyedOperator.class, Operator.class, ValueState.class, MapState.class, ListState.class);
     Set<String> found = new TreeSet<>();
     for (String name : classesOfTheApi()) {
       Class<?> type = Class.forName(name, false, Windows.class.getClassLoader());
@@ -247,7 +248,8 @@ class ParameterChangeTest {
   @Test
   void everySettingOfAnOperatorIsAParameterOfItsSubject() {
     Set<String> settings = new TreeSet<>();
-    for (Class<?> type : List.of(Windows.class, WindowedStream.class, Ttl.class, AsyncCalls.class)) {
+    for (Class<?> type :
+        List.of(Windows.class, WindowedStream.class, Ttl.class, AsyncCalls.class)) {
       for (Method method : type.getDeclaredMethods()) {
         if (Modifier.isPublic(method.getModifiers())
             && method.getReturnType() == type

@@ -71,7 +71,9 @@ final class PlainWindows {
       if (isSessions()) {
         found.add(new long[] {time, time + size});
       } else if (isAligned()) {
-        for (long start = time - Math.floorMod(time, step()); start + size > time; start -= step()) {
+        for (long start = time - Math.floorMod(time, step());
+            start + size > time;
+            start -= step()) {
           found.add(new long[] {start, start + size});
         }
       } else {
@@ -92,7 +94,8 @@ final class PlainWindows {
         next = first.plusMonths(1);
       }
       return new long[] {
-        first.atStartOfDay(zone).toEpochSecond() * 1000, next.atStartOfDay(zone).toEpochSecond() * 1000
+        first.atStartOfDay(zone).toEpochSecond() * 1000,
+        next.atStartOfDay(zone).toEpochSecond() * 1000
       };
     }
 
@@ -205,7 +208,9 @@ final class PlainWindows {
   List<Open> advance(long before, long now) {
     List<Open> ended = new ArrayList<>();
     for (Definition one : definitions) {
-      one.windows.values().stream().filter(w -> before < w.end() && w.end() <= now).forEach(ended::add);
+      one.windows.values().stream()
+          .filter(w -> before < w.end() && w.end() <= now)
+          .forEach(ended::add);
       one.windows.values().removeIf(window -> window.end() + one.lateness() <= now);
     }
     ended.sort(Comparator.comparingLong(Open::end));

@@ -81,7 +81,9 @@ final class StateSubjects {
       Ttl ttl = Ttl.of(version.duration(TTL));
       return keyed(events)
           .process(
-              "op", () -> new User(version.isEventTime() ? ttl : ttl.processingTime()), String.class);
+              "op",
+              () -> new User(version.isEventTime() ? ttl : ttl.processingTime()),
+              String.class);
     }
 
     @Override
@@ -143,7 +145,8 @@ final class StateSubjects {
       long at = timeOf(event);
       if (passed.stream()
           .noneMatch(
-              one -> one.key() == event.key() && Math.abs(one.at() - at) < version.millis(WITHIN))) {
+              one ->
+                  one.key() == event.key() && Math.abs(one.at() - at) < version.millis(WITHIN))) {
         passed.add(new Event(event.id(), event.key(), at, 0));
         expected.add("" + event.id());
       }

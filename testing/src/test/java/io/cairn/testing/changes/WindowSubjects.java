@@ -134,7 +134,9 @@ final class WindowSubjects {
     @Override
     Stream<String> define(Stream<Event> events, Version version) {
       WindowedStream<Integer, Event> windows =
-          keyed(events).window(PlainWindows.of(version)).allowedLateness(version.duration(LATENESS));
+          keyed(events)
+              .window(PlainWindows.of(version))
+              .allowedLateness(version.duration(LATENESS));
       // Early results never become due here, but their timers are part of the state.
       return (version.is(EARLY, true) ? windows.early(Duration.ofDays(999)) : windows)
           .aggregate(
