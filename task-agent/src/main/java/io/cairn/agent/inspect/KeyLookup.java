@@ -44,6 +44,7 @@ public final class KeyLookup {
   private static final String TIMERS = "cairn.timers";
   private static final String EVENT_TIMERS = "cairn.timers.stream";
   private static final String PANES = "value<panes(";
+  private static final String WINDOW_CUTS = "value<list(window-cut)>";
   private static final String PANE_TREE = "map<pane-node-address,pane-node(";
 
   private final OperatorReader reader;
@@ -57,6 +58,7 @@ public final class KeyLookup {
               .thenComparing(Timer::time)
               .thenComparing(Timer::name));
   private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<String> withTtl = new LinkedHashSet<>();
   private int room = MAX_ANSWER_CHARACTERS;
 
   private record Timer(long millis, String time, String name) {}
@@ -104,6 +106,7 @@ public final class KeyLookup {
     answer.put("keySchema", reader.keySchema().orElse(""));
     answer.put("keyGroup", keyGroup).put("task", operator.taskName(instance));
     answer.put("found", !states.isEmpty() || !windows.isEmpty() || !timers.isEmpty());
+    showAsDeclared(StoredParameters.of(reader.task(instance), keyGroup));
     answer.set("states", states);
     answer.putArray("windows").addAll(first(windows.values(), "windows"));
     ArrayNode due = answer.putArray("timers");
@@ -116,6 +119,16 @@ public final class KeyLookup {
     notes.forEach(answer.putArray("notes")::add);
     answer.put("fetchedBytes", reader.files().fetchedBytes());
     return answer.put("stateBytes", operator.stateBytes());
+  }
+
+  private void showAsDeclared(StoredParameters parameters) {
+    windows.values().forEach(parameters::nameAggregates);
+    for (JsonNode state : states) {
+      if (withTtl.contains(state.path("name").asText())) {
+        parameters.showTtlState((ObjectNode) state);
+        notes.add(parameters.ttlNote(state.path("name").asText()));
+      }
+    }
   }
 
   private <T> List<T> first(Collection<T> all, String what) {
@@ -133,7 +146,7 @@ public final class KeyLookup {
       readPaneTree(state);
     } else if (schema.startsWith(PANES) && !state.values().hasOpaqueParts()) {
       visit(state, entry -> addPanes(state, entry));
-    } else if (state.kind() != StateLayout.Kind.BLOCKS) {
+    } else if (state.kind() != StateLayout.Kind.BLOCKS && !schema.equals(WINDOW_CUTS)) {
       readState(state);
     }
   }
@@ -175,6 +188,9 @@ public final class KeyLookup {
     found.put("kind", state.kind().word()).put("schema", state.schema());
     found.set("value", state.kind() == StateLayout.Kind.VALUE ? entries.get(0) : entries);
     found.put("truncated", cut[0]);
+    if (state.hasTtl()) {
+      withTtl.add(state.name());
+    }
     if (cut[0]) {
       noteCut(state);
     }

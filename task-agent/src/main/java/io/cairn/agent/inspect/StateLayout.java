@@ -76,6 +76,7 @@ public final class StateLayout {
   private final String name;
   private final String schema;
   private final Kind kind;
+  private final boolean hasTtl;
   private final List<Part> parts = new ArrayList<>();
 
   /** Describes a state by its recorded schema. The job's own serializers are given by schema. */
@@ -92,7 +93,8 @@ public final class StateLayout {
       subKey = content.substring(0, comma);
       content = content.substring(comma + 1);
     }
-    if (kind == Kind.SPANS && content.startsWith(TTL_SCHEMA)) {
+    this.hasTtl = kind == Kind.SPANS && content.startsWith(TTL_SCHEMA);
+    if (hasTtl) {
       content = "expiring(" + content.substring(TTL_SCHEMA.length());
     }
     add(kind.number, kind == Kind.TIMERS ? "epoch-millis" : "long", custom, Entry::number);
@@ -146,6 +148,15 @@ public final class StateLayout {
   /** Returns the kind of state. */
   public Kind kind() {
     return kind;
+  }
+
+  boolean hasTtl() {
+    return hasTtl;
+  }
+
+  /** Returns the kind as users know it. They do not know that a TTL keeps its entries in spans. */
+  public String kindForUsers() {
+    return hasTtl ? "with TTL" : kind.word();
   }
 
   /** Returns the parts of each entry. */

@@ -97,6 +97,7 @@ public final class UnkeyedState {
   private static String title(String name) {
     return switch (name) {
       case OperatorStateNames.SPLIT_WATERMARKS, OperatorStateNames.TIME -> "watermarks";
+      case OperatorStateNames.PARAMETERS, OperatorStateNames.PARAMETER_HINTS -> "parameters";
       case OperatorStateNames.IN_FLIGHT -> IN_FLIGHT;
       case OperatorStateNames.PREPARED -> "prepared transactions";
       default -> name.replaceFirst("^" + OperatorStateNames.LIST, "");
@@ -110,6 +111,8 @@ public final class UnkeyedState {
     try {
       ByteBuffer in = ByteBuffer.wrap(element);
       return switch (name) {
+        case OperatorStateNames.PARAMETERS, OperatorStateNames.PARAMETER_HINTS ->
+            StoredParameters.show(element);
         case OperatorStateNames.SPLITS -> split(element);
         case OperatorStateNames.TIME -> keyGroupWatermark(in);
         case OperatorStateNames.SPLIT_WATERMARKS -> splitWatermark(in);

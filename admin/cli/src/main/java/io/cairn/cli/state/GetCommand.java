@@ -104,7 +104,7 @@ final class GetCommand implements Callable<Integer> {
       ArrayNode states = one.putArray("states");
       for (StateLayout layout : reader.keyedStates()) {
         ObjectNode shown = states.addObject().put("name", layout.title());
-        shown.put("kind", layout.kind().word()).put("schema", layout.schema());
+        shown.put("kind", layout.kindForUsers()).put("schema", layout.schema());
       }
       UnkeyedState unkeyed = new UnkeyedState(reader, state.declared(stored.id()).lists(), most);
       one.set("operatorState", unkeyed.operatorState());

@@ -137,7 +137,7 @@ final class StateSizes {
         }
       }
       ObjectNode one = JsonNodeFactory.instance.objectNode().put("name", layout.title());
-      one.put("kind", layout.kind().word()).put("keys", size.keys).put("rows", size.rows);
+      one.put("kind", layout.kindForUsers()).put("keys", size.keys).put("rows", size.rows);
       all.add(one.put("bytes", size.bytes).put("storedBytes", reader.storedBytes(layout)));
     }
     all.sort(Comparator.comparingLong(state -> -state.path("bytes").asLong()));

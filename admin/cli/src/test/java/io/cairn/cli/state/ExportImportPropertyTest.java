@@ -189,7 +189,7 @@ final class ExportImportPropertyTest {
             (run, checkpoint) -> {
               JsonNode windows = json("get", checkpoint, "tumbling", "--key", 4).at("/operators/0");
               assertEquals(
-                  "{\"aggregate_1\":1,\"aggregate_2\":1.54,\"aggregate_3\":\"n154\"}",
+                  "{\"count\":1,\"sum\":1.54,\"max\":\"n154\"}",
                   windows.at("/windows/0/value").toString());
               assertEquals("2023-11-14T22:13:42Z", windows.at("/windows/0/end").asText());
               assertEquals("event", windows.at("/timers/0/time").asText());
@@ -201,6 +201,8 @@ final class ExportImportPropertyTest {
               List<Object> get = List.of("get", checkpoint, "kinds", "--key=" + key);
               StateCli.assertSays(StateCli.run(0, get), "\"0x0003455552", "get --jar' decodes it");
               String decoded = StateCli.run(0, get, jar(run));
+              StateCli.assertSays(decoded, "-ttl has a TTL of 12 s", "\"written\":\"2023-11-14T");
+              assertFalse(decoded.contains("\"span\"") || decoded.contains("-292275055"), decoded);
               StateCli.assertSays(decoded, "{\"currency\":\"EUR\",\"cents\":");
               assertFalse(decoded.contains("0x0003455552"), decoded);
             });

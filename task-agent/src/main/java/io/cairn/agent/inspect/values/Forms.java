@@ -126,6 +126,7 @@ final class Forms {
   private static @Nullable Form simple(Schema.Plain schema, Place place) {
     return switch (schema.text()) {
       case "epoch-millis" -> Scalars.MILLIS;
+      case "window-cut" -> tuple("start,end", Scalars.of("long"), Scalars.of("long"));
       case "timer" -> tuple("at,row_at", Scalars.MILLIS, Scalars.MILLIS);
       case "pane-node-address" -> tuple("level,index", Scalars.of("byte"), Scalars.of("long"));
       case "jdbc-row/1" -> StagedRecords.DATABASE_ROW;
