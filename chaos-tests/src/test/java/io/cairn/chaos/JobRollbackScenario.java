@@ -101,6 +101,7 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
     job().await("the cut is old", now -> now.lastCompleted() > cut + 4);
     assertSays(
         cairnLine(0, "job versions flawed"), "job-" + job().id() + "/" + cut, "only the cut");
+    archiveOutput();
 
     assertSays(
         cairnLine(0, "job rollback flawed --yes"),
@@ -120,10 +121,25 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
     return JobHandle.of(cluster, NAME);
   }
 
+  /** Moves the committed files away, as a program does that has processed them. */
+  private void archiveOutput() throws IOException {
+    Path archive = Files.createDirectory(directory.resolve("out").resolve("archive"));
+    for (Path file : files("committed")) {
+      Files.move(file, archive.resolve(file.getFileName()));
+    }
+  }
+
+  private List<Path> files(String place) throws IOException {
+    Path folder = directory.resolve("out").resolve(place);
+    try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
+      return files.filter(each -> !each.toString().endsWith(".crc")).toList();
+    }
+  }
+
   private List<String> lines() throws IOException {
     List<String> lines = new ArrayList<>();
-    try (Stream<Path> files = Files.list(directory.resolve("out").resolve("committed"))) {
-      for (Path file : files.filter(each -> !each.toString().endsWith(".crc")).toList()) {
+    for (String place : List.of("committed", "archive")) {
+      for (Path file : files(place)) {
         lines.addAll(Files.readAllLines(file));
       }
     }

@@ -79,12 +79,22 @@ final class TaskRestores {
     if (cut == null) {
       return false;
     }
+    deploy.setTransactionsCommitted(isCommitted(job, cut));
     SavepointInfo info = cut.savepoint();
     if (info != null) {
       deploy.setRestoreRoot(StorePaths.checkpoint(job.id(), cut));
     }
     return new TaskRestores(job, attempt, job.graphOf(cut), task -> handle(cut, task))
         .addShare(deploy, to, addDropped(deploy, job, cut));
+  }
+
+  /**
+   * Returns whether a later version has completed a checkpoint, before which its sinks committed
+   * this one. A rollback may come a day later, when readers have moved the committed files away.
+   */
+  private static boolean isCommitted(JobState job, CheckpointState cut) {
+    FormerVersion writer = job.versions().of(cut.attempt());
+    return writer != null && writer.replaced() && cut.kind().isProgress();
   }
 
   /**
@@ -142,6 +152,7 @@ final class TaskRestores {
         .setRestoreCheckpoint(cut.id().value())
         .setRestoreOtherJob(true)
         .setLeaveTransactions(origin.leavesTransactions())
+        .setTransactionsCommitted(isCommitted(source, cut))
         .setNewCode(deploy.getNewCode() || origin.unproven())
         .addAllDroppedStates(origin.droppedStates())
         .setRestoreRoot(

@@ -70,6 +70,7 @@ class UpgradeDeploymentTest {
     Deploy old = start();
 
     assertFalse(old.getNewCode());
+    assertFalse(old.getTransactionsCommitted());
     assertEquals(List.of(), old.getDroppedStatesList());
     assertEquals(3, old.getRestoresCount());
   }
@@ -83,7 +84,8 @@ class UpgradeDeploymentTest {
     scenario
         .then(Samples.status(1, 3, 0, TaskPhase.FAILED, 2))
         .then(new Event.RestartJob("back", new JobId(1), "ada", new CheckpointId(1)));
-
-    assertInherits(start());
+    Deploy back = start();
+    assertInherits(back);
+    assertTrue(back.getTransactionsCommitted());
   }
 }

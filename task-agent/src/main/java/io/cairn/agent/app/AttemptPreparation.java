@@ -113,7 +113,10 @@ final class AttemptPreparation {
         deploy.getLeaveTransactions(),
         places,
         deploy.getPlaces(tasks.keySet().iterator().next()).getPart(),
-        new InheritedStates(deploy.getNewCode(), Set.copyOf(deploy.getDroppedStatesList())),
+        new InheritedStates(
+            deploy.getNewCode(),
+            Set.copyOf(deploy.getDroppedStatesList()),
+            deploy.getTransactionsCommitted()),
         FormatLevel.told(deploy.getFormatLevel()),
         badRecordPolicies());
   }

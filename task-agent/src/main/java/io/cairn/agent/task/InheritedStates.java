@@ -19,10 +19,16 @@ import java.util.SortedSet;
  *     with unchanged code; such a restore is never refused.
  * @param dropped the states that the user has asked to drop, each as {@code operator/state}, and
  *     the components, each as {@code operator/state.component} in lower case
+ * @param committed whether the transactions that sinks have prepared are known to be committed
  */
-public record InheritedStates(boolean checked, Set<String> dropped) {
+public record InheritedStates(boolean checked, Set<String> dropped, boolean committed) {
   /** The rules that keep all states and refuse nothing. */
   public static final InheritedStates KEPT = new InheritedStates(false, Set.of());
+
+  /** Creates the rules for a checkpoint whose transactions may still have to be committed. */
+  public InheritedStates(boolean checked, Set<String> dropped) {
+    this(checked, dropped, false);
+  }
 
   /** Copies the set. */
   public InheritedStates {
@@ -36,6 +42,9 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
    * @return one message for the user about each state that was to be dropped
    */
   public List<String> drop(String operator, KeyedStateStore store) {
+    if (committed) {
+      store.operatorState().remove(OperatorStateNames.PREPARED);
+    }
     List<String> messages = new ArrayList<>();
     for (String each : dropped) {
       if (each.startsWith(operator + "/")) {
