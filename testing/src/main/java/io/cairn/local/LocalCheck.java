@@ -162,7 +162,7 @@ public record LocalCheck(List<String> refusals, List<String> findings, Set<Strin
       if (after.kind() != before.kind()) {
         return Optional.of(
             ("operator %1$s is a %2$s of parallelism %3$d in the old version and a %4$s of %5$d in"
-                    + " the job; they must be equal, or its state dropped with --drop-state %1$s")
+                    + " the job; they must be equal, or its state dropped")
                 .formatted(
                     before.id(),
                     before.kind(),
