@@ -41,20 +41,30 @@ public interface SpanState<M, V> {
    * Exempts the spans before the given one from {@link #forgetBefore}. They were numbered under
    * other parameters, and only {@link #drop} removes them. Call it in {@code open}.
    */
-  void beginAt(long span);
+  default void beginAt(long span) {
+    throw new UnsupportedOperationException("this state has no earlier spans");
+  }
 
   /** Returns the latest span that had a row when the state was opened, or Long.MIN_VALUE. */
-  long newestSpan();
+  default long newestSpan() {
+    throw new UnsupportedOperationException("this state has no earlier spans");
+  }
 
   /** Returns the spans of a key group that have rows and lie before a span, in ascending order. */
-  long[] spansBefore(int keyGroup, long span);
+  default long[] spansBefore(int keyGroup, long span) {
+    throw new UnsupportedOperationException("this state has no earlier spans");
+  }
 
   /** Tests the values of all keys in a span of a key group, and stops at the first match. */
-  boolean anyMatch(int keyGroup, long span, Predicate<? super V> test);
+  default boolean anyMatch(int keyGroup, long span, Predicate<? super V> test) {
+    throw new UnsupportedOperationException("this state has no earlier spans");
+  }
 
   /**
    * Deletes the spans of a key group from one number to before another, at the next snapshot. They
    * must not be used again.
    */
-  void drop(int keyGroup, long from, long until);
+  default void drop(int keyGroup, long from, long until) {
+    throw new UnsupportedOperationException("this state has no earlier spans");
+  }
 }
