@@ -176,6 +176,10 @@ backup:
 #       settings: {intervalMillis: 10000, maxParallelism: 16}
 jobs: {}
 
+# The store of a lost cluster, or the target of its backups. Each listed job that this cluster does
+# not know continues from there, and none starts without state. Remove this once the jobs run.
+recoverFrom: ""
+
 # The Job of Kubernetes that applies the list after each install, upgrade and rollback.
 hook:
   # More options of "cairn job apply" for all jobs, such as --timeout=1800.

@@ -230,12 +230,16 @@ volumeClaimTemplates:
       {{- end }}
 {{- end -}}
 
-{{/* The volumes with which the cairn command finds the cluster and acts as an operator. */}}
-{{- define "cairn.operatorVolume" -}}
+{{/*
+The volume with which the cairn command finds the cluster. The argument is a list of the root and
+the key of a token.
+*/}}
+{{- define "cairn.clientVolume" -}}
+{{- $root := first . -}}
 - name: client
   projected:
     defaultMode: 0440
     sources:
-      - configMap: {name: {{ include "cairn.prefix" . }}client}
-      - secret: {name: {{ include "cairn.tokenSecret" . }}, items: [{key: operator, path: token}]}
+      - configMap: {name: {{ include "cairn.prefix" $root }}client}
+      - secret: {name: {{ include "cairn.tokenSecret" $root }}, items: [{key: {{ last . }}, path: token}]}
 {{- end -}}

@@ -46,7 +46,7 @@ spec:
                 {{- include "cairn.mounts" . | nindent 16 }}
                 {{- with concat (.Values.coordinator.volumeMounts | default list) (.Values.commands.volumeMounts | default list) | uniq }}{{ toYaml . | nindent 16 }}{{ end }}
           volumes:
-            {{- include "cairn.operatorVolume" . | nindent 12 }}
+            {{- include "cairn.clientVolume" (list . "operator") | nindent 12 }}
             {{- include "cairn.volumes" . | nindent 12 }}
             {{- with concat (.Values.coordinator.volumes | default list) (.Values.commands.volumes | default list) | uniq }}{{ toYaml . | nindent 12 }}{{ end }}
 {{- end }}

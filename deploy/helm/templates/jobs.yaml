@@ -54,6 +54,10 @@ spec:
 {{- with $root := first . -}}
 {{- $prefix := include "cairn.prefix" . -}}
 {{- $own := .Values.commands -}}
+{{- $agents := .Values.agent.autoscaled | ternary 1 (int .Values.agent.replicas) -}}
+{{- if eq (.Values.recoverFrom | default "" | trimSuffix "/") (include "cairn.store" . | trimSuffix "/") -}}
+{{- fail "recoverFrom is the same as store; give the new cluster a directory of its own" -}}
+{{- end -}}
 metadata: {{- include "cairn.commandMetadata" . | nindent 2 }}
 spec:
   restartPolicy: Never
@@ -78,13 +82,18 @@ spec:
         - apply
         - --file=/jobs
         - --prune
-        - --await-agents={{ .Values.agent.autoscaled | ternary 1 (int .Values.agent.replicas) }}
+        - --await-agents={{ min 1 $agents }}
+        {{- with .Values.recoverFrom }}
+        - {{ printf "--recover-from=%s" . | quote }}
+        {{- end }}
         {{- range (.Values.hook).extraArgs }}
         - {{ quote . }}
         {{- end }}
       {{- include "cairn.container" . | nindent 6 }}
       env:
         - {name: CAIRN_CONFIG, value: /client/client.yaml}
+        # Images of earlier releases ignore this variable, but would refuse the option.
+        - {name: CAIRN_EXPECT_AGENTS, value: {{ quote $agents }}}
         {{- with $own.env }}{{ toYaml . | nindent 8 }}{{ end }}
       resources: {{ toJson $own.resources }}
       volumeMounts:
@@ -97,7 +106,7 @@ spec:
         {{- end }}
   volumes:
     - {name: jobs, configMap: {name: {{ $prefix }}jobs}}
-    {{- include "cairn.operatorVolume" . | nindent 4 }}
+    {{- include "cairn.clientVolume" (list . (empty .Values.recoverFrom | ternary "operator" "admin")) | nindent 4 }}
     {{- include "cairn.volumes" . | nindent 4 }}
     {{- with $own.volumes }}{{ toYaml . | nindent 4 }}{{ end }}
     {{- range $index, $one := $images }}

@@ -348,6 +348,19 @@ public final class AdminClient {
     return calls.postSlow("restores", older ? body.put("older", true) : body, Accepted.Job.class);
   }
 
+  /**
+   * Restores the newest job of a name from the blob store of another cluster, or from a backup.
+   *
+   * @param root the root of that store or backup
+   * @param name the job's name in this cluster; empty if it keeps its name
+   * @param older whether the checkpoint need not match the output that the name has committed
+   */
+  public Accepted.Job restoreByName(URI root, String job, String name, boolean older)
+      throws InterruptedException {
+    ObjectNode body = calls.body().put("from", root.toString()).put("job", job).put("older", older);
+    return calls.postSlow("restores", Calls.putUnlessEmpty(body, "name", name), Accepted.Job.class);
+  }
+
   /** Moves all tasks off an agent, which then gets no new ones. */
   public Accepted drainAgent(String id) throws InterruptedException {
     return tellAgent(id, "drain");

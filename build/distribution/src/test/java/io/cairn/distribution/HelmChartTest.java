@@ -188,6 +188,7 @@ class HelmChartTest {
         "1cairn | {} | choose another release name",
         "cairn | agent: {podLabels: {app: mine}} | sets the label app itself",
         "cairn | ingress: {enabled: true} | set ingress.host",
+        "cairn | recoverFrom: s3a://bucket/cairn/ | a directory of its own",
         "cairn | enabled: false | condition of a dependency"
       })
   void whatCannotWorkIsRefused(String release, String values, String advice) {
@@ -216,6 +217,20 @@ class HelmChartTest {
   void aChangeOfTheHookChangesAnObjectThatIsNoHook(String values) throws Exception {
     assertNotEquals(
         render("").get("ConfigMap cairn-jobs"), render(values).get("ConfigMap cairn-jobs"));
+  }
+
+  @Test
+  void theRunbookGivesTheHookTheOldStoreAndTheRoleThatMayRestore() throws Exception {
+    String values =
+        Files.readString(MANUAL)
+            .replaceFirst("(?s).*helm install cairn2 [^\n]* --set (\\S+)\n.*", "$1")
+            .replace("=", ": ")
+            .replace(",", "\n");
+    JsonNode hook = render(values).get("Job cairn-apply");
+    assertTrue(hook.findValue("args").toString().contains("\"--recover-from=s3a://bucket/cairn\""));
+    assertEquals("admin", hook.findValue("projected").findValue("key").asText());
+    JsonNode usual = render("").get("Job cairn-apply");
+    assertEquals("operator", usual.findValue("projected").findValue("key").asText());
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.cairn.admin.AdminException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** What the commands that apply and upgrade jobs need besides the client. */
 final class Deployments {
@@ -16,13 +17,13 @@ final class Deployments {
 
   private Deployments() {}
 
-  /** Uploads a version's jar, and the libraries that the cluster lacks. */
-  static void upload(AdminClient client, Path jar, String sha256, LibraryJars libraries)
+  /** Uploads a version's jar, unless that is null, and the libraries that the cluster lacks. */
+  static void upload(AdminClient client, @Nullable Path jar, String sha256, LibraryJars libraries)
       throws IOException, InterruptedException {
     if (!libraries.refs().isEmpty()) {
       libraries.uploadMissing(client);
     }
-    if (!client.uploadJar(jar).sha256().equals(sha256)) {
+    if (jar != null && !client.uploadJar(jar).sha256().equals(sha256)) {
       throw new IOException(jar + " has changed while it was read; try again");
     }
   }

@@ -34,29 +34,31 @@ public record DescribedJob(JobSpec spec, JobClassPath classPath, Map<String, Pat
    */
   public static DescribedJob read(Path file) {
     WantedJob wanted = WantedJob.read(file);
+    Path jar = Objects.requireNonNull(wanted.jar());
     List<Path> libraries = wanted.libraries().orElse(List.of());
     try {
-      JobSpec spec = JobCommands.specOf(submission(wanted, libraries).toJson());
+      JobSpec spec = JobCommands.specOf(submission(wanted, jar, libraries).toJson());
       Map<String, Path> byHash = new HashMap<>();
       for (Path library : libraries) {
         byHash.put(LibraryJars.sha256(library), library);
       }
       Map<String, Path> code = new TreeMap<>();
-      code.put("jars/" + spec.jarSha256() + ".jar", wanted.jar());
+      code.put("jars/" + spec.jarSha256() + ".jar", jar);
       for (Library library : spec.libraries()) {
         code.put(library.path(), Objects.requireNonNull(byHash.get(library.sha256())));
       }
-      return new DescribedJob(spec, new JobClassPath(wanted.jar(), libraries), code);
+      return new DescribedJob(spec, new JobClassPath(jar, libraries), code);
     } catch (IOException | JobDefinitionException | ProblemException e) {
       throw new CliException(ExitCode.USAGE, file + ": " + e.getMessage(), e);
     }
   }
 
-  private static JobRequest submission(WantedJob wanted, List<Path> libraries) throws IOException {
-    JobSubmission.requireReferences(wanted.jar(), wanted.arguments());
+  private static JobRequest submission(WantedJob wanted, Path jar, List<Path> libraries)
+      throws IOException {
+    JobSubmission.requireReferences(jar, wanted.arguments());
     JobSubmission job =
         new JobSubmission(
-                wanted.jar(),
+                jar,
                 wanted.entryClass(),
                 wanted.name(),
                 wanted.arguments(),
@@ -64,7 +66,7 @@ public record DescribedJob(JobSpec spec, JobClassPath classPath, Map<String, Pat
             .withLibraries(libraries);
     JobCode code =
         new JobCode(
-            LibraryJars.sha256(wanted.jar()),
+            LibraryJars.sha256(jar),
             wanted.entryClass(),
             wanted.arguments(),
             LibraryJars.read(libraries).refs());

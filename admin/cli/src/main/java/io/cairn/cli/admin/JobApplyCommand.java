@@ -2,14 +2,22 @@ package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
+import io.cairn.cli.TypedPlace;
 import io.cairn.process.ExitCode;
+import io.cairn.process.VisibleText;
+import io.cairn.process.config.ConfigException;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,8 +38,8 @@ import picocli.CommandLine.Spec;
           + " version goes on, and the exit code is 1.",
       "",
       "The file has the keys name, jar, sha256, class, libraries, arguments, parallelism,"
-          + " operators and settings. A parallelism or setting that it does not name stays as it"
-          + " is. If one of several jobs fails, the others are still applied."
+          + " operators, settings, options and dropFromJar. A parallelism or setting that it does"
+          + " not name stays as it is. If one of several jobs fails, the others are still applied."
     },
     footer = {
       "",
@@ -71,62 +79,208 @@ final class JobApplyCommand implements Callable<Integer> {
           "First wait, for up to --timeout, until the cluster is up and has N registered agents.")
   private int agents;
 
+  @Option(
+      names = "--expect-agents",
+      paramLabel = "N",
+      defaultValue = "${env:CAIRN_EXPECT_AGENTS:-0}",
+      description =
+          "With --await-agents, wait up to a minute longer for N agents, and then go on without"
+              + " them. Lost agents are not awaited (or set CAIRN_EXPECT_AGENTS).")
+  private int expectedAgents;
+
+  @Option(
+      names = "--recover-from",
+      paramLabel = "URI",
+      description =
+          "The blob store of a lost cluster, or a backup. Each job whose name this cluster does not"
+              + " know continues from there, and is never started without state. This needs the"
+              + " admin role.")
+  private @Nullable String recoverFrom;
+
+  /** Why jobs were not applied. */
+  private final List<Failure> failures = new ArrayList<>();
+
+  /** A failure, with the name of its job. The name is empty if the job's file cannot be read. */
+  private record Failure(String job, RuntimeException cause) {
+    String line() {
+      return (job.isEmpty() ? "" : job + ": ") + cause.getMessage();
+    }
+  }
+
+  private interface Step {
+    void run() throws InterruptedException;
+  }
+
   @Override
   public Integer call() throws InterruptedException {
     if (list != null && list < 1) {
       throw new CliException(ExitCode.USAGE, "--prune should be 1 or more, but is " + list);
     }
-    List<WantedJob> wanted = JobList.read(files);
-    if (wanted.isEmpty() && list == null) {
+    if (options.restore().fresh() && recoverFrom != null) {
+      throw new CliException(ExitCode.USAGE, "--fresh cannot be combined with --recover-from");
+    }
+    URI oldStore = recoverFrom == null ? null : TypedPlace.uri(recoverFrom);
+    List<JobFile> wanted = JobList.read(files, mistake -> failures.add(new Failure("", mistake)));
+    if (wanted.isEmpty() && failures.size() == 1) {
+      throw failures.get(0).cause();
+    }
+    if (wanted.isEmpty() && failures.isEmpty() && list == null) {
       throw new CliException(ExitCode.USAGE, files.get(0) + " has no file named *.yaml or *.yml");
     }
-    JobList jobs = new JobList(admin.client(), Duration.ofSeconds(options.timeoutSeconds()));
-    List<String> failures = new ArrayList<>();
+    JobList jobs = new JobList(admin.client(), timeout(options));
+    prepare(jobs, wanted);
+    List<JobFile> going = new ArrayList<>();
+    for (JobFile file : wanted) { // All jobs are restored first, so that they load side by side.
+      if (oldStore == null || attempt(file.name(), () -> restore(jobs, file.name(), oldStore))) {
+        going.add(file);
+      }
+    }
+    for (JobFile file : going) {
+      boolean unused = attempt(file.name(), () -> apply(jobs, file));
+    }
+    if (failures.size() == 1
+        && wanted.size() == 1
+        && failures.get(0).job().equals(wanted.get(0).name())) {
+      throw failures.get(0).cause();
+    }
+    if (!failures.isEmpty()) {
+      throw new CliException(
+          ExitCode.FAILED, String.join("; ", failures.stream().map(Failure::line).toList()));
+    }
+    return ExitCode.OK;
+  }
+
+  /** Waits for the cluster, and stops the jobs that have left the list, which frees slots. */
+  private void prepare(JobList jobs, List<JobFile> wanted) throws InterruptedException {
     try {
       if (agents > 0) {
-        jobs.awaitAgents(agents);
+        new ClusterWait(agents, expectedAgents, JobList.formatLevel(wanted))
+            .run(admin.client(), timeout(options), this::progress);
       }
-      if (list != null) { // Stopping comes first, because it frees slots.
+      if (list != null && !failures.isEmpty()) {
+        warn("no job is stopped, because a file that cannot be read may describe it");
+      } else if (list != null) {
         for (JobInfo job : jobs.takenOff(list, wanted)) {
-          prune(jobs, job, failures);
+          boolean unused = attempt(job.name(), () -> prune(jobs, job));
         }
       }
     } catch (AdminException e) {
       throw AdminOptions.failed(e);
     }
-    for (WantedJob job : wanted) {
-      try {
-        apply(list == null ? job : job.onList(list));
-      } catch (CliException e) {
-        if (wanted.size() == 1 && failures.isEmpty()) {
-          throw e;
-        }
-        failures.add(job.name() + ": " + e.getMessage());
-      }
-    }
-    if (!failures.isEmpty()) {
-      throw new CliException(ExitCode.FAILED, String.join("; ", failures));
-    }
-    return ExitCode.OK;
   }
 
-  private void apply(WantedJob wanted) throws InterruptedException {
-    int unused =
-        new JobApplication(admin, spec, options).run("name:" + wanted.name(), old -> wanted);
-  }
-
-  private void prune(JobList jobs, JobInfo job, List<String> failures) throws InterruptedException {
-    String name = job.name();
-    String line = name + (options.dryRun() ? ": would stop" : ": stop") + " with a savepoint";
-    ObjectNode result = JsonNodeFactory.instance.objectNode().put("action", "stop");
-    admin.show(
-        spec, result.put("job", name).put("dryRun", options.dryRun()), shown -> List.of(line));
+  /** Runs a step for one job, and returns whether it has succeeded. */
+  private boolean attempt(String job, Step step) throws InterruptedException {
     try {
-      if (!options.dryRun()) {
-        jobs.stop(job, options.waits());
-      }
-    } catch (AdminException | CliException e) {
-      failures.add(name + ": " + e.getMessage());
+      step.run();
+      return true;
+    } catch (AdminException e) {
+      failures.add(new Failure(job, AdminOptions.failed(e)));
+    } catch (CliException | ConfigException e) {
+      failures.add(new Failure(job, e));
     }
+    return false;
+  }
+
+  private void restore(JobList jobs, String name, URI oldStore) throws InterruptedException {
+    if (jobs.find(name) != null) {
+      return;
+    }
+    ObjectNode result = result("restore", name);
+    String line = name + ": would continue from " + recoverFrom;
+    if (!options.dryRun()) {
+      Accepted.Job answer = client().restoreByName(oldStore, name, "", false);
+      AdminOptions.warn(spec, answer.warnings());
+      JobInfo.Origin origin = Objects.requireNonNull(client().job(answer.jobId()).info().origin());
+      result.put("jobId", answer.jobId());
+      line =
+          "%s: continues from checkpoint %d of job-%d in %s"
+              .formatted(name, origin.checkpointId(), origin.jobId(), recoverFrom);
+    }
+    List<String> lines = List.of(line);
+    admin.show(spec, result, shown -> lines);
+  }
+
+  private void apply(JobList jobs, JobFile file) throws InterruptedException {
+    ApplyOptions own = optionsOf(file, false);
+    if (recoverFrom != null) {
+      JobInfo job = jobs.find(file.name());
+      if (job == null) {
+        return; // Only a dry run has not restored it.
+      }
+      if (!options.dryRun() && !job.hasEnded()) {
+        JobRecovery.awaitCheckpoint(client(), job.id(), timeout(own), this::progress);
+      }
+    }
+    if (!file.options().dropFromJar().isEmpty()) {
+      applyDropping(jobs, file, own);
+      return;
+    }
+    int unused =
+        new JobApplication(admin, spec, own).run("name:" + file.name(), old -> fetch(file, old));
+  }
+
+  /** Applies a file that drops state if the job still has a certain jar. */
+  private void applyDropping(JobList jobs, JobFile file, ApplyOptions own)
+      throws InterruptedException {
+    JobInfo job = jobs.find(file.name());
+    DeployedJob old = null;
+    if (job != null) { // An upgrade in progress may be the one that drops the state.
+      ChangeWatch watch = new ChangeWatch(client(), own.timeoutSeconds(), this::progress);
+      old = DeployedJob.read(client(), watch.settled(job.id()));
+    }
+    WantedJob wanted = fetch(file, old);
+    boolean drops;
+    try {
+      drops =
+          old != null
+              && wanted.jar() != null
+              && file.options().drops(old.version().jarSha256(), LibraryJars.sha256(wanted.jar()));
+    } catch (IOException e) {
+      throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+    }
+    int unused =
+        new JobApplication(admin, spec, optionsOf(file, drops))
+            .run("name:" + file.name(), now -> wanted);
+  }
+
+  private WantedJob fetch(JobFile file, @Nullable DeployedJob old) {
+    WantedJob wanted = file.fetch(old, this::warn);
+    return list == null ? wanted : wanted.onList(list);
+  }
+
+  private ApplyOptions optionsOf(JobFile file, boolean drops) {
+    return file.options().words().isEmpty()
+        ? options
+        : file.options().over(spec.commandLine().getParseResult(), drops);
+  }
+
+  private void prune(JobList jobs, JobInfo job) throws InterruptedException {
+    String line = job.name() + (options.dryRun() ? ": would stop" : ": stop") + " with a savepoint";
+    admin.show(spec, result("stop", job.name()), shown -> List.of(line));
+    if (!options.dryRun()) {
+      jobs.stop(job, options.waits());
+    }
+  }
+
+  private ObjectNode result(String action, String job) {
+    ObjectNode result = JsonNodeFactory.instance.objectNode().put("action", action);
+    return result.put("job", job).put("dryRun", options.dryRun());
+  }
+
+  private AdminClient client() {
+    return admin.client().retryingFor(Deployments.PATIENCE);
+  }
+
+  private static Duration timeout(ApplyOptions options) {
+    return Duration.ofSeconds(options.timeoutSeconds());
+  }
+
+  private void progress(String line) {
+    CopyWatch.standardError(spec).accept(VisibleText.of(line));
+  }
+
+  private void warn(String warning) {
+    AdminOptions.warn(spec, List.of(warning));
   }
 }

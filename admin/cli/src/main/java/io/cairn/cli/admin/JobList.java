@@ -2,12 +2,11 @@ package io.cairn.cli.admin;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
-import io.cairn.admin.answer.AgentInfo;
-import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.process.ExitCode;
+import io.cairn.process.config.ConfigException;
 import io.cairn.protocol.FormatLevel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set of job files that are applied together. Each job that is applied with {@code --prune} gets
@@ -38,15 +39,23 @@ final class JobList {
   }
 
   /**
-   * Reads job files, and the YAML files in directories. All are read before any is applied, so that
-   * a mistake in one changes nothing.
+   * Reads job files, and the YAML files in directories.
+   *
+   * @param mistakes receives the mistake of each file that cannot be read
+   * @throws CliException if two files describe the same job
    */
-  static List<WantedJob> read(List<Path> named) {
+  static List<JobFile> read(List<Path> named, Consumer<ConfigException> mistakes) {
     Map<String, Path> files = new HashMap<>();
-    List<WantedJob> jobs = new ArrayList<>();
+    List<JobFile> jobs = new ArrayList<>();
     for (Path path : named) {
       for (Path file : Files.isDirectory(path) ? filesIn(path) : List.of(path)) {
-        WantedJob job = WantedJob.read(file);
+        JobFile job;
+        try {
+          job = JobFile.read(file);
+        } catch (ConfigException e) {
+          mistakes.accept(e);
+          continue;
+        }
         Path other = files.put(job.name(), file);
         if (other != null) {
           throw new CliException(
@@ -70,44 +79,32 @@ final class JobList {
     }
   }
 
-  /** Waits until the cluster has so many agents, and can store all that a job file may say. */
-  void awaitAgents(int agents) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    for (String lack = lack(agents); !lack.isEmpty(); lack = lack(agents)) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new CliException(
-            ExitCode.FAILED,
-            "the cluster is not ready after " + timeout.toSeconds() + " s: " + lack);
+  /** Returns the format level at which a cluster can store all that these files say. */
+  static int formatLevel(List<JobFile> files) {
+    int level = files.isEmpty() ? FormatLevel.FIRST : Setting.JOB_LIST.level();
+    for (Setting setting : Setting.values()) {
+      if (files.stream().anyMatch(file -> file.job().settings().containsKey(setting.shown()))) {
+        level = Math.max(level, setting.level());
       }
-      Thread.sleep(POLL_MILLIS);
     }
+    return level;
   }
 
-  private String lack(int wanted) throws InterruptedException {
-    ClusterInfo cluster;
+  /** Returns the newest job of a name, or null if there is none. */
+  @Nullable JobInfo find(String name) throws InterruptedException {
     try {
-      cluster = client.retryingFor(Duration.ZERO).cluster();
+      return client.job("name:" + name).info();
     } catch (AdminException e) {
-      if (e.isRefusal()) {
-        throw e;
+      if (e.isNotFound()) {
+        return null;
       }
-      return String.valueOf(e.getMessage());
+      throw e;
     }
-    int registered = 0;
-    for (AgentInfo agent : cluster.agents()) {
-      registered += agent.state().equals("REGISTERED") ? 1 : 0;
-    }
-    if (registered < wanted) {
-      return registered + " of " + wanted + " agents are registered";
-    }
-    return cluster.formatLevel() < FormatLevel.NEWEST
-        ? "not all its processes run this release"
-        : "";
   }
 
   /** Returns the jobs that belong to the list and have not ended, but have no file any more. */
-  List<JobInfo> takenOff(int list, List<WantedJob> wanted) throws InterruptedException {
-    Set<String> names = wanted.stream().map(WantedJob::name).collect(Collectors.toSet());
+  List<JobInfo> takenOff(int list, List<JobFile> wanted) throws InterruptedException {
+    Set<String> names = wanted.stream().map(JobFile::name).collect(Collectors.toSet());
     List<JobInfo> found = new ArrayList<>();
     for (JobInfo job : client.jobs()) {
       if (!job.hasEnded() && !names.contains(job.name())) {

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +60,17 @@ final class JobPlanning {
 
   private JobVersion upload() throws IOException, InterruptedException {
     refuseFlink(old);
-    if (!Files.isRegularFile(wanted.jar())) {
-      throw new NoSuchFileException(wanted.jar() + ": there is no such jar");
+    Path jar = wanted.jar();
+    if (jar != null) {
+      if (!Files.isRegularFile(jar)) {
+        throw new NoSuchFileException(jar + ": there is no such jar");
+      }
+      JobSubmission.requireReferences(jar, wanted.arguments());
     }
-    JobSubmission.requireReferences(wanted.jar(), wanted.arguments());
     LibraryJars libraries = LibraryJars.read(wanted.libraries().orElse(List.of()));
     JobVersion version =
         new JobVersion(
-            LibraryJars.sha256(wanted.jar()),
+            jar == null ? Objects.requireNonNull(old).version().jarSha256() : LibraryJars.sha256(jar),
             wanted.entryClass(),
             old != null && wanted.libraries().isEmpty()
                 ? old.version().libraries()
@@ -73,7 +78,7 @@ final class JobPlanning {
             wanted.argumentsAfter(old == null ? Map.of() : old.version().arguments()));
     // The files of a job that has ended may have been deleted.
     if (old == null || old.hasEnded() || !version.since(old.version()).isEmpty()) {
-      Deployments.upload(client, wanted.jar(), version.jarSha256(), libraries);
+      Deployments.upload(client, jar, version.jarSha256(), libraries);
     }
     return version;
   }

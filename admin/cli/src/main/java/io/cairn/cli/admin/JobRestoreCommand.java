@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Examples:",
+      "  cairn job restore hdfs://namenode:8020/cairn --job word-count",
       "  cairn job restore hdfs://namenode:8020/cairn/jobs/7",
       "  cairn job restore hdfs://namenode:8020/cairn/jobs/7/savepoints/last-41"
     },
@@ -47,6 +48,14 @@ final class JobRestoreCommand implements Callable<Integer> {
           "The URI of a directory: the job's own directory, one of its checkpoints or"
               + " savepoints, or a copied savepoint.")
   private String directory = "";
+
+  @Option(
+      names = "--job",
+      paramLabel = "NAME",
+      description =
+          "Restore the newest job of this name. DIRECTORY is then the root of a blob store or of"
+              + " a backup.")
+  private String job = "";
 
   @Option(
       names = "--name",
@@ -71,7 +80,12 @@ final class JobRestoreCommand implements Callable<Integer> {
     // A local path is sent as a file URI. All coordinators and agents must see the same files at
     // that path.
     URI from = TypedPlace.uri(directory);
-    Accepted.Job answer = admin.ask(client -> client.restore(from, name, older));
+    Accepted.Job answer =
+        admin.ask(
+            client ->
+                job.isEmpty()
+                    ? client.restore(from, name, older)
+                    : client.restoreByName(from, job, name, older));
     AdminOptions.warn(spec, answer.warnings());
     String id = "job-" + answer.jobId();
     admin.show(spec, answer, a -> List.of(id + " restored from " + directory));

@@ -2,7 +2,6 @@ package io.cairn.cli.admin;
 
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.Setting;
-import io.cairn.process.config.ConfigFile;
 import io.cairn.process.config.ConfigSection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a user wants the cluster to run under one name. It comes from a job file, or from the
  * arguments of {@code cairn job upgrade}.
  *
+ * @param jar the job's jar; null if that of the running job stays
  * @param libraries the jars beside the job's own; absent if those of the running job stay
  * @param arguments the job's arguments, among them {@code parallelism} if the user has named one
  * @param namesParallelism whether the user has named the parallelism of the whole job
@@ -25,7 +26,7 @@ import java.util.TreeMap;
  */
 record WantedJob(
     String name,
-    Path jar,
+    @Nullable Path jar,
     String entryClass,
     Optional<List<Path>> libraries,
     SortedMap<String, String> arguments,
@@ -40,19 +41,23 @@ record WantedJob(
   private static final int MAX_PARALLELISM = 10_000;
 
   /**
-   * Reads a job file. Paths in it are relative to the file's directory.
+   * Reads a job file, and fetches its jar.
    *
    * @throws io.cairn.process.config.ConfigException with the line of the first mistake
    */
   static WantedJob read(Path file) {
-    ConfigSection top = ConfigFile.read(file);
+    JobFile read = JobFile.read(file);
+    return read.job().withJar(read.source().fetch());
+  }
+
+  /** Reads the keys of a job file that describe the job, except for its jar. */
+  static WantedJob read(ConfigSection top, Path file) {
     String entryClass = top.text("class");
     String name = top.text("name", JobSubmission.nameOf(entryClass));
     if (!OperatorNode.SYNTAX.matcher(name).matches()) {
       throw top.invalid(
           top.has("name") ? "name" : "class", "a job's name must match " + OperatorNode.SYNTAX);
     }
-    JarSource source = JarSource.read(top, file);
     SortedMap<String, String> arguments = new TreeMap<>(top.textMap("arguments"));
     if (top.has(PARALLELISM)) {
       if (arguments.containsKey(PARALLELISM)) {
@@ -64,16 +69,20 @@ record WantedJob(
     SortedMap<String, Integer> operators = operators(top);
     SortedMap<String, Long> settings =
         top.sectionIfPresent("settings").map(WantedJob::settings).orElseGet(TreeMap::new);
-    top.rejectUnknownKeys();
     return new WantedJob(
         name,
-        source.fetch(),
+        null,
         entryClass,
         Optional.of(libraries),
         arguments,
         arguments.containsKey(PARALLELISM),
         operators,
         settings);
+  }
+
+  WantedJob withJar(Path file) {
+    return new WantedJob(
+        name, file, entryClass, libraries, arguments, namesParallelism, operators, settings);
   }
 
   /** Returns the same job as a member of a list; see {@link JobList}. */

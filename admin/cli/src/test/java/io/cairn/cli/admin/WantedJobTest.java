@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,9 @@ class WantedJobTest {
         "operators: {daily: many} | operators.daily",
         "name: Shop Revenue | must match",
         "libraries: [nowhere] | no such library",
+        "options: [--fresh] | may have --timeout",
+        "options: [--drop-state=totals] | add dropFromJar",
+        "dropFromJar: abc | first 12 digits",
         "sha256: abc | 64 hexadecimal digits",
         "sha256: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa | hash: e3b0"
       })
@@ -116,11 +120,12 @@ class WantedJobTest {
     List<Path> list = List.of(directory);
     assertEquals(
         List.of("shop-revenue", "second"),
-        JobList.read(list).stream().map(WantedJob::name).toList());
+        JobList.read(list, Assertions::fail).stream().map(JobFile::name).toList());
 
     Files.writeString(directory.resolve("c.yaml"), LEAST);
 
-    String message = assertThrows(CliException.class, () -> JobList.read(list)).getMessage();
+    String message =
+        assertThrows(CliException.class, () -> JobList.read(list, Assertions::fail)).getMessage();
     assertTrue(message.contains("both describe the job shop-revenue"), message);
   }
 

@@ -46,6 +46,12 @@ record ForeignLocation(URI root, String job, String checkpoint) {
     return new ForeignLocation(root(uri, copied.group("root")), "", copied.group("rest"));
   }
 
+  /** Returns the root of a blob store, in which a job is still to be found by its name. */
+  static ForeignLocation ofRoot(String typed) {
+    URI uri = uri(typed);
+    return new ForeignLocation(root(uri, uri.getPath().replaceFirst("/+$", "")), "", "");
+  }
+
   private static URI root(URI uri, String path) {
     try {
       return new URI(uri.getScheme(), uri.getAuthority(), path.isEmpty() ? "/" : path, null, null);

@@ -10,6 +10,7 @@ import io.cairn.coordinator.leader.StorePaths;
 import io.cairn.coordinator.leader.WholeFiles;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,6 +97,56 @@ final class ForeignReader {
               + " alone, or confirm the older checkpoint with --older");
     }
     return whole(named);
+  }
+
+  /**
+   * Returns the newest checkpoint of the newest job that has this name and any metadata. Only one
+   * job of a name runs at a time, so a higher id means a later job. A backup has no checkpoints,
+   * and its newest savepoint is taken instead.
+   */
+  Found findByName(String name) throws IOException {
+    List<BlobInfo> jobs = new ArrayList<>(store.list("jobs"));
+    jobs.removeIf(job -> !job.directory() || !job.name().matches("[0-9]{1,18}"));
+    jobs.sort(Comparator.comparingLong(ForeignReader::id).reversed());
+    for (BlobInfo job : jobs) {
+      ForeignReader reader =
+          new ForeignReader(store, new ForeignLocation(place.root(), job.path(), ""));
+      Found any = reader.newestReadable();
+      if (any == null || !any.metadata().spec().name().equals(name)) {
+        continue;
+      }
+      Found newest = reader.newest();
+      if (newest == null && store.exists(StoreOwner.PATH)) {
+        throw notFound(
+            "%s has only savepoints, so output may be repeated; to accept that, restore %s"
+                .formatted(job.path(), any.directory()));
+      }
+      return whole(newest == null ? any : newest);
+    }
+    throw notFound(
+        jobs.isEmpty() ? "there is no job at all" : "no job called " + name + " has a checkpoint");
+  }
+
+  /**
+   * Returns the job's newest metadata that is not damaged, or null if the job has no metadata. If
+   * all of it is damaged, this method fails, because the job may be the one that is wanted.
+   */
+  private @Nullable Found newestReadable() throws IOException {
+    ProblemException damage = null;
+    for (String directory : newestFirst()) {
+      try {
+        Found found = readIfThere(directory);
+        if (found != null) {
+          return found;
+        }
+      } catch (ProblemException e) {
+        damage = e;
+      }
+    }
+    if (damage != null) {
+      throw damage;
+    }
+    return null;
   }
 
   /**

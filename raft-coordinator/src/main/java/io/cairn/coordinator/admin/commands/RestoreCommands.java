@@ -71,13 +71,17 @@ public final class RestoreCommands {
   }
 
   /** The body of the request. */
-  private record Wish(String from, @OptionalField String name, boolean older) {}
+  private record Wish(
+      String from, @OptionalField String job, @OptionalField String name, boolean older) {}
 
   public CompletableFuture<Reply> restore(Call call, JobStarts starts) {
     Body body = Body.of(call);
     String requestId = body.requestId();
     Wish wish = body.as(Wish.class);
-    ForeignLocation place = ForeignLocation.parse(wish.from());
+    ForeignLocation place =
+        wish.job().isEmpty()
+            ? ForeignLocation.parse(wish.from())
+            : ForeignLocation.ofRoot(wish.from());
     return CompletableFuture.supplyAsync(() -> prepare(requestId, wish, place), blocking)
         .thenCompose(
             event ->
@@ -92,7 +96,9 @@ public final class RestoreCommands {
     }
     try (BlobStore foreign = stores.open(place.root())) {
       new BlobOwnership(blobs).check(replica.state());
-      ForeignReader.Found found = new ForeignReader(foreign, place).find(wish.older());
+      ForeignReader reader = new ForeignReader(foreign, place);
+      ForeignReader.Found found =
+          wish.job().isEmpty() ? reader.find(wish.older()) : reader.findByName(wish.job());
       JobSpec stored = found.metadata().spec();
       JobSpec named = wish.name().isEmpty() ? stored : stored.withName(wish.name());
       fetchJar(foreign, place, named.jarSha256());

@@ -63,6 +63,60 @@ class ForeignReaderTest {
     assertEquals(2, find(ROOT + "/jobs/1/checkpoints/2/_metadata", false));
   }
 
+  private String byName(String name) throws IOException {
+    return new ForeignReader(store, ForeignLocation.ofRoot(ROOT + "/"))
+        .findByName(name)
+        .directory();
+  }
+
+  private Problem refusalOf(String name) {
+    return assertThrows(ProblemException.class, () -> byName(name)).problem();
+  }
+
+  /** Stores the first checkpoint or savepoint of a job. */
+  private void add(String name, String directory, boolean savepoint) throws IOException {
+    Scenario other = Scenario.running(Samples.pipeline(name, 1));
+    if (savepoint) {
+      other.then(Samples.savepoint(1, "backup", "r")).allAcked(1, 1);
+    } else {
+      other.completed(1, 1);
+    }
+    put(
+        directory + "/_metadata",
+        MetadataCodec.encode(other.state(), new JobId(1), new CheckpointId(1)));
+    String root = savepoint ? directory : directory.replaceFirst("/checkpoints/.*", "");
+    for (int task = 0; task < 3; task++) {
+      put(root + "/" + Samples.segment(1, 1, "a1-" + task).value(), new byte[1]);
+    }
+  }
+
+  @Test
+  void aNameMeansItsNewestJobThatHasACheckpoint() throws IOException {
+    assertEquals("jobs/1/checkpoints/2", byName("job"));
+    add("job", "jobs/9/checkpoints/1", false);
+    add("job", "jobs/10/checkpoints/1", false);
+    add("other", "jobs/11/checkpoints/1", false);
+    put("jobs/11/checkpoints/2/_metadata", new byte[100]);
+    put("jobs/12/checkpoints/1/segment", new byte[1]);
+    assertEquals("jobs/10/checkpoints/1", byName("job"));
+    assertEquals(422, refusalOf("other").status());
+    assertEquals(404, refusalOf("unknown").status());
+  }
+
+  @Test
+  void aLaterJobWhoseNameCannotBeReadIsNotPassedOver() throws IOException {
+    put("jobs/2/checkpoints/1/_metadata", new byte[100]);
+    assertEquals(422, refusalOf("job").status());
+  }
+
+  @Test
+  void aNameMeansASavepointOnlyInABackup() throws IOException {
+    add("job", "jobs/2/savepoints/backup-1", true);
+    assertEquals("jobs/2/savepoints/backup-1", byName("job"));
+    put("_owner", new byte[1]);
+    assertTrue(refusalOf("job").detail().contains("has only savepoints"));
+  }
+
   @Test
   void anOlderOneMustBeMeant() throws IOException {
     Problem problem = refusal(ROOT + "/jobs/1/checkpoints/1");

@@ -1,0 +1,51 @@
+package io.cairn.cli.admin;
+
+import io.cairn.process.config.ConfigException;
+import io.cairn.process.config.ConfigFile;
+import io.cairn.process.config.ConfigSection;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job file that has been read, but whose jar has not been fetched yet.
+ *
+ * @param job the wanted job, without its jar
+ */
+record JobFile(WantedJob job, JarSource source, JobFileOptions options) {
+  /**
+   * Reads a job file. Paths in it are relative to the file's directory.
+   *
+   * @throws ConfigException with the line of the first mistake
+   */
+  static JobFile read(Path file) {
+    ConfigSection top = ConfigFile.read(file);
+    JobFile read =
+        new JobFile(WantedJob.read(top, file), JarSource.read(top, file), JobFileOptions.read(top));
+    top.rejectUnknownKeys();
+    return read;
+  }
+
+  String name() {
+    return job.name();
+  }
+
+  /**
+   * Fetches the jar, and returns the wanted job. If the file pins the jar that the job already has,
+   * the cluster's copy serves when that jar cannot be fetched.
+   *
+   * @param old the newest job of the name, or null if there is none
+   * @throws ConfigException if the jar is needed and cannot be fetched
+   */
+  WantedJob fetch(@Nullable DeployedJob old, Consumer<String> warnings) {
+    try {
+      return job.withJar(source.fetch());
+    } catch (ConfigException e) {
+      if (old == null || !old.version().jarSha256().equals(source.sha256())) {
+        throw e;
+      }
+      warnings.accept(e.getMessage() + "; the cluster's copy of the jar is used");
+      return job;
+    }
+  }
+}

@@ -1,0 +1,208 @@
+package io.cairn.cli.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.cairn.cli.CairnMain;
+import io.cairn.process.ExitCode;
+import io.cairn.protocol.FormatLevel;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** {@code cairn job apply} with a directory. The cluster runs the job {@code count}. */
+class ApplyListTest {
+  private static final String COUNT = "GET /api/v1/jobs/7";
+  private static final String CLUSTER = "GET /api/v1/cluster";
+  private static final String SUBMIT = "POST /api/v1/jobs ";
+  private static final String UPGRADE = "POST /api/v1/jobs/id:7/upgrade";
+  private static final String OTHER_JAR = "ab".repeat(32);
+  private static final String OPERATORS =
+      "\"operators\":[{\"id\":\"read\",\"kind\":\"SOURCE\",\"parallelism\":1}]";
+
+  @TempDir Path directory;
+  private final StringWriter said = new StringWriter();
+  private RecordedApi api;
+  private String hash;
+
+  @BeforeEach
+  void start() throws IOException {
+    Path jar = directory.resolve("job.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry("Count.class"));
+    }
+    hash = LibraryJars.sha256(jar);
+    String count =
+        "{\"id\":7,\"name\":\"count\",\"state\":\"RUNNING\",\"counts\":{}," + OPERATORS + "}";
+    String unknown = "{\"code\":\"no-such-job\",\"detail\":\"there is no such job\"}";
+    api =
+        new RecordedApi()
+            .record("GET /api/v1/jobs/name:count", 200, count)
+            .record("GET /api/v1/jobs/name:new", 404, unknown)
+            .record(COUNT, 200, count)
+            .record(COUNT + "/settings?limit=1", 200, "{}")
+            .record("POST /api/v1/plans", 200, "{\"graph\":{" + OPERATORS + "}}")
+            .record("POST /api/v1/jars", 200, "{\"sha256\":\"" + hash + "\"}")
+            .record(SUBMIT.strip(), 200, "{\"jobId\":8}")
+            .record(UPGRADE, 200, "{\"id\":1}");
+    runs(hash);
+  }
+
+  @AfterEach
+  void stop() {
+    api.close();
+  }
+
+  private void runs(String sha256) {
+    api.record(
+        COUNT + "/definition", 200, "{\"jarSha256\":\"" + sha256 + "\",\"entryClass\":\"Count\"}");
+  }
+
+  private void file(String name, String lines) throws IOException {
+    Files.writeString(
+        directory.resolve(name + ".yaml"), "class: Count\nname: " + name + "\n" + lines);
+  }
+
+  private String deadUrl(String sha256) {
+    return "jar: http://%s/gone.jar\nsha256: \"%s\"\n".formatted(api.address(), sha256);
+  }
+
+  private int apply(String... options) {
+    CommandLine line = CairnMain.commandLine();
+    line.setOut(new PrintWriter(said, true));
+    line.setErr(new PrintWriter(said, true));
+    List<String> all = new ArrayList<>(List.of("job", "apply", "--no-check", "--no-wait"));
+    all.addAll(List.of("--file=" + directory, "--coordinators=" + api.address()));
+    all.addAll(List.of(options));
+    return line.execute(all.toArray(String[]::new));
+  }
+
+  private List<String> asked(String beginning) {
+    return api.asked().stream().filter(call -> call.startsWith(beginning)).toList();
+  }
+
+  private void assertSaid(String words) {
+    assertTrue(said.toString().replaceAll("\\s+", " ").contains(words), said::toString);
+  }
+
+  private static String cluster(int level, String... agents) {
+    return "{\"id\":\"c1\",\"formatLevel\":%d,\"newestFormatLevel\":%d,\"agents\":%s}"
+        .formatted(
+            level,
+            FormatLevel.NEWEST,
+            Stream.of(agents).map(state -> "{\"state\":\"" + state + "\"}").toList());
+  }
+
+  @Test
+  void aJarThatIsGoneFailsOnlyItsOwnJob() throws IOException {
+    file("count", deadUrl(OTHER_JAR));
+    file("new", "jar: job.jar");
+    assertEquals(ExitCode.FAILED, apply(), said::toString);
+    assertSaid("HTTP status 404");
+    assertEquals(1, asked(SUBMIT).size());
+    assertEquals(List.of(), asked(UPGRADE));
+  }
+
+  @Test
+  void aFileWithAMistakeBlocksNoOtherAndItsJobIsNotStopped() throws IOException {
+    api.record("GET /api/v1/jobs", 200, "{\"jobs\":[]}");
+    file("count", "jar: job.jar\nparalelism: 2");
+    file("new", "jar: job.jar");
+    assertEquals(ExitCode.FAILED, apply("--prune"), said::toString);
+    assertSaid("count.yaml:4");
+    assertSaid("no job is stopped");
+    assertEquals(1, asked(SUBMIT).size());
+    assertEquals(List.of(), asked("GET /api/v1/jobs "));
+  }
+
+  @Test
+  void theJarThatAlreadyRunsNeedNotBeFetched() throws IOException {
+    file("count", deadUrl(hash) + "arguments: {minimum: 3}");
+    assertEquals(ExitCode.OK, apply(), said::toString);
+    assertSaid("the cluster's copy of the jar is used");
+    assertTrue(asked(UPGRADE).get(0).contains(hash), api.asked()::toString);
+    assertEquals(List.of(), asked("POST /api/v1/jars"));
+  }
+
+  @Test
+  void aFileGivesOptionsAndDropsStateOnlyWhenTheNamedJarIsReplaced() throws IOException {
+    String options = "jar: job.jar\noptions: [--timeout=1234, --drop-state=totals]\n";
+    file("count", options + "dropFromJar: " + OTHER_JAR.substring(0, 12));
+    runs(OTHER_JAR);
+    assertEquals(ExitCode.OK, apply("--timeout=77"), said::toString);
+    String first = asked(UPGRADE).get(0);
+    assertTrue(first.contains("1234") && first.contains("\"totals\""), first);
+
+    runs(hash);
+    assertEquals(ExitCode.OK, apply(), said::toString);
+    file("count", options + "dropFromJar: \"" + hash + "\"");
+    assertEquals(ExitCode.OK, apply(), said::toString);
+    assertEquals(1, asked(UPGRADE).size());
+
+    runs("cd".repeat(32));
+    assertEquals(ExitCode.OK, apply(), said::toString);
+    assertFalse(asked(UPGRADE).get(1).contains("totals"));
+  }
+
+  @Test
+  void aDryRunStaysOneForAFileWithOptions() throws IOException {
+    file("count", "jar: job.jar\noptions: [--timeout=1234]");
+    runs(OTHER_JAR);
+    assertEquals(ExitCode.OK, apply("--dry-run"), said::toString);
+    assertSaid("count: would upgrade");
+    assertEquals(List.of(), asked(UPGRADE));
+  }
+
+  @Test
+  void theWaitSaysWhatItIsForAndEndsWithALostAgentAndAHeldFormatLevel() throws IOException {
+    file("new", "jar: job.jar");
+    api.recordInTurn(
+        CLUSTER,
+        cluster(1, "REGISTERED"),
+        cluster(12, "REGISTERED"),
+        cluster(12, "REGISTERED", "LOST"));
+    assertEquals(ExitCode.OK, apply("--await-agents=1", "--expect-agents=2"), said::toString);
+    assertSaid("waiting for the cluster: its format level is 1, and the jobs need 12");
+    assertSaid("waiting for the cluster: 1 of 2 agents are registered");
+    assertFalse(said.toString().contains("going on"), said::toString);
+    assertEquals(1, asked(SUBMIT).size());
+  }
+
+  @Test
+  void onlyTheRequiredAgentsCanFailTheWait() throws IOException {
+    file("new", "jar: job.jar");
+    api.record(CLUSTER, 200, cluster(12, "REGISTERED"));
+    assertEquals(ExitCode.FAILED, apply("--await-agents=2", "--timeout=1"), said::toString);
+    assertEquals(List.of(), asked(SUBMIT));
+    assertEquals(ExitCode.OK, apply("--await-agents=1", "--expect-agents=2", "--timeout=1"));
+    assertSaid("going on, although only 1 of 2 agents are registered");
+  }
+
+  @Test
+  void aJobThatTheOldStoreLacksIsNotStartedWithoutState() throws IOException {
+    file("count", "jar: job.jar");
+    file("new", "jar: job.jar");
+    api.record(
+        "POST /api/v1/restores",
+        404,
+        "{\"code\":\"no-such-checkpoint\",\"detail\":\"no job called new has a checkpoint\"}");
+    assertEquals(ExitCode.FAILED, apply("--recover-from=s3a://bucket/old"), said::toString);
+    assertSaid("count: nothing to do");
+    assertSaid("new: no job called new has a checkpoint");
+    assertEquals(1, asked("POST /api/v1/restores").size());
+    assertEquals(List.of(), asked(SUBMIT));
+  }
+}
