@@ -139,6 +139,21 @@ tests:
               summary: "Cairn main: the certificate of c2 expires in 10d 0h 0m 0s"
               next: "cairn tls issue, and replace its two files: docs/security.md#make-and-renew-certificates"
 
+  - name: one process still has a certificate of an authority that ends in ten days
+    interval: 15s
+    input_series:
+      - {series: 'cairn_authority_end_seconds{cluster="main",instance="c1"}', values: "864000x8"}
+      - {series: 'cairn_authority_end_seconds{cluster="main",instance="c2"}', values: "86400000x8"}
+      - {series: 'cairn_authority_end_seconds{cluster="other",instance="c1"}', values: "2592000x8"}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: CairnAuthorityEnds
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main}
+            exp_annotations:
+              summary: "Cairn main: its certificate authority expires in 10d 0h 0m 0s"
+              next: "replace the authority: docs/security.md#make-and-renew-certificates"
+
   # Prometheus' own clock may be wrong as well: here it is ten seconds behind all of them.
   - name: one clock is an hour ahead
     interval: 15s

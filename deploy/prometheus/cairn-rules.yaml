@@ -91,6 +91,14 @@ groups:
         labels: {severity: page}
         annotations: *certificate
 
+      # Three weeks leave time to replace it, and cert-manager renews its authorities before that.
+      - alert: CairnAuthorityEnds
+        expr: min by (cluster) (cairn_authority_end_seconds) - time() < 21 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: its certificate authority expires in {{ $value | humanizeDuration }}"
+          next: "replace the authority: docs/security.md#make-and-renew-certificates"
+
       # Each clock's offset at the time of its scrape is compared with the median offset of the
       # cluster.
       - record: cairn:clock_ahead:seconds

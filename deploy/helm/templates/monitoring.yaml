@@ -47,6 +47,7 @@ commands that work with pods.
   "CairnAgentCutOff" (printf "%s says why: the network, the DNS or its certificate" $logs)
   "CairnCertificateEnds" $renewal
   "CairnCertificateEndsNow" $renewal
+  "CairnAuthorityEnds" "replace the authority: docs/kubernetes.md#replace-the-authority"
   "CairnClocksDiffer" "let NTP keep the clock of its node: times in lists and logs are wrong while it leads"
   "CairnHeapFull" "raise the memory under resources in the chart's values; docs/configuration.md#memory"
   "CairnBackupTooOld" $backup

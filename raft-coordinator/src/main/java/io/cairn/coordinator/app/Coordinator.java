@@ -107,6 +107,7 @@ final class Coordinator implements AutoCloseable {
 
     Metrics metrics = opened(Metrics.ofThisProcess());
     tls.ifPresent(own -> metrics.certificateEnds(own::expires));
+    tls.ifPresent(own -> metrics.authorityEnds(own::authorityExpires));
     StoreClaim claim =
         new StoreClaim(replica, blobs, config.blobStore(), config.dataDir(), System::nanoTime);
     SuspendableLeader leader =

@@ -107,6 +107,7 @@ public final class Agent implements AutoCloseable {
     dataPlane = startDataPlane(cluster);
     Metrics metrics = Metrics.ofThisProcess();
     tls.ifPresent(own -> metrics.certificateEnds(own::expires));
+    tls.ifPresent(own -> metrics.authorityEnds(own::authorityExpires));
     AgentMeters meters = new AgentMeters(metrics);
     AgentReporter reporter = new AgentReporter(history, meters, this::report);
     BlobStore store = openStore();

@@ -38,6 +38,7 @@ public final class Metrics implements AutoCloseable {
   private final List<Supplier<String>> others = new ArrayList<>();
   private final JvmGcMetrics collections = new JvmGcMetrics();
   private volatile Supplier<Instant> certificateEnd = () -> Instant.MAX;
+  private volatile Supplier<Instant> authorityEnd = () -> Instant.MAX;
   private boolean closed;
 
   private Metrics() {
@@ -82,7 +83,12 @@ public final class Metrics implements AutoCloseable {
         "certificate.end",
         "seconds",
         "Expiry time of this process's certificate as Unix time; +Inf without TLS",
-        metrics::certificateEndSeconds);
+        () -> seconds(metrics.certificateEnd.get()));
+    metrics.gauge(
+        "authority.end",
+        "seconds",
+        "Expiry time of the authority of this process's certificate as Unix time; +Inf without TLS",
+        () -> seconds(metrics.authorityEnd.get()));
     return metrics;
   }
 
@@ -94,8 +100,12 @@ public final class Metrics implements AutoCloseable {
     certificateEnd = end;
   }
 
-  private double certificateEndSeconds() {
-    Instant end = certificateEnd.get();
+  /** Sets the supplier of the expiry time of that certificate's authority. */
+  public void authorityEnds(Supplier<Instant> end) {
+    authorityEnd = end;
+  }
+
+  private static double seconds(Instant end) {
     return end.equals(Instant.MAX) ? Double.POSITIVE_INFINITY : end.getEpochSecond();
   }
 

@@ -17,8 +17,11 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,36 @@ record Credentials(
           "key", key + " is not the key of the certificate " + certificate + "; issue both again");
     }
     return new Credentials(chain, secret, certificates("authorities", authorities));
+  }
+
+  /**
+   * Returns when the authority behind the certificate expires, or an intermediate one if that is
+   * earlier. An authority that was renewed with the same key may be trusted in several versions,
+   * and then the longest counts. Other trusted authorities do not matter.
+   */
+  Instant authorityExpires() {
+    X509Certificate top = chain.get(chain.size() - 1);
+    Stream<X509Certificate> root =
+        authorities.stream()
+            .filter(authority -> hasSigned(authority, top))
+            .max(Comparator.comparing(X509Certificate::getNotAfter))
+            .stream();
+    return Stream.concat(chain.stream().skip(1), root)
+        .map(certificate -> certificate.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.MAX);
+  }
+
+  private static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
+    if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+      return false;
+    }
+    try {
+      certificate.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
   }
 
   /** Reads the credentials of a client that presents no certificate. */

@@ -147,6 +147,11 @@ public final class Tls implements AutoCloseable {
     return current.credentials().chain().get(0).getNotAfter().toInstant();
   }
 
+  /** Returns the expiry time of the authority that has signed this process's certificate. */
+  public Instant authorityExpires() {
+    return current.credentials().authorityExpires();
+  }
+
   /**
    * Adds a listener that runs on another thread after the contexts have been replaced. This is for
    * callers that hold on to a context and must be told when to get a new one.
