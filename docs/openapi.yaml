@@ -521,7 +521,8 @@ paths:
               required: [requestId, from]
               properties:
                 requestId: {$ref: "#/components/schemas/RequestId"}
-                from: {type: string, description: "URI of the directory of a job, a checkpoint or a savepoint"}
+                from: {type: string, description: "URI of the directory of a job, a checkpoint or a savepoint; with `job`, of the root of a blob store or a backup"}
+                job: {type: string, description: "The name whose newest job below `from` is restored"}
                 name: {type: string}
                 older: {type: boolean, description: "Whether the checkpoint may be older than the newest one, or may not match the output that the name has committed"}
       responses:
