@@ -8,11 +8,11 @@ import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.util.HashMap;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,9 @@ final class JobPlanning {
     LibraryJars libraries = LibraryJars.read(wanted.libraries().orElse(List.of()));
     JobVersion version =
         new JobVersion(
-            jar == null ? Objects.requireNonNull(old).version().jarSha256() : LibraryJars.sha256(jar),
+            jar == null
+                ? Objects.requireNonNull(old).version().jarSha256()
+                : LibraryJars.sha256(jar),
             wanted.entryClass(),
             old != null && wanted.libraries().isEmpty()
                 ? old.version().libraries()
