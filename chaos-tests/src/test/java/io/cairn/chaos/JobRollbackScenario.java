@@ -86,6 +86,7 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
     job().client().changeSettings(Map.of("maxRestarts", 0L));
     Files.createFile(directory.resolve(FlawedCounts.TRIGGER));
     job().await("it has failed", JobInfo::hasEnded);
+    assertSays(cluster.admin().health().alarms().toString(), "cairn job rollback flawed");
 
     assertSays(
         cairnLine(0, "job rollback flawed"),

@@ -12,8 +12,10 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
+import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.process.Advice;
 import io.cairn.process.HostPort;
@@ -35,6 +37,9 @@ import java.util.Set;
  * restart begins a new attempt.
  */
 public final class StateAlarms {
+  /** For this long after an upgrade, the alarm about a failing job names the rollback. */
+  private static final long NEW_CODE_MILLIS = 86_400_000;
+
   /** A job that has been down for this long gets a critical alarm. A normal restart is faster. */
   static final long NOT_RUNNING_MILLIS = 10_000;
 
@@ -105,7 +110,7 @@ public final class StateAlarms {
     Optional<Alarm> alarm =
         switch (job.status()) {
           case FINISHED, CANCELLED -> Optional.empty();
-          case FAILED -> Optional.of(failed(job));
+          case FAILED -> Optional.of(blamingNewCode(job, failed(job)));
           case HELD ->
               Optional.of(
                   critical(job, AlarmKind.JOB_HELD, "is HELD: what it restores is damaged")
@@ -208,14 +213,16 @@ public final class StateAlarms {
     int inRow = job.budget().failuresInRow();
     if (inRow >= FAILURES) {
       String what = "failed " + inRow + " times since its last checkpoint";
-      return Optional.of(critical(job, AlarmKind.JOB_KEEPS_FAILING, what));
+      return Optional.of(blamingNewCode(job, critical(job, AlarmKind.JOB_KEEPS_FAILING, what)));
     }
     long recent = recentAttempts(job) - 1;
     if (recent < FAILURES || job.reason().isEmpty()) {
       return Optional.empty();
     }
     Alarm alarm =
-        critical(job, AlarmKind.JOB_KEEPS_FAILING, "failed " + recent + " times in a minute");
+        blamingNewCode(
+            job,
+            critical(job, AlarmKind.JOB_KEEPS_FAILING, "failed " + recent + " times in a minute"));
     long runs = ages.ofStatus(job);
     // If the current attempt has already run longer than the recent ones did on average, the job
     // may have recovered. The alarm is then only a warning.
@@ -268,6 +275,23 @@ public final class StateAlarms {
     // A single restart causes only a warning. But several restarts in a row keep checkpoints from
     // completing, and the alarm about the checkpoints is then critical.
     return worse(job, Optional.of(alarm.lessened())).orElse(alarm);
+  }
+
+  /** Names the way back if the job has got new code lately, and no better cure is known. */
+  private Alarm blamingNewCode(JobState job, Alarm alarm) {
+    VersionHistory history = job.versions().history();
+    PreviousVersion before = history.version(history.present() - 1);
+    boolean recent =
+        before != null
+            && before.returnedTo() == 0
+            && state.elapsedMillis() - before.replacedElapsedMillis() < NEW_CODE_MILLIS;
+    return recent && advice(job).isEmpty()
+        ? alarm.next(
+            alarm.next()
+                + "; if its new version is the cause, 'cairn job rollback "
+                + job.spec().name()
+                + "'")
+        : alarm;
   }
 
   private static Optional<Advice> advice(JobState job) {
