@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -266,6 +267,14 @@ class UpgradeTest {
   void aRestartGivesUpANewVersionThatHasNoCheckpoint() {
     assertRolledBack(
         starting().then(new Event.RestartJob("again", JOB, "bob")), "the job was restarted by bob");
+  }
+
+  @Test
+  void oneRefusalNamesAllRemovedOperatorsWithTheirFlags() {
+    assertRefused(
+        Scenario.running(OLD).then(new MemberEvent.FormatRaised(13)),
+        Samples.upgrade(1, "a", WITHOUT_SINK),
+        "--drop-state count --drop-state write");
   }
 
   @Test

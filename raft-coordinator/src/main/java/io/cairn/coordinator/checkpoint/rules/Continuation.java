@@ -41,9 +41,9 @@ public final class Continuation {
     JobState last = history.last();
     RestoreOrigin before = last == null ? null : last.savepoints().origin();
     return before != null && from.is(before.job(), before.savepoint())
-        ? RestoreRules.asBefore(from, before, spec, wish)
+        ? RestoreRules.asBefore(state, from, before, spec, wish)
             .leavingTransactions(before.leavesTransactions())
-        : RestoreRules.from(from, spec.graph(), wish);
+        : RestoreRules.from(state, from, spec.graph(), wish);
   }
 
   /**

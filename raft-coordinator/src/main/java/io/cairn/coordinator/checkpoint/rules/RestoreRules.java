@@ -74,7 +74,7 @@ final class RestoreRules {
           Outcome.Code.CONFLICT,
           "savepoint " + wish.savepoint() + " is " + savepoint.status() + ", not COMPLETED yet");
     }
-    return from("the savepoint", source, savepoint, spec.graph(), wish);
+    return from(state, "the savepoint", source, savepoint, spec.graph(), wish);
   }
 
   /**
@@ -93,7 +93,7 @@ final class RestoreRules {
               last.id()
                   + " of this name came to the end of its input, so there is nothing to continue;"
                   + " begin afresh, or choose another name")
-          : from(new NameHistory.Stored(last, newest), spec.graph(), wish);
+          : from(state, new NameHistory.Stored(last, newest), spec.graph(), wish);
     }
     if (last != null && last.savepoints().foreign() != null) {
       return Resolved.refused(
@@ -134,12 +134,16 @@ final class RestoreRules {
               + origin.job()
               + ", is gone; begin afresh, or from a savepoint");
     }
-    return asBefore(new NameHistory.Stored(source, cut), origin, spec, wish);
+    return asBefore(state, new NameHistory.Stored(source, cut), origin, spec, wish);
   }
 
   /** Starts from the origin of an earlier job, without the state that this job has dropped. */
   static Resolved asBefore(
-      NameHistory.Stored cut, RestoreOrigin origin, JobSpec spec, RestoreWish wish) {
+      ClusterState state,
+      NameHistory.Stored cut,
+      RestoreOrigin origin,
+      JobSpec spec,
+      RestoreWish wish) {
     TreeSet<String> dropped = new TreeSet<>(origin.dropped());
     dropped.addAll(wish.dropped());
     if (dropped.size() > JobGraph.MAX_OPERATORS) {
@@ -147,17 +151,23 @@ final class RestoreRules {
           Outcome.Code.INVALID,
           "at most " + JobGraph.MAX_OPERATORS + " operators and states can be dropped");
     }
-    return from(cut, spec.graph(), RestoreWish.continuing(List.copyOf(dropped)));
+    return from(state, cut, spec.graph(), RestoreWish.continuing(List.copyOf(dropped)));
   }
 
-  static Resolved from(NameHistory.Stored cut, JobGraph graph, RestoreWish wish) {
+  static Resolved from(
+      ClusterState state, NameHistory.Stored cut, JobGraph graph, RestoreWish wish) {
     String what = "checkpoint " + cut.checkpoint().id() + " of " + cut.job().id();
-    return from(what, cut.job(), cut.checkpoint(), graph, wish);
+    return from(state, what, cut.job(), cut.checkpoint(), graph, wish);
   }
 
   private static Resolved from(
-      String what, JobState source, CheckpointState cut, JobGraph graph, RestoreWish wish) {
-    String misfit = misfit(what, source.graphOf(cut), graph, wish);
+      ClusterState state,
+      String what,
+      JobState source,
+      CheckpointState cut,
+      JobGraph graph,
+      RestoreWish wish) {
+    String misfit = misfit(state, what, source.graphOf(cut), graph, wish);
     if (misfit != null) {
       return Resolved.refused(Outcome.Code.INVALID, misfit);
     }
@@ -168,7 +178,8 @@ final class RestoreRules {
   }
 
   /** Returns why a job with this graph cannot take over the old state, or null if it can. */
-  static @Nullable String misfit(String what, JobGraph old, JobGraph graph, RestoreWish wish) {
+  static @Nullable String misfit(
+      ClusterState state, String what, JobGraph old, JobGraph graph, RestoreWish wish) {
     if (old.keyGroups() != graph.keyGroups()) {
       return what
           + " has "
@@ -182,6 +193,19 @@ final class RestoreRules {
       if (old.operator(operator) == null) {
         return "state of operator " + operator + " cannot be dropped: " + what + " has none";
       }
+    }
+    List<String> lacking =
+        old.operators().stream()
+            .map(OperatorNode::id)
+            .filter(id -> graph.operator(id) == null && !wish.dropped().contains(id))
+            .toList();
+    // Below this level the text is part of the state's hash, and must be that of older releases.
+    if (!lacking.isEmpty() && state.hasLevel(RuleLevel.HASH_WITHOUT_TEXTS)) {
+      return "%s has state of operator %s, which the job lacks; to go on without it, add %s"
+          .formatted(
+              what,
+              String.join(" and of ", lacking),
+              "--drop-state " + String.join(" --drop-state ", lacking));
     }
     for (OperatorNode node : old.operators()) {
       OperatorNode now = graph.operator(node.id());

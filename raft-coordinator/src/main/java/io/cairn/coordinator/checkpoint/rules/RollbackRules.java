@@ -116,7 +116,7 @@ public final class RollbackRules {
         SubmitRules.start(
             ended,
             spec,
-            RestoreRules.from(cut, spec.graph(), wish),
+            RestoreRules.from(state, cut, spec.graph(), wish),
             leaving(state, job, version).withStateOf(version.number()));
     return verdict.outcome().isAccepted() ? verdict : new Verdict(state, verdict.outcome());
   }

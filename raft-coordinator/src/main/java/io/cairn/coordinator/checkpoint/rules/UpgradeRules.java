@@ -79,6 +79,7 @@ final class UpgradeRules {
     }
     String misfit =
         RestoreRules.misfit(
+            state,
             "the old version",
             job.spec().graph(),
             spec.graph(),
