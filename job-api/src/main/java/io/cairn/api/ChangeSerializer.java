@@ -1,16 +1,18 @@
 package io.cairn.api;
 
+import io.cairn.encoding.typed.DeclaredType;
 import io.cairn.encoding.typed.PartialRecordSerializer;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The serializer of a {@link Change}, which is an upsert or a delete of one table row. It first
  * writes one byte of flags. If the change has values for all columns, the whole row follows.
  * Otherwise only the known values follow. This class is immutable.
  */
-final class ChangeSerializer<T extends Record> implements Serializer<Change<T>> {
+final class ChangeSerializer<T extends Record> implements DescribedSerializer<Change<T>> {
   private static final int DELETE = 1;
   private static final int PARTIAL = 2;
 
@@ -44,6 +46,11 @@ final class ChangeSerializer<T extends Record> implements Serializer<Change<T>> 
     return (flags & PARTIAL) == 0
         ? Change.complete(kind, rows.read(in))
         : Change.of(kind, type, partialRows.read(in));
+  }
+
+  @Override
+  public DeclaredType declaredType() {
+    return DescribedSerializer.container("change", List.of(rows));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.cairn.api;
 
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.function.Function;
 
 /**
@@ -42,10 +41,8 @@ final class CombinedAggregate<T, V> implements Aggregate<T, Object[], V> {
   }
 
   private static Serializer<Object[]> arraysOf(List<Serializer<Object>> elements) {
-    StringJoiner schema = new StringJoiner(",", "all(", ")");
-    elements.forEach(element -> schema.add(element.schema()));
-    return Serializers.of(
-        schema.toString(),
+    return Serializers.described(
+        DescribedSerializer.container("all", elements),
         (accumulators, out) -> {
           for (int i = 0; i < accumulators.length; i++) {
             elements.get(i).write(accumulators[i], out);

@@ -27,8 +27,8 @@ final class Extreme<T, V> implements Aggregate<T, Optional<V>, @Nullable V> {
     this.valueOf = valueOf;
     this.order = order;
     this.serializer =
-        Serializers.of(
-            "extreme(" + values.schema() + ")",
+        Serializers.described(
+            DescribedSerializer.container("extreme", List.of(values)),
             (accumulator, out) -> {
               out.writeBoolean(accumulator.isPresent());
               if (accumulator.isPresent()) {

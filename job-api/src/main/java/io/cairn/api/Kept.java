@@ -1,8 +1,10 @@
 package io.cairn.api;
 
+import io.cairn.encoding.typed.DeclaredType;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * A record that a join keeps in its state. It is stored as the timestamp (8 bytes), the flag (1
@@ -18,7 +20,12 @@ record Kept<T>(long at, boolean matched, T value) {
   }
 
   static <T> Serializer<Kept<T>> serializer(Serializer<T> values) {
-    return new Serializer<>() {
+    return new DescribedSerializer<>() {
+      @Override
+      public DeclaredType declaredType() {
+        return DescribedSerializer.container("kept", List.of(values));
+      }
+
       @Override
       public void write(Kept<T> kept, DataOutput out) throws IOException {
         out.writeLong(kept.at());

@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import io.cairn.encoding.typed.DeclaredType;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -20,7 +21,12 @@ record Pane<A>(long start, long end, A value) {
    * each pane, it then writes the start (8 bytes), the end (8 bytes) and the accumulator.
    */
   static <A> Serializer<List<Pane<A>>> serializer(Serializer<A> values) {
-    return new Serializer<>() {
+    return new DescribedSerializer<>() {
+      @Override
+      public DeclaredType declaredType() {
+        return DescribedSerializer.container("panes", List.of(values));
+      }
+
       @Override
       public void write(List<Pane<A>> panes, DataOutput out) throws IOException {
         out.writeInt(panes.size());

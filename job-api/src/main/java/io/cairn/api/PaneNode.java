@@ -4,6 +4,7 @@ import io.cairn.encoding.bytes.DeclaredBytes;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,8 +59,10 @@ final class PaneNode {
 
   /** Returns the serializer of nodes. Its schema includes the schema of the accumulators. */
   static Serializer<PaneNode> serializer(Serializer<?> accumulators) {
-    return Serializers.of(
-        "pane-node(" + accumulators.schema() + ")", PaneNode::write, PaneNode::read);
+    return Serializers.described(
+        DescribedSerializer.container("pane-node", List.of(accumulators)),
+        PaneNode::write,
+        PaneNode::read);
   }
 
   boolean isEmpty() {

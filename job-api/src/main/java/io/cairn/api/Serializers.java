@@ -1,6 +1,9 @@
 package io.cairn.api;
 
 import io.cairn.encoding.bytes.DeclaredBytes;
+import io.cairn.encoding.migration.Shapes;
+import io.cairn.encoding.schema.Schema;
+import io.cairn.encoding.typed.DeclaredType;
 import io.cairn.encoding.typed.OwnSerializer;
 import io.cairn.encoding.typed.ProtobufSerializer;
 import io.cairn.encoding.typed.RecordSerializer;
@@ -14,6 +17,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The serializers of common types. All of them are thread-safe. Most methods of the API also accept
@@ -26,7 +33,7 @@ import java.util.Map;
  */
 public final class Serializers {
   private static final Serializer<String> STRING =
-      of(
+      simple(
           "string",
           (value, out) -> {
             byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
@@ -35,15 +42,15 @@ public final class Serializers {
           },
           in -> DeclaredBytes.readText(in, in.readInt()));
   private static final Serializer<Long> LONG =
-      of("long", (value, out) -> out.writeLong(value), DataInput::readLong);
+      simple("long", (value, out) -> out.writeLong(value), DataInput::readLong);
   private static final Serializer<Integer> INT =
-      of("int", (value, out) -> out.writeInt(value), DataInput::readInt);
+      simple("int", (value, out) -> out.writeInt(value), DataInput::readInt);
   private static final Serializer<Double> DOUBLE =
-      of("double", (value, out) -> out.writeDouble(value), DataInput::readDouble);
+      simple("double", (value, out) -> out.writeDouble(value), DataInput::readDouble);
   private static final Serializer<Boolean> BOOLEAN =
-      of("boolean", (value, out) -> out.writeBoolean(value), DataInput::readBoolean);
+      simple("boolean", (value, out) -> out.writeBoolean(value), DataInput::readBoolean);
   private static final Serializer<byte[]> BYTES =
-      of(
+      simple(
           "bytes",
           (value, out) -> {
             out.writeInt(value.length);
@@ -91,7 +98,7 @@ public final class Serializers {
       return messages(type);
     }
     ValueSerializer<T> serializer = new ValueSerializer<>(boxed);
-    return of(serializer.schema(), serializer::write, serializer::read);
+    return described(serializer.declaredType(), serializer::write, serializer::read);
   }
 
   /** Returns the serializer of strings, which writes their length and their UTF-8 bytes. */
@@ -127,8 +134,9 @@ public final class Serializers {
    * record or a protobuf message. It may also be an {@code Optional}, {@code List}, {@code Set} or
    * {@code Map} of these. Components may be null, but elements of collections may not.
    *
-   * <p>The class may evolve in two ways without losing its state. It may gain {@code Optional}
-   * components at its end, and its enums may gain constants at their end.
+   * <p>A later version of the class keeps its state if components are added with a {@link Default},
+   * reordered, {@linkplain RenamedFrom renamed}, widened or {@linkplain Dropped dropped}. For other
+   * changes, see {@link Serializer#migratedFrom}.
    *
    * @throws IllegalArgumentException if a component has an unsupported type; the message names the
    *     component
@@ -154,16 +162,21 @@ public final class Serializers {
     Map<Class<?>, OwnSerializer> own = new HashMap<>();
     others.forEach((known, serializer) -> own.put(known, own(known, serializer)));
     RecordSerializer<R> serializer = RecordSerializer.of(type, own);
-    return of(serializer.schema(), serializer::write, serializer::read);
+    return described(serializer.declaredType(), serializer::write, serializer::read);
   }
 
   @SuppressWarnings("unchecked") // The serializer is only given values of its own class.
-  private static OwnSerializer own(Class<?> type, Serializer<?> serializer) {
+  static OwnSerializer own(Class<?> type, Serializer<?> serializer) {
     Serializer<Object> given = (Serializer<Object>) serializer;
     return new OwnSerializer() {
       @Override
       public String schema() {
         return given.schema();
+      }
+
+      @Override
+      public DeclaredType declaredType() {
+        return DescribedSerializer.typeOf(given);
       }
 
       @Override
@@ -188,13 +201,13 @@ public final class Serializers {
    */
   public static <M> Serializer<M> messages(Class<M> type) {
     ProtobufSerializer<M> serializer = ProtobufSerializer.of(type);
-    return of(serializer.schema(), serializer::write, serializer::read);
+    return simple(serializer.schema(), serializer::write, serializer::read);
   }
 
   /** Returns the serializer of lists. A list that it reads is unmodifiable. */
   public static <T> Serializer<List<T>> listOf(Serializer<T> element) {
-    return of(
-        "list(" + element.schema() + ")",
+    return described(
+        DescribedSerializer.container("list", List.of(element)),
         (values, out) -> {
           out.writeInt(values.size());
           for (T value : values) {
@@ -213,8 +226,8 @@ public final class Serializers {
 
   /** Returns the serializer of pairs of a key and a value. */
   public static <K, V> Serializer<Map.Entry<K, V>> pairOf(Serializer<K> key, Serializer<V> value) {
-    return of(
-        "pair(" + key.schema() + "," + value.schema() + ")",
+    return described(
+        DescribedSerializer.container("pair", List.of(key, value)),
         (pair, out) -> {
           key.write(pair.getKey(), out);
           value.write(pair.getValue(), out);
@@ -228,27 +241,75 @@ public final class Serializers {
    * @param schema the name of the format; see {@link Serializer#schema}
    */
   public static <T> Serializer<T> of(String schema, Writer<T> writer, Reader<T> reader) {
-    return new Serializer<>() {
-      @Override
-      public void write(T value, DataOutput out) throws IOException {
-        writer.write(value, out);
-      }
+    return new Composed<>(schema, null, writer, reader);
+  }
 
-      @Override
-      public T read(DataInput in) throws IOException {
-        return reader.read(in);
-      }
+  private static <T> Serializer<T> simple(String schema, Writer<T> writer, Reader<T> reader) {
+    return described(DeclaredType.simple(Schema.parse(schema)), writer, reader);
+  }
 
-      @Override
-      public String schema() {
-        return schema;
-      }
+  /** Returns a serializer whose bytes are laid out as its type says. */
+  static <T> Serializer<T> described(DeclaredType type, Writer<T> writer, Reader<T> reader) {
+    return new Composed<>(type.schema().text(), type, writer, reader);
+  }
 
-      @Override
-      public String toString() {
-        return "Serializer[" + schema + "]";
-      }
-    };
+  @SuppressWarnings("unchecked") // The function is given only what the old serializer has read.
+  static <O, T> Serializer<T> migrating(
+      Serializer<T> now, Serializer<O> old, Function<? super O, ? extends T> function) {
+    Objects.requireNonNull(function, "function");
+    DeclaredType type = DescribedSerializer.typeOf(now);
+    DeclaredType from = DescribedSerializer.typeOf(old);
+    if (Shapes.areSame(from.schema(), type.schema())) {
+      throw new IllegalArgumentException(
+          ("values of %s cannot be told from those of the new type; rename a component whose"
+                  + " meaning changes, or give a custom serializer a new name")
+              .formatted(old.schema()));
+    }
+    UnaryOperator<Object> checked =
+        value -> Objects.requireNonNull(function.apply((O) value), "migratedFrom returned null");
+    var migration =
+        new DeclaredType.Migration(from, own(Object.class, old), checked, own(Object.class, now));
+    return described(type.with(migration), now::write, now::read);
+  }
+
+  /** A serializer made of two functions. Without a type, its bytes are opaque. */
+  private static final class Composed<T> implements DescribedSerializer<T> {
+    private final String schema;
+    private final @Nullable DeclaredType type;
+    private final Writer<T> writer;
+    private final Reader<T> reader;
+
+    Composed(String schema, @Nullable DeclaredType type, Writer<T> writer, Reader<T> reader) {
+      this.schema = schema;
+      this.type = type;
+      this.writer = writer;
+      this.reader = reader;
+    }
+
+    @Override
+    public void write(T value, DataOutput out) throws IOException {
+      writer.write(value, out);
+    }
+
+    @Override
+    public T read(DataInput in) throws IOException {
+      return reader.read(in);
+    }
+
+    @Override
+    public String schema() {
+      return schema;
+    }
+
+    @Override
+    public DeclaredType declaredType() {
+      return type == null ? DeclaredType.opaque(schema, own(Object.class, this)) : type;
+    }
+
+    @Override
+    public String toString() {
+      return "Serializer[" + schema + "]";
+    }
   }
 
   /** The writing half of a serializer. */

@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import io.cairn.encoding.typed.DeclaredType;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -38,7 +39,12 @@ final class SpanRecords<T> {
 
   private static <T> Serializer<Row<T>> rows(Serializer<T> records) {
     Serializer<List<T>> lists = Serializers.listOf(records);
-    return new Serializer<>() {
+    return new DescribedSerializer<>() {
+      @Override
+      public DeclaredType declaredType() {
+        return DescribedSerializer.container("rows", List.of(records));
+      }
+
       @Override
       public void write(Row<T> row, DataOutput out) throws IOException {
         out.writeInt(row.full());

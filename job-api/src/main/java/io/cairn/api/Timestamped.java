@@ -1,5 +1,7 @@
 package io.cairn.api;
 
+import java.util.List;
+
 /**
  * A record with its inherited timestamp, as it travels over an edge. An edge uses this type only if
  * its receiver needs timestamps and cannot extract them from the records.
@@ -7,8 +9,8 @@ package io.cairn.api;
 @Internal
 public record Timestamped<T>(long millis, T record) {
   static <T> Serializer<Timestamped<T>> serializer(Serializer<T> records) {
-    return Serializers.of(
-        "timestamped(" + records.schema() + ")",
+    return Serializers.described(
+        DescribedSerializer.container("timestamped", List.of(records)),
         (value, out) -> {
           out.writeLong(value.millis());
           records.write(value.record(), out);

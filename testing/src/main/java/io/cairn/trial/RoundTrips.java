@@ -1,8 +1,8 @@
 package io.cairn.trial;
 
+import io.cairn.api.DescribedSerializer;
 import io.cairn.api.JobPlan;
 import io.cairn.api.Serializer;
-import io.cairn.api.Serializers;
 import io.cairn.api.Step;
 import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.encoding.bytes.ByteWriter;
@@ -47,8 +47,8 @@ final class RoundTrips extends SerializerProbe {
 
   @Override
   <T> Serializer<T> wrap(Site site, Serializer<T> serializer) {
-    return Serializers.of(
-        serializer.schema(),
+    return DescribedSerializer.like(
+        serializer,
         (value, out) -> {
           serializer.write(value, out);
           check(site, serializer, value);

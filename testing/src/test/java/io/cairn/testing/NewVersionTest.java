@@ -103,7 +103,8 @@ class NewVersionTest {
   @Test
   void anotherTypeIsNoReasonToRenameTheState() throws Exception {
     refuses(
-        "state count does not fit what is stored: it was long, is string; use the old type, or"
+        "state count does not fit what is stored: it was long, is string; to convert the values,"
+            + " declare Serializer.migratedFrom; or use the old type, or"
             + " begin without this state: --drop-state operator/count",
         context -> context.value("count", Serializers.string()),
         saved(values("count")));

@@ -48,6 +48,31 @@ public final class ByteReader implements DataInput {
     return end - at;
   }
 
+  /** Reads the next 8 bytes if they are the given number, and returns whether they were. */
+  public boolean skipIf(long expected) {
+    boolean found = remaining() >= Long.BYTES && (long) LONGS.get(bytes, at) == expected;
+    at += found ? Long.BYTES : 0;
+    return found;
+  }
+
+  /** Returns the index of the next byte in the array. */
+  public int position() {
+    return at;
+  }
+
+  /** Writes the bytes that were read since an earlier {@link #position}. */
+  public void copySince(int position, ByteWriter out) {
+    out.write(bytes, position, at - position);
+  }
+
+  /** Skips bytes, and throws if there are fewer. */
+  public void skipFully(int count) throws IOException {
+    if (count < 0) {
+      throw new IOException("length " + count + " is negative: the data is corrupt");
+    }
+    var unused = take(count);
+  }
+
   @Override
   public void readFully(byte[] to) throws IOException {
     readFully(to, 0, to.length);

@@ -32,6 +32,11 @@ final class ContainerForms {
   static ValueForm optional(ValueForm content) {
     return new ValueForm(ValueForm.word("optional", content.schema())) {
       @Override
+      DeclaredType declared() {
+        return declaredAround(content);
+      }
+
+      @Override
       void write(Object value, DataOutput out) throws IOException {
         Optional<?> optional = (Optional<?>) value;
         out.writeBoolean(optional.isPresent());
@@ -55,6 +60,11 @@ final class ContainerForms {
   static ValueForm list(ValueForm content) {
     return new ValueForm(ValueForm.word("list", content.schema())) {
       @Override
+      DeclaredType declared() {
+        return declaredAround(content);
+      }
+
+      @Override
       void write(Object value, DataOutput out) throws IOException {
         writeAll((List<?>) value, content, out);
       }
@@ -74,6 +84,11 @@ final class ContainerForms {
   static ValueForm set(ValueForm content) {
     return new ValueForm(ValueForm.word("set", content.schema())) {
       @Override
+      DeclaredType declared() {
+        return declaredAround(content);
+      }
+
+      @Override
       void write(Object value, DataOutput out) throws IOException {
         writeAll((Set<?>) value, content, out);
       }
@@ -92,6 +107,11 @@ final class ContainerForms {
 
   static ValueForm map(ValueForm key, ValueForm value) {
     return new ValueForm(ValueForm.word("map", key.schema(), value.schema())) {
+      @Override
+      DeclaredType declared() {
+        return declaredAround(key, value);
+      }
+
       @Override
       void write(Object values, DataOutput out) throws IOException {
         Map<?, ?> map = (Map<?, ?>) values;

@@ -6,6 +6,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,15 +18,23 @@ final class EnumForm extends ValueForm {
   private final Object[] constants;
   private final Map<Object, Integer> indexes = new HashMap<>();
 
+  private final DeclaredType declared;
+
   EnumForm(Class<?> type) {
     super(
         new Schema.EnumType(
             type.getSimpleName(),
             Arrays.stream(type.getEnumConstants()).map(c -> ((Enum<?>) c).name()).toList()));
+    this.declared = DeclaredType.of(schema(), List.of(), Annotations.ofEnum(type));
     this.constants = type.getEnumConstants();
     for (int i = 0; i < constants.length; i++) {
       indexes.put(constants[i], i);
     }
+  }
+
+  @Override
+  DeclaredType declared() {
+    return declared;
   }
 
   @Override

@@ -56,7 +56,12 @@ final class Forms {
       for (RecordComponent component : type.getRecordComponents()) {
         components.add(component(component, lookup));
       }
-      return new RecordForm(type, List.copyOf(components), constructor(type, lookup));
+      List<DeclaredType> others = own.values().stream().map(Forms::declaredOf).toList();
+      return new RecordForm(
+          type,
+          List.copyOf(components),
+          constructor(type, lookup),
+          Annotations.ofRecord(type, components, others));
     } catch (IllegalAccessException | NoSuchMethodException e) {
       throw new IllegalArgumentException(
           "record " + type.getName() + " is not accessible: " + e, e);
@@ -133,6 +138,19 @@ final class Forms {
     throw unsupported(type, type.getTypeName() + " cannot be written");
   }
 
+  /** Only records and enums have the same bytes within a record as on their own. */
+  private static DeclaredType declaredOf(OwnSerializer given) {
+    DeclaredType type = given.declaredType();
+    if (!(type.schema() instanceof Schema.Plain)) {
+      return type;
+    }
+    DeclaredType opaque = DeclaredType.opaque(given.schema(), given);
+    for (DeclaredType.Migration migration : type.migrations()) {
+      opaque = opaque.with(migration);
+    }
+    return opaque;
+  }
+
   private static ValueForm ownForm(Class<?> type, OwnSerializer given) {
     Schema schema = Schema.parse(given.schema());
     Schema within = new Schema.RecordType("R", List.of(new Schema.Component("c", schema)));
@@ -145,6 +163,11 @@ final class Forms {
               + " cannot be embedded in a record's schema; use letters, digits and spaces");
     }
     return new ValueForm(schema) {
+      @Override
+      DeclaredType declared() {
+        return declaredOf(given);
+      }
+
       @Override
       void write(Object value, DataOutput out) throws IOException {
         given.write(value, out);

@@ -15,6 +15,11 @@ public interface OwnSerializer {
   /** Returns the name of the format, in the syntax of {@link io.cairn.encoding.schema.Schema}. */
   String schema();
 
+  /** Returns the type of the values, with what the job has declared about earlier versions. */
+  default DeclaredType declaredType() {
+    return DeclaredType.opaque(schema(), this);
+  }
+
   void write(Object value, DataOutput out) throws IOException;
 
   Object read(DataInput in) throws IOException;

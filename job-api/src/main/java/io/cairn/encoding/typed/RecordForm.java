@@ -33,13 +33,18 @@ final class RecordForm extends ValueForm {
   private final MethodHandle writer;
   private final MethodHandle hasNull;
   private final String name;
+  private final DeclaredType declared;
 
   /**
    * Makes the format of a record class from its components and its canonical constructor.
    *
    * @throws IllegalAccessException if the class is not accessible
    */
-  RecordForm(Class<?> type, List<RecordComponentForm> components, MethodHandle constructor)
+  RecordForm(
+      Class<?> type,
+      List<RecordComponentForm> components,
+      MethodHandle constructor,
+      DeclaredType.Members members)
       throws IllegalAccessException, NoSuchMethodException {
     super(
         new Schema.RecordType(
@@ -56,6 +61,13 @@ final class RecordForm extends ValueForm {
     this.writer = RecordHandles.writer(components);
     this.hasNull = RecordHandles.nullFinder(components);
     this.name = type.getSimpleName();
+    List<DeclaredType> parts = components.stream().map(c -> c.form().declared()).toList();
+    this.declared = DeclaredType.of(schema(), parts, members);
+  }
+
+  @Override
+  DeclaredType declared() {
+    return declared;
   }
 
   List<RecordComponentForm> components() {

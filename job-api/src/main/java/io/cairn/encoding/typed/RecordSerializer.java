@@ -12,8 +12,7 @@ import java.util.Map;
  * class is immutable.
  *
  * <p>Components may be null, but elements of collections may not. Lists, sets and maps are read
- * back unmodifiable, in the order in which they were written. A later version of the class may add
- * {@code Optional} components at its end; see {@link io.cairn.encoding.schema.SchemaEvolution}.
+ * back unmodifiable, in the order in which they were written.
  */
 @Internal
 public final class RecordSerializer<R extends Record> {
@@ -60,6 +59,11 @@ public final class RecordSerializer<R extends Record> {
               + " characters, which exceeds the limit");
     }
     return serializer;
+  }
+
+  /** Returns the type, with what it declares about earlier versions. */
+  public DeclaredType declaredType() {
+    return form.declared();
   }
 
   /** Writes one value. */

@@ -4,6 +4,7 @@ import io.cairn.encoding.schema.Schema;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -20,6 +21,16 @@ abstract class ValueForm {
 
   final Schema schema() {
     return schema;
+  }
+
+  /** Returns the type, with what it declares about earlier versions. */
+  DeclaredType declared() {
+    return DeclaredType.simple(schema);
+  }
+
+  final DeclaredType declaredAround(ValueForm... parts) {
+    List<DeclaredType> types = Arrays.stream(parts).map(ValueForm::declared).toList();
+    return DeclaredType.of(schema, types, DeclaredType.Members.NONE);
   }
 
   abstract void write(Object value, DataOutput out) throws IOException;

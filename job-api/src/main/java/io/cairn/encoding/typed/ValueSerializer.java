@@ -26,6 +26,11 @@ public final class ValueSerializer<T> {
     this.form = new Forms(Map.of()).plainForm(type);
   }
 
+  /** Returns the type, with what it declares about earlier versions. */
+  public DeclaredType declaredType() {
+    return form.declared();
+  }
+
   /** Writes one value. */
   public void write(T value, DataOutput out) throws IOException {
     form.write(value, out);

@@ -26,9 +26,19 @@ public record JobCheck(
     @Field(3) List<Integer> parallelism,
     @Field(4) String root,
     @Field(5) List<Snapshot> snapshots,
-    @Field(6) List<String> droppedStates) {
+    @Field(6) List<String> droppedStates,
+    @Field(7) List<Snapshot> otherSnapshots) {
 
-  /** The snapshot of an operator's first task. */
+  /**
+   * The room for {@link #otherSnapshots}, a quarter of a message. It is enough for 5,000 tasks. A
+   * task that is left out checks its own state when the new version starts.
+   */
+  private static final int MAX_OTHER_BYTES = 1 << 20;
+
+  /** About the most that a snapshot takes in the message. */
+  private static final int SNAPSHOT_BYTES = 200;
+
+  /** The snapshot of one task of an operator. */
   public record Snapshot(@Field(1) String operator, @Field(2) SnapshotHandle handle) {}
 
   /**
@@ -63,6 +73,7 @@ public record JobCheck(
       without.addAll(origin.dropped());
     }
     List<Snapshot> snapshots = new ArrayList<>();
+    List<Snapshot> others = new ArrayList<>();
     String root = "";
     if (job != null && cut != null) {
       root =
@@ -71,6 +82,7 @@ public record JobCheck(
         SnapshotHandle handle = firstHandle(job.graphOf(cut), cut, operator.id());
         if (handle != null && !without.contains(operator.id())) {
           snapshots.add(new Snapshot(operator.id(), handle.withIndexOnly()));
+          others.addAll(otherTasks(job.graphOf(cut), cut, operator));
         }
       }
     }
@@ -80,7 +92,29 @@ public record JobCheck(
         graph.operators().stream().map(OperatorNode::parallelism).toList(),
         root,
         snapshots,
-        without.stream().filter(name -> name.contains("/")).toList());
+        without.stream().filter(name -> name.contains("/")).toList(),
+        asManyAsFit(others));
+  }
+
+  private static List<Snapshot> otherTasks(JobGraph then, CheckpointState cut, OperatorNode now) {
+    OperatorNode old = then.operator(now.id());
+    List<Snapshot> found = new ArrayList<>();
+    int tasks = old == null || old.kind() != OperatorNode.Kind.TRANSFORM ? 0 : old.parallelism();
+    for (int instance = 1; instance < tasks; instance++) {
+      TaskProgress row = cut.tasks().get(then.firstTask(now.id()) + instance);
+      if (row != null && row.handle() != null) {
+        found.add(new Snapshot(now.id(), row.handle().withIndexOnly()));
+      }
+    }
+    return found;
+  }
+
+  /** A snapshot that is inline is left out, because a state that small is rewritten at once. */
+  private static List<Snapshot> asManyAsFit(List<Snapshot> all) {
+    return all.stream()
+        .filter(one -> one.handle().segment().isPresent())
+        .limit(MAX_OTHER_BYTES / SNAPSHOT_BYTES)
+        .toList();
   }
 
   private static @Nullable SnapshotHandle firstHandle(

@@ -15,6 +15,9 @@ public final class IncompatibleStateException extends RuntimeException {
    */
   private static final int SHOWN_CHARS = 160;
 
+  private boolean hasAdvice;
+  private boolean isConcluded;
+
   /**
    * Creates an exception for two incompatible schemas.
    *
@@ -46,10 +49,28 @@ public final class IncompatibleStateException extends RuntimeException {
 
   /** Returns a copy of this exception whose message ends with advice for the user. */
   public IncompatibleStateException advising(String remedy) {
+    if (isConcluded) {
+      return this;
+    }
     IncompatibleStateException advising =
-        new IncompatibleStateException(getMessage() + "; " + remedy);
+        new IncompatibleStateException(getMessage() + (hasAdvice ? "; or " : "; ") + remedy);
     advising.initCause(this);
     return advising;
+  }
+
+  /** Returns a copy with a way to keep the state. Further advice is then an alternative to it. */
+  IncompatibleStateException offering(String remedy) {
+    IncompatibleStateException offering =
+        new IncompatibleStateException(getMessage() + "; " + remedy);
+    offering.hasAdvice = true;
+    return offering;
+  }
+
+  /** Returns a copy with the only advice that makes sense, which takes no further advice. */
+  IncompatibleStateException concluding(String remedy) {
+    IncompatibleStateException concluding = offering(remedy);
+    concluding.isConcluded = true;
+    return concluding;
   }
 
   private static String shown(String text, int most) {

@@ -7,6 +7,7 @@ import io.cairn.api.SpanState;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.ValueState;
 import io.cairn.api.bare.RowStore;
+import io.cairn.encoding.typed.DeclaredType;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -53,6 +54,7 @@ public final class KeyedStateStore implements AutoCloseable {
   private final Map<String, SpanRows<?, ?>> spans = new TreeMap<>();
   private final List<BlockRows> blocks = new ArrayList<>();
   private final TableStore tables;
+  private final StateVersions versions;
   private @Nullable StateDatabase database;
   private @Nullable String keySchema;
   private @Nullable PendingSnapshot newestSnapshot;
@@ -63,6 +65,7 @@ public final class KeyedStateStore implements AutoCloseable {
     this.settings = settings;
     this.currentKey = new CurrentKey(settings.range());
     this.tables = new TableStore(settings, this::existingDatabase, this::openDatabase);
+    this.versions = new StateVersions(settings.range());
     this.ssts = SstCatalog.open(directory, writer);
     this.operatorState =
         InMemoryOperatorState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE));
@@ -119,20 +122,20 @@ public final class KeyedStateStore implements AutoCloseable {
    *     as a list, or has an incompatible schema
    */
   public <T> ValueState<T> value(String name, Serializer<T> serializer) {
-    String schema = "value<" + serializer.schema() + ">";
-    return new RocksValueState<>(openDatabase().family(name, schema), currentKey, serializer);
+    var state = versions.open(openDatabase(), name, "value", List.of(), serializer);
+    return new RocksValueState<>(state.family(), currentKey, state.values());
   }
 
   /** Opens a state with one list per key. Its name and schema are checked as in {@link #value}. */
   public <T> ListState<T> list(String name, Serializer<T> serializer) {
-    String schema = "list<" + serializer.schema() + ">";
-    return new RocksListState<>(openDatabase().family(name, schema), currentKey, serializer);
+    var state = versions.open(openDatabase(), name, "list", List.of(), serializer);
+    return new RocksListState<>(state.family(), currentKey, state.values());
   }
 
   /** Opens a state with one map per key. Its name and schema are checked as in {@link #value}. */
   public <K, V> MapState<K, V> map(String name, Serializer<K> keys, Serializer<V> values) {
-    String schema = "map<" + keys.schema() + "," + values.schema() + ">";
-    return new RocksMapState<>(openDatabase().family(name, schema), currentKey, keys, values);
+    var state = versions.open(openDatabase(), name, "map", List.of(keys), values);
+    return new RocksMapState<>(state.family(), currentKey, keys, state.values());
   }
 
   /**
@@ -141,8 +144,8 @@ public final class KeyedStateStore implements AutoCloseable {
    * checked as in {@link #value}. The state may be opened only once.
    */
   public <K, V> SpanState<K, V> spans(String name, Serializer<K> keys, Serializer<V> values) {
-    StateFamily family = openDatabase().family(name, SpanRows.schema(keys, values));
-    SpanRows<K, V> rows = new SpanRows<>(family, currentKey, keys, values);
+    var state = versions.open(openDatabase(), name, "spans", List.of(keys), values);
+    SpanRows<K, V> rows = new SpanRows<>(state.family(), currentKey, keys, state.values());
     spans.put(name, rows);
     return rows;
   }
@@ -179,8 +182,9 @@ public final class KeyedStateStore implements AutoCloseable {
    * @param schema the schema of the blocks' content
    */
   public TaskBlocks blocks(String name, String schema) {
-    BlockRows rows =
-        new BlockRows(openDatabase().family(name, "blocks<" + schema + ">"), settings.range());
+    var unused =
+        versions.open(openDatabase(), name, DeclaredType.opaque("blocks<" + schema + ">", null));
+    BlockRows rows = new BlockRows(openDatabase().openFamily(name), settings.range());
     blocks.add(rows);
     return rows;
   }
@@ -204,11 +208,35 @@ public final class KeyedStateStore implements AutoCloseable {
    *     different bytes
    */
   public void declareKeys(String schema) {
+    declareKeys(DeclaredType.opaque(schema, null));
+  }
+
+  /** Does the same as {@link #declareKeys(String)}, and also accepts declared renames. */
+  public void declareKeys(DeclaredType type) {
     checkOpen();
-    keySchema = schema;
+    keySchema = type.schema().text();
     if (database != null) {
-      database.key(schema);
+      versions.openKeys(database, type);
     }
+  }
+
+  /** Sets the rules for the states that are opened from now on. By default, all changes pass. */
+  public void follow(SchemaRules rules) {
+    versions.follow(rules);
+  }
+
+  /** Returns whether {@link #migrate} has work left. */
+  public boolean isMigrating() {
+    return versions.hasWork();
+  }
+
+  /**
+   * Rewrites some values that have an older schema, which takes a few milliseconds. It must not be
+   * called while a state is being visited.
+   */
+  public void migrate() {
+    checkOpen();
+    versions.takeTurn();
   }
 
   /** Returns the names of all stored keyed states, whether or not they are open. */
@@ -368,6 +396,9 @@ public final class KeyedStateStore implements AutoCloseable {
     tables.flush();
     timed.forEach(TimedRows::sweep);
     spans.values().forEach(SpanRows::sweep);
+    if (database != null) {
+      versions.beforeSnapshot(database);
+    }
     Optional<SmallRows> rows =
         database == null
             ? Optional.empty()
@@ -411,7 +442,7 @@ public final class KeyedStateStore implements AutoCloseable {
     settings.resources().release();
   }
 
-  private @Nullable StateDatabase existingDatabase() {
+  @Nullable StateDatabase existingDatabase() {
     checkOpen();
     return database;
   }

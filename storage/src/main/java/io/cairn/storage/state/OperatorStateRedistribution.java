@@ -2,8 +2,11 @@ package io.cairn.storage.state;
 
 import io.cairn.storage.snapshot.LocalSnapshot;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +73,10 @@ final class OperatorStateRedistribution {
     }
     if (how == null) {
       return sameBlob(name, first);
+    }
+    if (name.startsWith(OperatorStateStore.SCHEMA_PREFIX)) {
+      Set<ByteBuffer> seen = new HashSet<>();
+      all.removeIf(element -> !seen.add(ByteBuffer.wrap(element)));
     }
     return new OperatorStateEntry(
         how, how == OperatorStateStore.Redistribution.UNION ? all : dealt(all));

@@ -24,6 +24,12 @@ public interface OperatorStateStore {
    */
   String RUNTIME_PREFIX = "cairn.";
 
+  /**
+   * The name prefix of the lists that hold the schema of another entry. They are sets, so a rescale
+   * keeps equal elements only once.
+   */
+  String SCHEMA_PREFIX = RUNTIME_PREFIX + "schema/";
+
   /** How a list is redistributed when the number of tasks changes. */
   enum Redistribution {
     /**

@@ -2,7 +2,9 @@ package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.bare.TableMetadata;
+import io.cairn.encoding.migration.SchemaHistory;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -31,17 +33,19 @@ final class PartSchemas {
    */
   void take(StoredSchemas part, KeyGroupRange range) throws RocksDBException {
     @Nullable String key = part.key();
-    if (key != null) {
+    if (key != null && !takeHistory(part, SchemaRows.KEYS)) {
       target.key(key);
     }
     Map<String, String> known = target.states();
     for (Map.Entry<String, String> state : part.states().entrySet()) {
       String name = state.getKey();
       try {
-        target.state(name, state.getValue());
+        if (!takeHistory(part, name)) {
+          target.state(name, state.getValue());
+        }
       } catch (IncompatibleStateException e) {
         @Nullable String newer = known.get(name);
-        if (newer == null) {
+        if (newer == null || isTagged(part, name) || isTagged(target, name)) {
           throw e;
         }
         target.replace(name, state.getValue(), newer);
@@ -50,5 +54,28 @@ final class PartSchemas {
         target.addMetadata(name, metadata);
       }
     }
+  }
+
+  /**
+   * Merges the history of a state, whose values the old tasks may have rewritten to a different
+   * extent. Returns false if only the schemas need to be compared.
+   */
+  private boolean takeHistory(StoredSchemas part, String name) throws RocksDBException {
+    SchemaHistory history = Objects.requireNonNull(part.history(name));
+    SchemaHistory known = target.history(name);
+    if (known == null) {
+      target.record(name, history);
+      return true;
+    }
+    if (!known.schema().equals(history.schema()) && !known.isTagged() && !history.isTagged()) {
+      return false;
+    }
+    target.record(name, SchemaRules.merged(name, known, history));
+    return true;
+  }
+
+  private static boolean isTagged(StoredSchemas schemas, String name) throws RocksDBException {
+    SchemaHistory history = schemas.history(name);
+    return history != null && history.isTagged();
   }
 }

@@ -31,8 +31,15 @@ final class RocksMapState<K, V> implements MapState<K, V> {
 
   @Override
   public @Nullable V get(K key) {
-    byte[] stored = family.get(row(key));
-    return stored == null ? null : SerializedForm.read(stored, 0, values);
+    byte[] row = row(key);
+    byte[] stored = family.get(row);
+    return stored == null ? null : read(row, stored);
+  }
+
+  private V read(byte[] row, byte[] stored) {
+    return values instanceof TaggedSerializer<V> tagged
+        ? tagged.read(row, stored)
+        : SerializedForm.read(stored, 0, values);
   }
 
   @Override
@@ -56,9 +63,7 @@ final class RocksMapState<K, V> implements MapState<K, V> {
     family.forEachRow(
         prefix,
         (row, value) ->
-            visitor.accept(
-                SerializedForm.read(row, prefix.length, keys),
-                SerializedForm.read(value, 0, values)));
+            visitor.accept(SerializedForm.read(row, prefix.length, keys), read(row, value)));
   }
 
   @Override
@@ -68,9 +73,7 @@ final class RocksMapState<K, V> implements MapState<K, V> {
         row(first),
         prefix,
         (row, value) ->
-            action.test(
-                SerializedForm.read(row, prefix.length, keys),
-                SerializedForm.read(value, 0, values)));
+            action.test(SerializedForm.read(row, prefix.length, keys), read(row, value)));
   }
 
   @Override

@@ -96,10 +96,6 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     return newest;
   }
 
-  static String schema(Serializer<?> keys, Serializer<?> values) {
-    return "spans<" + keys.schema() + "," + values.schema() + ">";
-  }
-
   @Override
   public @Nullable V get(long span, M mapKey) {
     if (isObsolete(span, group())) {

@@ -175,7 +175,8 @@ public final class StateInspector implements AutoCloseable {
   }
 
   private static String readable(byte[] schema) {
-    return new String(schema, StandardCharsets.UTF_8).replaceAll("\\p{Cntrl}", "?");
+    return SchemaRows.schema(new String(schema, StandardCharsets.UTF_8))
+        .replaceAll("\\p{Cntrl}", "?");
   }
 
   @Override

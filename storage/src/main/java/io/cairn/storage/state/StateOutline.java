@@ -1,5 +1,6 @@
 package io.cairn.storage.state;
 
+import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 
@@ -20,11 +22,22 @@ import org.rocksdb.RocksDB;
  * @param keySchema the recorded schema of the keys, or null if there is none
  * @param schemas the recorded schema of each keyed state, by name
  * @param operatorState the task's operator state, by name
+ * @param histories the history of each schema that has changed, by the state's name or under {@link
+ *     SchemaRows#KEYS}
  */
 public record StateOutline(
     @Nullable String keySchema,
     SortedMap<String, String> schemas,
-    SortedMap<String, TaskStateFile.Entry> operatorState) {
+    SortedMap<String, TaskStateFile.Entry> operatorState,
+    SortedMap<String, SchemaHistory> histories) {
+
+  /** Creates the outline of a state whose schemas have never changed. */
+  public StateOutline(
+      @Nullable String keySchema,
+      SortedMap<String, String> schemas,
+      SortedMap<String, TaskStateFile.Entry> operatorState) {
+    this(keySchema, schemas, operatorState, new TreeMap<>());
+  }
 
   /** Opens a store with this outline, in a directory that does not exist yet. */
   public KeyedStateStore open(Path directory, StateSettings settings) throws IOException {
@@ -45,7 +58,10 @@ public record StateOutline(
   private SmallRows rows() {
     List<SmallRows.Family> families = new ArrayList<>();
     String metadata = new String(RocksDB.DEFAULT_COLUMN_FAMILY, StandardCharsets.UTF_8);
-    families.add(new SmallRows.Family(metadata, StoredSchemas.rowsOf(keySchema, schemas)));
+    List<SmallRows.Row> rows = new ArrayList<>(StoredSchemas.rowsOf(keySchema, schemas));
+    // Of two rows with the same key, the later one counts.
+    histories.forEach((name, history) -> rows.addAll(StoredSchemas.rowsOf(name, history)));
+    families.add(new SmallRows.Family(metadata, rows));
     schemas.keySet().forEach(name -> families.add(new SmallRows.Family(name, List.of())));
     return new SmallRows(families);
   }

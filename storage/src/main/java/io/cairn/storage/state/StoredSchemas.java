@@ -2,13 +2,16 @@ package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.bare.TableMetadata;
+import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.encoding.schema.KeySchemas;
 import io.cairn.encoding.schema.Schema;
 import io.cairn.encoding.schema.SchemaEvolution;
 import io.cairn.storage.snapshot.Bytes;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +35,7 @@ final class StoredSchemas {
 
   private static final byte[] KEY_GROUPS_ROW = utf8("key-groups");
   private static final byte[] KEY_ROW = utf8("key");
-  private static final String STATE_PREFIX = "schema/";
+  private static final String STATE_PREFIX = SchemaRows.SCHEMA;
   private static final String METADATA_PREFIX = "metadata/";
 
   private final RocksDB db;
@@ -95,17 +98,14 @@ final class StoredSchemas {
    * read with it.
    */
   void state(String name, String schema) throws RocksDBException {
-    Schema requested = Schema.parse(checkLength("state " + name, schema));
-    if (requested instanceof Schema.Plain plain && SchemaEvolution.hasMapKeys(plain)) {
-      checkKey("the map keys of state " + name, plain.arguments().get(0));
-    }
+    Schema requested = checked(name, schema);
     byte[] row = utf8(STATE_PREFIX + name);
     @Nullable String stored = text(row);
     if (stored == null) {
       db.put(rows, writeOptions, row, utf8(schema));
       return;
     }
-    if (stored.equals(schema)) {
+    if (SchemaRows.schema(stored).equals(schema)) {
       return;
     }
     Schema before = Schema.parse(stored);
@@ -119,6 +119,51 @@ final class StoredSchemas {
     }
   }
 
+  private static Schema checked(String name, String schema) {
+    Schema parsed = Schema.parse(checkLength("state " + name, schema));
+    if (parsed instanceof Schema.Plain plain && SchemaEvolution.hasMapKeys(plain)) {
+      checkKey("the map keys of state " + name, plain.arguments().get(0));
+    }
+    return parsed;
+  }
+
+  /** Returns the history of a state or of {@link SchemaRows#KEYS}, or null if it has no schema. */
+  @Nullable SchemaHistory history(String name) throws RocksDBException {
+    String schema = text(schemaRow(name));
+    try {
+      return schema == null ? null : SchemaRows.history(schema, db.get(rows, historyRow(name)));
+    } catch (IOException e) {
+      throw new IncompatibleStateException("state " + name + " cannot be read: " + e.getMessage());
+    }
+  }
+
+  /** Replaces the schema and the history of a state, or of {@link SchemaRows#KEYS}. */
+  void record(String name, SchemaHistory history) throws RocksDBException {
+    var unused = checked(name, history.schema());
+    putIfChanged(schemaRow(name), utf8(SchemaRows.schemaRow(history)));
+    putIfChanged(historyRow(name), history.isEmpty() ? null : history.bytes());
+  }
+
+  /** A needless write would add a file to the next snapshot. */
+  private void putIfChanged(byte[] row, byte @Nullable [] value) throws RocksDBException {
+    if (Arrays.equals(db.get(rows, row), value)) {
+      return;
+    }
+    if (value == null) {
+      db.delete(rows, writeOptions, row);
+    } else {
+      db.put(rows, writeOptions, row, value);
+    }
+  }
+
+  private static byte[] schemaRow(String name) {
+    return name.equals(SchemaRows.KEYS) ? KEY_ROW : utf8(STATE_PREFIX + name);
+  }
+
+  private static byte[] historyRow(String name) {
+    return utf8(SchemaRows.HISTORY + name);
+  }
+
   /** Removes the schema and the metadata of a state. Returns false if it had no schema. */
   boolean forget(String name) throws RocksDBException {
     byte[] row = utf8(STATE_PREFIX + name);
@@ -126,6 +171,7 @@ final class StoredSchemas {
       return false;
     }
     db.delete(rows, writeOptions, row);
+    putIfChanged(historyRow(name), null);
     forgetMetadata(name);
     return true;
   }
@@ -191,7 +237,7 @@ final class StoredSchemas {
           break;
         }
         String schema = new String(at.value(), StandardCharsets.UTF_8);
-        schemas.put(row.substring(STATE_PREFIX.length()), schema);
+        schemas.put(row.substring(STATE_PREFIX.length()), SchemaRows.schema(schema));
       }
       at.status();
     }
@@ -241,6 +287,16 @@ final class StoredSchemas {
                 new SmallRows.Row(
                     Bytes.copyOf(utf8(STATE_PREFIX + name)), Bytes.copyOf(utf8(schema)))));
     return rows;
+  }
+
+  /**
+   * Returns the metadata rows that record the schema and the history of a state, or of the keys.
+   */
+  static List<SmallRows.Row> rowsOf(String name, SchemaHistory history) {
+    return List.of(
+        new SmallRows.Row(
+            Bytes.copyOf(schemaRow(name)), Bytes.copyOf(utf8(SchemaRows.schemaRow(history)))),
+        new SmallRows.Row(Bytes.copyOf(historyRow(name)), Bytes.copyOf(history.bytes())));
   }
 
   /** Returns the metadata row that records the given number of key groups. */

@@ -73,7 +73,7 @@ class StateEvolutionTest {
   }
 
   @Test
-  void aRecordThatHasGrownIsReadAndItsOldVersionIsRefusedFromThenOn() throws IOException {
+  void aRecordThatHasGrownIsReadAndCanShrinkAgainWithoutItsValueComingBack() throws IOException {
     next(store -> totals(store, First.Totals.class).put(new First.Totals(3, "x")));
     next(
         store -> {
@@ -81,15 +81,12 @@ class StateEvolutionTest {
           assertEquals(new Second.Totals(3, "x", Optional.empty()), grown.get());
           grown.put(new Second.Totals(4, "y", Optional.of(7L)));
         });
+    next(store -> assertEquals(new First.Totals(4, "y"), totals(store, First.Totals.class).get()));
     next(
-        store -> {
-          IncompatibleStateException refusal =
-              assertThrows(
-                  IncompatibleStateException.class, () -> totals(store, First.Totals.class));
-          assertTrue(
-              refusal.getMessage().contains("has lost its component late"), refusal.getMessage());
-          assertEquals(4, totals(store, Second.Totals.class).get().count());
-        });
+        store ->
+            assertEquals(
+                new Second.Totals(4, "y", Optional.empty()),
+                totals(store, Second.Totals.class).get()));
   }
 
   @Test
@@ -102,7 +99,7 @@ class StateEvolutionTest {
                   IncompatibleStateException.class, () -> totals(store, Other.Totals.class));
           assertEquals(
               "state totals does not fit what is stored: component count of record Totals: it was"
-                  + " long, is int",
+                  + " long, is int; to convert the values, declare Serializer.migratedFrom",
               refusal.getMessage());
         });
   }

@@ -1,6 +1,8 @@
 package io.cairn.agent.app;
 
+import io.cairn.api.DescribedSerializer;
 import io.cairn.api.Serializer;
+import io.cairn.encoding.typed.DeclaredType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -41,7 +43,10 @@ final class NestedSerializers {
       return;
     }
     if (object instanceof Serializer<?> serializer) {
-      found.putIfAbsent(serializer.schema(), serializer);
+      found.merge(serializer.schema(), serializer, (a, b) -> functions(b) > functions(a) ? b : a);
+    }
+    if (object instanceof DeclaredType) {
+      return; // It describes a serializer, and may be large.
     }
     if (object instanceof Object[] array) {
       Arrays.stream(array).forEach(element -> search(element, depth + 1));
@@ -54,6 +59,13 @@ final class NestedSerializers {
         type = type.getSuperclass()) {
       searchFields(object, type, depth);
     }
+  }
+
+  /** Of two serializers with one schema, the one that reads more earlier schemas is kept. */
+  private static int functions(Serializer<?> serializer) {
+    return DescribedSerializer.typeOf(serializer).all().stream()
+        .mapToInt(type -> type.migrations().size())
+        .sum();
   }
 
   private void searchFields(Object object, Class<?> type, int depth) {

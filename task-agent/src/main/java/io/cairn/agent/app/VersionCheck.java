@@ -18,6 +18,7 @@ import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.OperatorKind;
 import io.cairn.api.TaskMetrics;
+import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.process.Daemons;
 import io.cairn.process.ShortLine;
 import io.cairn.protocol.v1.JobCheck;
@@ -118,16 +119,37 @@ final class VersionCheck {
   Map<String, StateOutline> outlines(JobCheck check) throws IOException {
     Map<String, StateOutline> outlines = new HashMap<>();
     for (OperatorSnapshot snapshot : check.getSnapshotsList()) {
-      var handles = List.of(SnapshotHandles.fromWire(snapshot.getHandle()));
-      var operator = new StoredOperator(snapshot.getOperator(), 1, check.getRoot(), handles);
-      try (var reader = new OperatorReader(host.store(), operator, BlockCopies.none(), Map.of())) {
+      try (OperatorReader reader = reader(check, snapshot)) {
         OperatorReader.Task task = reader.task(0);
         outlines.put(
-            operator.id(),
-            new StateOutline(task.keySchema(), task.schemas(), task.rows().operatorState()));
+            snapshot.getOperator(),
+            new StateOutline(
+                task.keySchema(),
+                task.schemas(),
+                task.rows().operatorState(),
+                new TreeMap<>(task.histories())));
+      }
+    }
+    for (OperatorSnapshot snapshot : check.getOtherSnapshotsList()) {
+      StateOutline first = outlines.get(snapshot.getOperator());
+      // Each task rewrites the values of older schemas at its own pace.
+      if (first != null && first.histories().values().stream().anyMatch(SchemaHistory::isTagged)) {
+        try (OperatorReader reader = reader(check, snapshot)) {
+          for (var other : reader.task(0).histories().entrySet()) {
+            first
+                .histories()
+                .merge(other.getKey(), other.getValue(), (a, b) -> a.merge(b).orElse(a));
+          }
+        }
       }
     }
     return outlines;
+  }
+
+  private OperatorReader reader(JobCheck check, OperatorSnapshot snapshot) {
+    var handles = List.of(SnapshotHandles.fromWire(snapshot.getHandle()));
+    var operator = new StoredOperator(snapshot.getOperator(), 1, check.getRoot(), handles);
+    return new OperatorReader(host.store(), operator, BlockCopies.none(), Map.of());
   }
 
   /** Checks all operators, and returns their results in the order of the job's graph. */

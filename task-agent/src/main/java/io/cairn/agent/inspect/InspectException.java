@@ -1,7 +1,7 @@
 package io.cairn.agent.inspect;
 
 /** Refuses a request about stored state, with one line for the user who made it. */
-public final class InspectException extends RuntimeException {
+public class InspectException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** Creates an exception whose message says what is wrong and what to do. */

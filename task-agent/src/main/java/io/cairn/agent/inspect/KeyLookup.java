@@ -99,6 +99,11 @@ public final class KeyLookup {
         read(state);
       } catch (RowTooLargeException e) {
         notes.add(state.name() + " is too large to show: " + e.getMessage() + ".");
+      } catch (SchemaVersions.NeedsCode e) {
+        ObjectNode found = states.addObject().put("name", state.name());
+        found.put("kind", state.kind().word()).put("schema", state.schema());
+        found.putNull("value").put("truncated", true);
+        notes.add(e.getMessage() + ".");
       }
     }
     ObjectNode answer = JsonNodeFactory.instance.objectNode().put("operator", operator.id());

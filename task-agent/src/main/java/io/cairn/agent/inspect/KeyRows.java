@@ -1,10 +1,12 @@
 package io.cairn.agent.inspect;
 
 import io.cairn.agent.inspect.rows.RowCursor;
+import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.storage.state.KeyGroups;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Visits the rows of one key in one state. In a state that is ordered by time, it jumps from the
@@ -16,6 +18,8 @@ public final class KeyRows implements RowCursor {
   private final int keyGroup;
   private final RowCursor.Seekable rows;
   private final BooleanSupplier mayContinue;
+  private final SchemaVersions versions;
+  private final @Nullable SchemaHistory history;
   private boolean givenUp;
 
   /** Creates a cursor over all rows of the key. */
@@ -37,10 +41,12 @@ public final class KeyRows implements RowCursor {
     this.keyGroup = KeyGroups.ofKey(key, operator.keyGroups());
     this.mayContinue = mayContinue;
     byte[] from = state.prefix(keyGroup, Long.MIN_VALUE, key);
+    OperatorReader.Task task =
+        reader.task(KeyGroups.ownerOf(keyGroup, operator.keyGroups(), operator.tasks().size()));
+    this.versions = reader.versions();
+    this.history = task.histories().get(state.name());
     this.rows =
-        reader
-            .task(KeyGroups.ownerOf(keyGroup, operator.keyGroups(), operator.tasks().size()))
-            .rows()
+        task.rows()
             .rows(
                 state.name(),
                 from,
@@ -91,6 +97,6 @@ public final class KeyRows implements RowCursor {
 
   @Override
   public byte[] value() {
-    return rows.value();
+    return versions.plain(state.name(), history, rows.key(), rows.value());
   }
 }

@@ -7,10 +7,12 @@ import io.cairn.agent.inspect.values.BadValueException;
 import io.cairn.agent.inspect.values.ValueCodec;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.Serializer;
+import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.BlockCopies;
 import io.cairn.storage.snapshot.SnapshotReader;
 import io.cairn.storage.state.KeyGroups;
+import io.cairn.storage.state.SchemaRows;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,21 +32,24 @@ public final class OperatorReader implements Closeable {
   /** The largest row that a scan accepts. A diff holds up to four times as much in memory. */
   public static final int MAX_ROW_BYTES = 96 << 20;
 
-  private static final String SCHEMA_PREFIX = "schema/";
-
   private final StoredOperator operator;
   private final SnapshotReader reader;
   private final Map<String, Serializer<?>> custom;
   private final Map<Integer, Task> tasks = new HashMap<>();
+  private final SchemaVersions versions = new SchemaVersions(this);
 
   /**
    * The snapshot of one task.
    *
    * @param keySchema the schema of the keys, or null if the task has recorded none
    * @param schemas the schema of each keyed state, by name
+   * @param histories the history of each schema that has changed, as in a {@code StateOutline}
    */
   public record Task(
-      StoredRows rows, @Nullable String keySchema, SortedMap<String, String> schemas) {}
+      StoredRows rows,
+      @Nullable String keySchema,
+      SortedMap<String, String> schemas,
+      SortedMap<String, SchemaHistory> histories) {}
 
   /**
    * Creates a reader without reading anything.
@@ -76,29 +81,48 @@ public final class OperatorReader implements Closeable {
     return custom;
   }
 
+  /** Returns what converts the values that were stored with an earlier schema. */
+  public SchemaVersions versions() {
+    return versions;
+  }
+
   /** Opens the snapshot of a task. */
   public Task task(int instance) throws IOException {
     Task task = tasks.get(instance);
     if (task == null) {
-      StoredRows rows =
-          new StoredRows(reader, operator.taskName(instance), operator.tasks().get(instance));
-      String keySchema = null;
-      SortedMap<String, String> schemas = new TreeMap<>();
-      RowCursor all = rows.rows(StoredRows.METADATA, new byte[0], new byte[] {-1}, MAX_ROW_BYTES);
-      while (all.next()) {
-        String name = new String(all.key(), StandardCharsets.UTF_8);
-        if (name.equals("key")) {
-          keySchema = new String(all.value(), StandardCharsets.UTF_8);
-        } else if (name.startsWith(SCHEMA_PREFIX)) {
-          schemas.put(
-              name.substring(SCHEMA_PREFIX.length()),
-              new String(all.value(), StandardCharsets.UTF_8));
-        }
-      }
-      task = new Task(rows, keySchema, schemas);
+      task =
+          described(
+              new StoredRows(reader, operator.taskName(instance), operator.tasks().get(instance)));
       tasks.put(instance, task);
     }
     return task;
+  }
+
+  private static Task described(StoredRows rows) throws IOException {
+    Map<String, String> texts = new TreeMap<>();
+    Map<String, byte[]> stored = new TreeMap<>();
+    RowCursor all = rows.rows(StoredRows.METADATA, new byte[0], new byte[] {-1}, MAX_ROW_BYTES);
+    while (all.next()) {
+      String row = new String(all.key(), StandardCharsets.UTF_8);
+      String name = row.substring(row.indexOf('/') + 1);
+      if (row.equals("key")) {
+        texts.put(SchemaRows.KEYS, new String(all.value(), StandardCharsets.UTF_8));
+      } else if (row.startsWith(SchemaRows.SCHEMA)) {
+        texts.put(name, new String(all.value(), StandardCharsets.UTF_8));
+      } else if (row.startsWith(SchemaRows.HISTORY)) {
+        stored.put(name, all.value());
+      }
+    }
+    SortedMap<String, String> schemas = new TreeMap<>();
+    SortedMap<String, SchemaHistory> histories = new TreeMap<>();
+    for (Map.Entry<String, String> text : texts.entrySet()) {
+      SchemaHistory history = SchemaRows.history(text.getValue(), stored.get(text.getKey()));
+      schemas.put(text.getKey(), history.schema());
+      if (!history.isEmpty()) {
+        histories.put(text.getKey(), history);
+      }
+    }
+    return new Task(rows, schemas.remove(SchemaRows.KEYS), schemas, histories);
   }
 
   /** Returns the schema of the keys, or nothing if the operator has no keyed state of Cairn. */
@@ -161,7 +185,7 @@ public final class OperatorReader implements Closeable {
   public List<StateLayout> states() throws IOException {
     SortedMap<String, String> schemas = new TreeMap<>();
     for (int instance = 0; instance < operator.tasks().size(); instance++) {
-      // A schema only ever grows, so the longest one can read the values of all tasks.
+      // Before format level 6, a task could keep an older schema. The longest one reads them all.
       task(instance)
           .schemas()
           .forEach(
@@ -185,8 +209,17 @@ public final class OperatorReader implements Closeable {
     return bytes;
   }
 
-  /** Returns the rows of one task in a state, without those that a rescale has left behind. */
+  /**
+   * Returns the rows of one task in a state, without those that a rescale has left behind. Their
+   * values have the state's present schema, and no tags.
+   */
   public RowCursor rows(String state, int instance) throws IOException {
+    return versions.plain(
+        state, task(instance).histories().get(state), storedRows(state, instance));
+  }
+
+  /** Works like {@link #rows(String, int)}, but returns the values as they are stored. */
+  public RowCursor storedRows(String state, int instance) throws IOException {
     return rows(state, instance, MAX_ROW_BYTES);
   }
 
@@ -204,18 +237,27 @@ public final class OperatorReader implements Closeable {
 
   /** Returns the rows of all tasks in a state. Their order does not depend on the parallelism. */
   public RowCursor rows(String state) throws IOException {
-    return allRows(state, MAX_ROW_BYTES);
+    return allRows(instance -> rows(state, instance));
+  }
+
+  /** Works like {@link #rows(String)}, but returns the values as they are stored. */
+  public RowCursor storedRows(String state) throws IOException {
+    return allRows(instance -> storedRows(state, instance));
   }
 
   /** Works like {@link #rows(String)}, but may omit the values, and so accepts any size. */
   public RowCursor sizes(String state) throws IOException {
-    return allRows(state, StoredRows.SIZES_ONLY);
+    return allRows(instance -> rows(state, instance, StoredRows.SIZES_ONLY));
   }
 
-  private RowCursor allRows(String state, int maxRowBytes) throws IOException {
+  private interface TaskRows {
+    RowCursor of(int instance) throws IOException;
+  }
+
+  private RowCursor allRows(TaskRows rows) throws IOException {
     return new RowCursor() {
       private int instance;
-      private RowCursor current = rows(state, 0, maxRowBytes);
+      private RowCursor current = rows.of(0);
 
       @Override
       public boolean next() throws IOException {
@@ -223,7 +265,7 @@ public final class OperatorReader implements Closeable {
           if (instance + 1 == operator.tasks().size()) {
             return false;
           }
-          current = rows(state, ++instance, maxRowBytes);
+          current = rows.of(++instance);
         }
         return true;
       }

@@ -41,8 +41,13 @@ public final class RowsByKey implements Closeable {
    */
   public RowsByKey(OperatorReader reader, Path scratch, boolean sizesOnly) throws IOException {
     for (StateLayout state : reader.keyedStates()) {
-      boolean omitted = sizesOnly && !state.isOrderedByTime();
-      RowCursor rows = omitted ? reader.sizes(state.name()) : reader.rows(state.name());
+      RowCursor rows;
+      if (sizesOnly) {
+        rows =
+            state.isOrderedByTime() ? reader.storedRows(state.name()) : reader.sizes(state.name());
+      } else {
+        rows = reader.rows(state.name());
+      }
       StateCursor cursor = new StateCursor(state, rows, scratch);
       all.add(cursor);
       if (cursor.next()) {

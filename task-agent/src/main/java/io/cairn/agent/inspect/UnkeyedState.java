@@ -8,8 +8,14 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.cairn.agent.inspect.rows.RowCursor;
 import io.cairn.agent.inspect.values.JsonText;
 import io.cairn.agent.inspect.values.ValueCodec;
+import io.cairn.agent.task.ListSchemas;
 import io.cairn.agent.task.OperatorStateNames;
 import io.cairn.api.Serializer;
+import io.cairn.encoding.bytes.ByteReader;
+import io.cairn.encoding.bytes.DeclaredBytes;
+import io.cairn.encoding.migration.SchemaHistory;
+import io.cairn.encoding.migration.StoredValues;
+import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -17,14 +23,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the state of an operator that belongs to no key: the positions of a source, lists of
  * operator state, watermarks, and the output that waits in an outbox.
  *
- * <p>A checkpoint has no schemas for such state. The formats of Cairn's own entries are known here,
- * as docs/internals/formats.md describes them. A list of the job's own is decoded only if its
- * serializer is given.
+ * <p>Only lists have recorded schemas, and only since release 0.5.0. The formats of Cairn's own
+ * entries are known here, as docs/internals/formats.md describes them. An older list of the job's
+ * own is decoded only if its serializer is given.
  */
 public final class UnkeyedState {
   /** The name under which the in-flight records of an unaligned checkpoint are shown. */
@@ -33,6 +40,7 @@ public final class UnkeyedState {
   /** A longer element is shown only as its size. */
   private static final int MAX_ELEMENT_BYTES = 64 << 10;
 
+  private static final byte[] NO_ROW = {};
   private static final int FILE_SPLIT_BYTES = 1 + 5 * Long.BYTES;
 
   /** The schemas of the lists that Cairn's connectors declare. */
@@ -82,12 +90,18 @@ public final class UnkeyedState {
       for (var entry : reader.task(instance).rows().operatorState().entrySet()) {
         String name = entry.getKey();
         List<byte[]> elements = entry.getValue().elements();
-        if (!elements.isEmpty() && !name.equals(OperatorStateNames.KEYS)) {
+        boolean isShown =
+            !name.equals(OperatorStateNames.KEYS)
+                && !name.startsWith(OperatorStateStore.SCHEMA_PREFIX);
+        if (!elements.isEmpty() && isShown) {
+          SchemaHistory history = history(reader.task(instance), name);
           ObjectNode shown = found.addObject().put("task", reader.operator().taskName(instance));
           shown.put("name", title(name)).put("elements", elements.size());
           shown.put("bytes", elements.stream().mapToLong(element -> element.length).sum());
           ArrayNode values = shown.putArray("values");
-          elements.stream().limit(limit).forEach(element -> values.add(show(name, element)));
+          elements.stream()
+              .limit(limit)
+              .forEach(element -> values.add(show(name, history, element)));
         }
       }
     }
@@ -104,7 +118,7 @@ public final class UnkeyedState {
     };
   }
 
-  private JsonNode show(String name, byte[] element) {
+  private JsonNode show(String name, @Nullable SchemaHistory history, byte[] element) {
     if (element.length > MAX_ELEMENT_BYTES) {
       return TextNode.valueOf("(" + element.length + " bytes)");
     }
@@ -119,7 +133,7 @@ public final class UnkeyedState {
         case OperatorStateNames.PREPARED -> transactions(in);
         default ->
             name.startsWith(OperatorStateNames.LIST)
-                ? listElement(title(name), element)
+                ? listElement(title(name), history, element)
                 : JsonText.hex(element);
       };
     } catch (BufferUnderflowException | IllegalArgumentException otherFormat) {
@@ -127,7 +141,44 @@ public final class UnkeyedState {
     }
   }
 
-  private JsonNode listElement(String list, byte[] element) {
+  /** Returns the recorded schema of a list, or null if an earlier release has written the list. */
+  private static @Nullable SchemaHistory history(OperatorReader.Task task, String list)
+      throws IOException {
+    var entry = task.rows().operatorState().get(ListSchemas.entryOf(list));
+    return entry == null || entry.elements().size() != 1
+        ? null
+        : SchemaHistory.read(entry.elements().get(0));
+  }
+
+  /** Decodes an element. That of a broadcast list holds all values, each with its length. */
+  private JsonNode recorded(SchemaHistory history, byte[] element) {
+    String schema = history.schema();
+    ValueCodec codec =
+        ValueCodec.of(schema.substring("list<".length(), schema.length() - 1), reader.custom());
+    StoredValues values = reader.versions().valuesOf(history);
+    try {
+      ArrayNode all = JsonNodeFactory.instance.arrayNode();
+      for (ByteReader in = new ByteReader(element, 0, element.length); in.remaining() > 0; ) {
+        byte[] one = values.plain(NO_ROW, DeclaredBytes.read(in, in.readInt()));
+        all.add(codec.decode(one).orElseThrow(IOException::new));
+      }
+      if (!codec.hasOpaqueParts() && !all.isEmpty()) {
+        return all;
+      }
+    } catch (IOException notBroadcast) {
+      // The element is a single value.
+    }
+    try {
+      return codec.show(values.plain(NO_ROW, element));
+    } catch (IOException ofOtherSchema) {
+      return JsonText.hex(element);
+    }
+  }
+
+  private JsonNode listElement(String list, @Nullable SchemaHistory history, byte[] element) {
+    if (history != null) {
+      return recorded(history, element);
+    }
     Serializer<?> declared = lists.get(list);
     String schema = declared == null ? CONNECTOR_LISTS.getOrDefault(list, "?") : declared.schema();
     return ValueCodec.of(schema, reader.custom()).show(element);

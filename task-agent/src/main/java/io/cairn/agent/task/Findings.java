@@ -1,7 +1,9 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.CheckFinding;
+import io.cairn.api.OperatorKind;
 import io.cairn.storage.state.IncompatibleStateException;
+import io.cairn.storage.state.SchemaRules;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +34,20 @@ public final class Findings {
     }
   }
 
+  /** Returns the rules by which a task opens its states, which report here. */
+  SchemaRules schemaRules(TaskIdentity task) {
+    boolean isConnector = task.node().kind() != OperatorKind.TRANSFORM;
+    return new SchemaRules(
+        task.spec().formatLevel() >= SchemaRules.FORMAT_LEVEL,
+        finding -> {
+          // Most lists of sources and sinks are those of Cairn's connectors, which users cannot
+          // mend.
+          if (!isConnector || finding.kind() != CheckFinding.Kind.NOT_CHECKED) {
+            add(finding);
+          }
+        });
+  }
+
   /** Returns the findings in the order of their first report. */
   public List<CheckFinding> all() {
     return List.copyOf(reported);
@@ -50,7 +66,7 @@ public final class Findings {
     if (!refused.isEmpty()) {
       throw new IncompatibleStateException(
           refused.stream().map(CheckFinding::text).collect(Collectors.joining("; "))
-              + "; to agree, and keep the rest of the state, add"
+              + "; to agree, and keep the rest of the state, declare @Dropped or add"
               + refused.stream()
                   .map(one -> " --drop-component " + operator + "/" + one.consent())
                   .distinct()

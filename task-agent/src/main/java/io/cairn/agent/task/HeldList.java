@@ -4,6 +4,7 @@ import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.SchemaRules;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -23,13 +24,16 @@ final class HeldList<V> implements OperatorState<V> {
   private final Serializer<V> serializer;
   private final Redistribution redistribution;
   private final OperatorStateStore state;
+  private final SchemaRules.Opened schema;
   private List<V> elements = new ArrayList<>();
 
   private HeldList(
       String name,
       Serializer<V> serializer,
       Redistribution redistribution,
-      OperatorStateStore state) {
+      OperatorStateStore state,
+      SchemaRules.Opened schema) {
+    this.schema = schema;
     this.name = name;
     this.serializer = serializer;
     this.redistribution = redistribution;
@@ -37,7 +41,8 @@ final class HeldList<V> implements OperatorState<V> {
   }
 
   /**
-   * Opens a list and fills it with its elements from the restored checkpoint.
+   * Opens a list and fills it with its elements from the restored checkpoint. Elements of an
+   * earlier schema are converted at once, because a list is small enough to be in memory.
    *
    * @param name the list's name in the operator state store
    * @throws IncompatibleStateException if an element cannot be deserialized
@@ -46,14 +51,17 @@ final class HeldList<V> implements OperatorState<V> {
       String name,
       Serializer<V> serializer,
       OperatorState.Redistribution redistribution,
-      OperatorStateStore state) {
-    HeldList<V> list = new HeldList<>(name, serializer, redistribution, state);
+      OperatorStateStore state,
+      SchemaRules rules) {
     List<byte[]> restored = state.getList(name);
     if (restored != null && redistribution == Redistribution.BROADCAST && !restored.isEmpty()) {
       // After a rescale, there is one copy of a broadcast list from each old task. The first copy
       // is used.
       restored = separate(restored.get(0));
     }
+    boolean isEmpty = restored == null || restored.isEmpty();
+    SchemaRules.Opened schema = ListSchemas.open(name, isEmpty, serializer, state, rules);
+    HeldList<V> list = new HeldList<>(name, serializer, redistribution, state, schema);
     if (restored != null) {
       for (byte[] bytes : restored) {
         list.elements.add(list.read(bytes));
@@ -64,15 +72,18 @@ final class HeldList<V> implements OperatorState<V> {
 
   private V read(byte[] bytes) {
     try {
-      ByteArrayInputStream in = new ByteArrayInputStream(bytes);
+      ByteArrayInputStream in = new ByteArrayInputStream(schema.values().plain(new byte[0], bytes));
       V element = serializer.read(new DataInputStream(in));
       if (in.available() > 0) {
         throw new IOException(in.available() + " bytes are left over");
       }
       return element;
     } catch (IOException e) {
-      throw new IncompatibleStateException(
-          name + " holds an element that cannot be read: " + e.getMessage());
+      var refusal =
+          new IncompatibleStateException(
+              name + " holds an element that cannot be read: " + e.getMessage());
+      refusal.initCause(e);
+      throw refusal;
     }
   }
 
@@ -81,6 +92,7 @@ final class HeldList<V> implements OperatorState<V> {
     List<byte[]> written = new ArrayList<>();
     for (V element : elements) {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      bytes.writeBytes(schema.values().tag());
       serializer.write(element, new DataOutputStream(bytes));
       written.add(bytes.toByteArray());
     }
@@ -93,6 +105,7 @@ final class HeldList<V> implements OperatorState<V> {
             ? OperatorStateStore.Redistribution.SPLIT
             : OperatorStateStore.Redistribution.UNION,
         written);
+    ListSchemas.keep(name, schema.history(), state);
   }
 
   /** Concatenates the elements into one array. Each element is preceded by its length (4 bytes). */

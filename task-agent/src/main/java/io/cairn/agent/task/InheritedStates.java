@@ -52,6 +52,7 @@ public record InheritedStates(boolean checked, Set<String> dropped, boolean comm
         String list = OperatorStateNames.LIST + name;
         boolean wasList = store.operatorState().names().contains(list);
         store.operatorState().remove(list);
+        store.operatorState().remove(ListSchemas.entryOf(list));
         if (store.drop(name) || wasList) {
           messages.add("state " + each + " is dropped, as requested");
         } else if (!name.contains(".")) {

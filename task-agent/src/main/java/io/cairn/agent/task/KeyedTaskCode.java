@@ -27,6 +27,12 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
    */
   private static final long DISTANT_TIMER_MILLIS = 3_600_000;
 
+  /**
+   * How often values of an older schema are rewritten. One turn takes about 2 ms for 512 values, so
+   * a task gives up a tenth of its time, and rewrites 90 million values in an hour.
+   */
+  private static final long MIGRATION_PERIOD_MILLIS = 20;
+
   private final KeyedOperator<K, T, R> operator;
   private final KeyAddress<T, K> keys;
   private final Serializer<K> keySerializer;
@@ -35,6 +41,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   private final long maxAheadMillis;
   private long wallMillis;
   private long watermark = WatermarkValues.UNKNOWN;
+  private long migrationAtMillis;
   private boolean rewinds;
   private @Nullable KeyTimers timers;
 
@@ -64,7 +71,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
 
   @Override
   public void open() throws Exception {
-    context.declareKeys(keySerializer.schema());
+    context.declareKeys(keySerializer);
     operator.open(context);
     context.seal();
     timers = context.keyTimers();
@@ -193,11 +200,16 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
 
   @Override
   public long timerAtMillis() {
-    return timers == null ? Long.MAX_VALUE : timers.nextAtMillis();
+    long next = timers == null ? Long.MAX_VALUE : timers.nextAtMillis();
+    return context.store().isMigrating() ? Math.min(next, migrationAtMillis) : next;
   }
 
   @Override
   public void fireTimers(long nowMillis) throws Exception {
+    if (context.store().isMigrating() && nowMillis >= migrationAtMillis) {
+      context.store().migrate();
+      migrationAtMillis = nowMillis + MIGRATION_PERIOD_MILLIS;
+    }
     if (times != null) {
       exposeWatermarks(times.time(), times);
     }

@@ -82,7 +82,7 @@ public final class OperatorPreflight
   public <K, T, R> Callable<Passed> keyed(OperatorCode.OfKeyed<K, T, R> code) {
     return () -> {
       KeyedOperator<K, T, R> operator = code.code().get();
-      context.declareKeys(code.keyBy().serializer().schema());
+      context.declareKeys(code.keyBy().serializer());
       return opened(() -> operator.open(context), operator::close);
     };
   }

@@ -3,6 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.CheckFinding;
 import io.cairn.api.DeadLetter;
+import io.cairn.api.DescribedSerializer;
 import io.cairn.api.EventClock;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
@@ -79,6 +80,7 @@ public final class StoreContext implements KeyedContext {
     this.hadoopSettings = hadoopSettings;
     this.metrics = metrics;
     this.findings = new Findings(identity.node().id(), identity.spec().inherited());
+    store.follow(findings.schemaRules(identity));
     this.parameters = new TaskParameters(identity, store, () -> openEventTimers().nextAtMillis());
   }
 
@@ -230,9 +232,9 @@ public final class StoreContext implements KeyedContext {
   }
 
   /** Declares the schema of the keys, and throws if the stored keys are incompatible with it. */
-  void declareKeys(String schema) {
+  void declareKeys(Serializer<?> keys) {
     try {
-      store.declareKeys(schema);
+      store.declareKeys(DescribedSerializer.typeOf(keys));
     } catch (IncompatibleStateException e) {
       throw e.advising(
           "use the old type, or begin without the operator's state: --drop-state " + operatorId());
@@ -281,8 +283,9 @@ public final class StoreContext implements KeyedContext {
     }
     parameters.declareList(name, sharing);
     String stored = OperatorStateNames.LIST + name;
-    HeldList<V> list =
-        opened(name, () -> HeldList.open(stored, serializer, sharing, store.operatorState()));
+    var rules = findings.schemaRules(identity);
+    var state = store.operatorState();
+    HeldList<V> list = opened(name, () -> HeldList.open(stored, serializer, sharing, state, rules));
     lists.put(name, list);
     serializers.put(stored, List.of(serializer));
     return list;

@@ -8,6 +8,7 @@ import io.cairn.api.Serializers;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.OperatorStateStore;
+import io.cairn.storage.state.SchemaRules;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HeldListTest {
+  private static final SchemaRules RULES = new SchemaRules(true, finding -> {});
+
   @TempDir Path directory;
 
   @Test
@@ -25,7 +28,8 @@ class HeldListTest {
       try (KeyedStateStore store = KeyedStateStore.open(directory.resolve("s"), settings)) {
         OperatorStateStore state = store.operatorState();
         HeldList<Long> list =
-            HeldList.open("list/a", Serializers.longs(), OperatorState.Redistribution.SPLIT, state);
+            HeldList.open(
+                "list/a", Serializers.longs(), OperatorState.Redistribution.SPLIT, state, RULES);
         assertEquals(List.of(), list.get());
         list.set(List.of(1L, 2L));
         list.add(3L);
@@ -34,14 +38,19 @@ class HeldListTest {
         assertEquals(List.of(1L, 2L, 3L, 4L), list.get());
         assertEquals(
             List.of(1L, 2L, 3L),
-            HeldList.open("list/a", Serializers.longs(), OperatorState.Redistribution.SPLIT, state)
+            HeldList.open(
+                    "list/a", Serializers.longs(), OperatorState.Redistribution.SPLIT, state, RULES)
                 .get());
         state.putList("list/b", OperatorStateStore.Redistribution.UNION, List.of(new byte[9]));
         assertThrows(
             IncompatibleStateException.class,
             () ->
                 HeldList.open(
-                    "list/b", Serializers.longs(), OperatorState.Redistribution.UNION, state));
+                    "list/b",
+                    Serializers.longs(),
+                    OperatorState.Redistribution.UNION,
+                    state,
+                    RULES));
       }
     }
   }

@@ -151,7 +151,7 @@ final class NewSavepoint {
               out);
           for (String state : task.schemas().keySet()) {
             if (edit == null || !edit.writes(state)) {
-              copy(state, reader.rows(state, instance), out);
+              copy(state, reader.storedRows(state, instance), out);
             }
           }
           if (edit != null) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.cairn.agent.inspect.OperatorReader;
 import io.cairn.agent.inspect.RowsByKey;
+import io.cairn.agent.inspect.SchemaVersions;
 import io.cairn.agent.inspect.StateLayout;
 import io.cairn.agent.inspect.values.ValueCodec;
 import io.cairn.cli.terminal.Words;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the keyed state of one operator in two checkpoints. Both are read in the same order, so
- * only one row of each is in memory. Rows are compared by their bytes.
+ * only one row of each is in memory. Rows are compared by their bytes, in the same schema.
  */
 final class StateDiff {
   /** The most rows that are shown of one key. */
@@ -45,12 +46,14 @@ final class StateDiff {
   /** The rows of one checkpoint, which has none if it lacks the operator. */
   private static final class Side implements Closeable {
     private final @Nullable RowsByKey cursor;
+    private final @Nullable SchemaVersions versions;
     private final ValueCodec keys;
     private boolean hasRow;
 
     Side(@Nullable OperatorReader reader, Path scratch) throws IOException {
       cursor = reader == null ? null : new RowsByKey(reader, scratch, false);
       keys = reader == null ? ValueCodec.of("?") : reader.keys();
+      versions = reader == null ? null : reader.versions();
       advance();
     }
 
@@ -60,6 +63,11 @@ final class StateDiff {
 
     RowsByKey rows() {
       return Objects.requireNonNull(cursor);
+    }
+
+    boolean hasValueOf(Side other) throws IOException {
+      return Objects.requireNonNull(versions)
+          .areSame(rows(), Objects.requireNonNull(other.versions), other.rows());
     }
 
     boolean isAt(byte[] owner) {
@@ -113,7 +121,7 @@ final class StateDiff {
     long different = 0;
     while (before.isAt(owner) || after.isAt(owner)) {
       int order = !after.isAt(owner) ? -1 : !before.isAt(owner) ? 1 : order();
-      if (order != 0 || !Arrays.equals(before.rows().value(), after.rows().value())) {
+      if (order != 0 || !before.hasValueOf(after)) {
         different++;
         if (wanted && rows.size() < MAX_ROWS) {
           rows.add(row(order));
