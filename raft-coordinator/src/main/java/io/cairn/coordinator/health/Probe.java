@@ -5,6 +5,7 @@ import io.cairn.coordinator.leader.BlobOwnership;
 import io.cairn.process.Repeated;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
+import io.cairn.storage.blob.StoreOwner;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.File;
 import java.io.IOException;
@@ -43,6 +44,12 @@ public final class Probe {
    * single failure may just be caused by a failover of the HDFS NameNode.
    */
   private static final int FAILURES_OF_STORE = 2;
+
+  /**
+   * One in so many tests of the store also reads the file. A file that is archived, or whose
+   * encryption key is denied, still exists. Each request to an object store costs money.
+   */
+  static final int TESTS_PER_READ = 10;
 
   /**
    * The size of the test file. Some file systems store tiny files in their metadata, so the file
@@ -98,15 +105,20 @@ public final class Probe {
     // If a different disk is mounted at the store's path, no call fails, but all files are gone. So
     // it also counts as a problem if the file disappears.
     boolean[] wasThere = {false};
+    int[] sinceRead = {0};
     Question question =
         () -> {
           boolean there = store.exists(BlobOwnership.PATH);
+          if (there && ++sinceRead[0] >= TESTS_PER_READ) {
+            var unused = StoreOwner.read(store);
+            sinceRead[0] = 0;
+          }
           boolean gone = !there && wasThere[0];
           wasThere[0] |= there;
           return gone ? "its file " + BlobOwnership.PATH + " is gone" : BlobStores.loginTrouble();
         };
     Supplier<String> silence =
-        () -> BlobStores.isThrottled() ? StoreTrouble.THROTTLED.cause() : NO_ANSWER;
+        () -> BlobStores.recentTrouble().map(StoreTrouble::cause).orElse(NO_ANSWER);
     return new Probe("store-probe", question, silence, FAILURES_OF_STORE, nanoClock);
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -149,10 +150,11 @@ public final class BlobStores {
   }
 
   /**
-   * Returns whether an object store has throttled a request of this process in the last seconds.
+   * Returns why this process has had to repeat requests to an object store in the last seconds. A
+   * call that has not returned yet is then probably waiting for that reason.
    */
-  public static boolean isThrottled() {
-    return Throttling.isRecent();
+  public static Optional<StoreTrouble> recentTrouble() {
+    return RetriedRequests.recentTrouble();
   }
 
   /**
@@ -181,7 +183,9 @@ public final class BlobStores {
     LateBlobStore.Opening opening =
         () -> {
           BlobStore store = HadoopBlobStore.open(root, hadoopSettings);
-          return scheme.equals("s3a") ? new S3BlobStore(store) : store;
+          return scheme.equals("s3a")
+              ? new ExplainedBlobStore(store, new S3Troubles(store))
+              : new ExplainedBlobStore(store, (failure, denied) -> Outages.explained(failure));
         };
     try {
       return opening.open();

@@ -3,12 +3,15 @@ package io.cairn.storage.blob;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.UUID;
+import org.apache.hadoop.fs.BulkDelete;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileAlreadyExistsException;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.util.functional.FutureIO;
 
 /**
  * Creates and publishes files in an S3-compatible object store. To <i>publish</i> a file is to give
@@ -48,7 +51,7 @@ final class ConditionalObjects implements FileWriting {
   public FSDataOutputStream create(Path file) throws IOException {
     // Fail early if the name is taken. The conditional write would detect that only after the whole
     // file has been written.
-    if (fileSystem.exists(file)) {
+    if (isObject(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }
     return new FSDataOutputStream(ConditionalObject.begin(fileSystem, file), null);
@@ -64,17 +67,47 @@ final class ConditionalObjects implements FileWriting {
     for (int attempt = 1; !copied(status, target, attempt == ATTEMPTS); attempt++) {}
     // A crash before this line leaves both the source and the target. A repeated call then reports
     // that the target exists.
-    fileSystem.delete(source, false);
+    deleteObject(source);
+  }
+
+  /** Deletes a file or an empty directory, and returns whether it existed. */
+  boolean delete(Path path) throws IOException {
+    if (!isObject(path)) {
+      return fileSystem.delete(path, false);
+    }
+    deleteObject(path);
+    return true;
+  }
+
+  /** Asks with one request. {@code exists} would also list the store, to look for a directory. */
+  @SuppressWarnings("deprecation")
+  private boolean isObject(Path path) throws IOException {
+    return fileSystem.isFile(path);
+  }
+
+  /**
+   * Deletes an object with one request. Hadoop's ordinary deletion also lists the parent directory,
+   * and writes a marker object if that directory has become empty. S3 charges for both.
+   */
+  private void deleteObject(Path object) throws IOException {
+    try (BulkDelete deletion = fileSystem.createBulkDelete(object.getParent())) {
+      if (!deletion.bulkDelete(List.of(object)).isEmpty()) {
+        // The result has only the text of the refusal, whereas this call throws its exception.
+        fileSystem.delete(object, false);
+      }
+    }
   }
 
   /** Copies the source to the target. Returns false if the copy should be retried. */
   private boolean copied(FileStatus source, Path target, boolean last) throws IOException {
     // This check only avoids a useless copy. The conditional write is what guarantees safety.
-    if (fileSystem.exists(target)) {
+    if (isObject(target)) {
       throw new FileAlreadyExistsException(target.toString());
     }
     ConditionalObject out = ConditionalObject.begin(fileSystem, target);
-    try (InputStream in = fileSystem.open(source.getPath())) {
+    try (InputStream in =
+        FutureIO.awaitFuture(
+            fileSystem.openFile(source.getPath()).withFileStatus(source).build())) {
       long left = source.getLen();
       byte[] buffer = new byte[(int) Math.min(BUFFER_BYTES, Math.max(1, left))];
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {

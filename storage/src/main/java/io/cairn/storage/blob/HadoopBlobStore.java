@@ -274,7 +274,9 @@ final class HadoopBlobStore implements BlobStore {
 
   @Override
   public boolean delete(String path) throws IOException {
-    return fileSystem.delete(resolve(path), false);
+    return writing instanceof ConditionalObjects objects
+        ? objects.delete(resolve(path))
+        : fileSystem.delete(resolve(path), false);
   }
 
   @Override

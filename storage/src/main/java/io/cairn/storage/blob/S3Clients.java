@@ -37,7 +37,8 @@ import software.amazon.awssdk.services.s3.S3Client;
  *   <li>The way to address a bucket is chosen automatically, unless it is configured. If the DNS
  *       name {@code BUCKET.HOST} exists, requests use it, as AWS and some other providers expect.
  *       Otherwise, they use the path style {@code HOST/BUCKET}.
- *   <li>{@link Throttling} is noticed while a request is still being retried.
+ *   <li>Throttling and outages are noticed while a request is still {@linkplain RetriedRequests
+ *       being retried}.
  * </ul>
  */
 final class S3Clients extends DefaultS3ClientFactory {
@@ -120,7 +121,7 @@ final class S3Clients extends DefaultS3ClientFactory {
         .retryStrategy(
             AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(1 + Math.max(0, further))
-                .backoffStrategy(PAUSES)
+                .backoffStrategy(S3Clients::pauseBefore)
                 .throttlingBackoffStrategy(PAUSES)
                 // Disable the SDK's circuit breaker. After many failures, it would stop all
                 // retries, even for requests that still have attempts left.
@@ -128,11 +129,16 @@ final class S3Clients extends DefaultS3ClientFactory {
                 .build());
   }
 
+  private static Duration pauseBefore(int attempt) {
+    RetriedRequests.retried(attempt);
+    return PAUSES.computeDelay(attempt);
+  }
+
   /** Sees the answer to each attempt of a request. */
   private static final class Answers implements ExecutionInterceptor {
     @Override
     public void afterTransmission(Context.AfterTransmission context, ExecutionAttributes unused) {
-      Throttling.answered(context.httpResponse().statusCode());
+      RetriedRequests.answered(context.httpResponse().statusCode());
     }
   }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.hadoop.fs.s3a.CredentialInitializationException;
 import org.jspecify.annotations.Nullable;
@@ -13,24 +12,10 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Finds the {@link StoreTrouble} behind a failure of S3's client. This class is thread-safe. */
-final class S3Troubles {
-
-  private static final Map<String, StoreTrouble> BY_CODE =
-      Map.of(
-          "ExpiredToken", StoreTrouble.EXPIRED_CREDENTIALS,
-          "TokenRefreshRequired", StoreTrouble.EXPIRED_CREDENTIALS,
-          "InvalidAccessKeyId", StoreTrouble.UNKNOWN_CREDENTIALS,
-          "InvalidToken", StoreTrouble.UNKNOWN_CREDENTIALS,
-          "InvalidTokenId", StoreTrouble.UNKNOWN_CREDENTIALS,
-          "SignatureDoesNotMatch", StoreTrouble.WRONG_SECRET,
-          "RequestTimeTooSkewed", StoreTrouble.WRONG_CLOCK,
-          "InvalidObjectState", StoreTrouble.ARCHIVED);
+final class S3Troubles implements ExplainedBlobStore.Troubles {
 
   private static final int BAD_REQUEST = 400;
   private static final int FORBIDDEN = 403;
-
-  /** The most causes of an exception that are examined, in case they form a cycle. */
-  private static final int MAX_CAUSES = 16;
 
   /** A directory that Cairn never creates, so that listing it is cheap. */
   private static final String NO_DIRECTORY = "_none";
@@ -42,13 +27,8 @@ final class S3Troubles {
     this.store = store;
   }
 
-  /**
-   * Returns a failure of the same kind whose message begins with the cause, or the failure itself
-   * if its cause is unknown.
-   *
-   * @param denied what a missing permission means for the operation that has failed
-   */
-  IOException explained(IOException failure, StoreTrouble denied) {
+  @Override
+  public IOException explained(IOException failure, StoreTrouble denied) {
     if (failure instanceof NoSuchFileException || failure instanceof FileAlreadyExistsException) {
       return failure;
     }
@@ -60,7 +40,8 @@ final class S3Troubles {
       return failure;
     }
     String cause = (trouble.get() == StoreTrouble.ACCESS_DENIED ? denied : trouble.get()).cause();
-    if (failure instanceof BlobRefusedException refused) {
+    // Callers give up after a few refusals. They should wait for new credentials instead.
+    if (failure instanceof BlobRefusedException refused && trouble.get().isDenial()) {
       return new BlobRefusedException(refused, cause);
     }
     String message = cause + ": " + failure.getMessage();
@@ -100,19 +81,13 @@ final class S3Troubles {
       boolean credentials =
           causeOf(failure, CredentialInitializationException.class) != null
               || causeOf(failure, AwsServiceException.class) != null;
-      return credentials ? Optional.of(StoreTrouble.NO_CREDENTIALS) : Optional.empty();
-    }
-    StoreTrouble known = BY_CODE.get(code(answer));
-    if (known != null) {
-      return Optional.of(known);
-    }
-    if (Throttling.isStatus(answer.statusCode())) {
-      return Optional.of(StoreTrouble.THROTTLED);
+      return credentials
+          ? Optional.of(StoreTrouble.NO_CREDENTIALS)
+          : Optional.of(StoreTrouble.UNAVAILABLE).filter(any -> Outages.isOutage(failure));
     }
     // A deletion of several objects has the status 200 even if each of them is denied.
-    return answer.statusCode() == FORBIDDEN || failure instanceof AccessDeniedException
-        ? Optional.of(StoreTrouble.ACCESS_DENIED)
-        : Optional.empty();
+    int status = failure instanceof AccessDeniedException ? FORBIDDEN : answer.statusCode();
+    return StoreTrouble.ofAnswer(status, code(answer));
   }
 
   private static String code(S3Exception answer) {
@@ -122,7 +97,7 @@ final class S3Troubles {
 
   private static <T> @Nullable T causeOf(Throwable failure, Class<T> type) {
     Throwable cause = failure;
-    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+    for (int depth = 0; cause != null && depth < Outages.MAX_CAUSES; depth++) {
       if (type.isInstance(cause)) {
         return type.cast(cause);
       }

@@ -2,13 +2,16 @@ package io.cairn.storage.blob;
 
 import java.nio.file.AccessDeniedException;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.hadoop.security.AccessControlException;
 
 /**
- * The known causes for which an object store refuses a request, each with its remedy. The message
- * of such a failure begins with its cause. Failures travel between processes as text, so {@link
- * #namedIn} finds the cause again in a text.
+ * The known causes for which a store refuses a request or does not answer, each with its remedy.
+ * The message of such a failure begins with its cause. Failures travel between processes as text,
+ * so {@link #namedIn} finds the cause again in a text.
  */
 public enum StoreTrouble {
   EXPIRED_CREDENTIALS(
@@ -16,10 +19,10 @@ public enum StoreTrouble {
       "renew the credentials; restart the process unless it reads them from a file"),
   UNKNOWN_CREDENTIALS(
       "the store's credentials are revoked or mistyped",
-      "check the access key's id and the session token, or issue a new key"),
+      "issue a new key, or correct its id; restart the process unless it reads it from a file"),
   WRONG_SECRET(
       "the store's credentials have a wrong secret key",
-      "check the secret key, and that no proxy changes the requests"),
+      "correct the key; restart the process unless it reads it from a file"),
   NO_CREDENTIALS(
       "no credentials for the store can be obtained",
       "check the access keys, the credentials file, or the role and its trust policy"),
@@ -34,7 +37,23 @@ public enum StoreTrouble {
       "the store denies deletions", "allow Cairn to delete files (on S3: s3:DeleteObject)"),
   ACCESS_DENIED(
       "the store denies access",
-      "check the policies of the bucket, of the role and of the encryption key");
+      "check the policies of the bucket, of the role and of the encryption key"),
+  UNAVAILABLE("the store is unavailable", "look at the store and the network path to it");
+
+  private static final Map<String, StoreTrouble> BY_S3_CODE =
+      Map.of(
+          "ExpiredToken", EXPIRED_CREDENTIALS,
+          "TokenRefreshRequired", EXPIRED_CREDENTIALS,
+          "InvalidAccessKeyId", UNKNOWN_CREDENTIALS,
+          "InvalidToken", UNKNOWN_CREDENTIALS,
+          "InvalidTokenId", UNKNOWN_CREDENTIALS,
+          "SignatureDoesNotMatch", WRONG_SECRET,
+          "RequestTimeTooSkewed", WRONG_CLOCK,
+          "InvalidObjectState", ARCHIVED);
+
+  /** Matches how versions 1 and 2 of the AWS SDK describe an answer of S3. */
+  private static final Pattern S3_ANSWER =
+      Pattern.compile("Service: (?:Amazon )?S3[;,] Status Code: ([0-9]{3})");
 
   private final String cause;
   private final String advice;
@@ -54,9 +73,38 @@ public enum StoreTrouble {
     return advice;
   }
 
+  boolean isDenial() {
+    return this == ARCHIVED || this == DELETION_DENIED || this == ACCESS_DENIED;
+  }
+
   /** Returns the trouble whose cause a text names. */
   public static Optional<StoreTrouble> namedIn(String text) {
     return Arrays.stream(values()).filter(trouble -> text.contains(trouble.cause)).findFirst();
+  }
+
+  /**
+   * Returns the trouble behind the message of any client of S3. A job may bring such a client
+   * itself, as a Flink job does with Flink's file system for S3.
+   */
+  public static Optional<StoreTrouble> behindS3Message(String message) {
+    Matcher answer = S3_ANSWER.matcher(message);
+    if (!answer.find()) {
+      return Optional.empty();
+    }
+    String code = BY_S3_CODE.keySet().stream().filter(message::contains).findAny().orElse("");
+    return ofAnswer(Integer.parseInt(answer.group(1)), code);
+  }
+
+  /** Returns the trouble that an HTTP status and an error code of S3 stand for. */
+  static Optional<StoreTrouble> ofAnswer(int status, String code) {
+    StoreTrouble ofStatus =
+        switch (status) {
+          case 403 -> ACCESS_DENIED;
+          case 429, 503 -> THROTTLED;
+          case 500, 502, 504 -> UNAVAILABLE;
+          default -> null;
+        };
+    return Optional.ofNullable(BY_S3_CODE.getOrDefault(code, ofStatus));
   }
 
   /** Returns the advice for the trouble that a text names, or else the given advice. */
@@ -71,9 +119,7 @@ public enum StoreTrouble {
   public static boolean isDenial(Throwable failure) {
     Optional<StoreTrouble> named = namedIn(String.valueOf(failure.getMessage()));
     if (named.isPresent()) {
-      return named.get() == ARCHIVED
-          || named.get() == DELETION_DENIED
-          || named.get() == ACCESS_DENIED;
+      return named.get().isDenial();
     }
     Throwable reason = failure instanceof BlobRefusedException ? failure.getCause() : failure;
     // A failed Kerberos login is an ordinary IOException with such a cause.

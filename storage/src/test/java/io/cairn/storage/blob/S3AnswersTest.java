@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +116,34 @@ class S3AnswersTest {
     store.publish("f", "g");
     assertArrayEquals(content, read("g"));
     assertEquals(List.of("x/g"), s3.keys());
+  }
+
+  @Test
+  void aFileIsWrittenPublishedAndDeletedWithoutListingsOrMarkers() throws IOException {
+    write("d/first", 1);
+    store.publish("d/first", "e/first");
+    List<String> requests = new CopyOnWriteArrayList<>();
+    s3.faults(
+        request -> {
+          requests.add(request);
+          return Fault.NONE;
+        });
+    write("d/f", 100);
+    store.publish("d/f", "d/g");
+    assertTrue(store.delete("d/g"));
+    assertEquals(
+        List.of(
+            "HEAD x/d/f",
+            "PUT x/d/f",
+            "HEAD x/d/f",
+            "HEAD x/d/g",
+            "GET x/d/f",
+            "PUT x/d/g",
+            "DELETE x/d/f",
+            "HEAD x/d/g",
+            "DELETE x/d/g"),
+        requests);
+    assertFalse(store.delete("d/g"));
   }
 
   @Test

@@ -57,7 +57,8 @@ class S3TroublesTest {
     "403, InvalidAccessKeyId, UNKNOWN_CREDENTIALS",
     "403, SignatureDoesNotMatch, WRONG_SECRET",
     "403, RequestTimeTooSkewed, WRONG_CLOCK",
-    "503, SlowDown, THROTTLED"
+    "503, SlowDown, THROTTLED",
+    "502, BadGateway, UNAVAILABLE"
   })
   void aRefusalOfAllRequestsIsNamedByEachOperation(int status, String code, StoreTrouble trouble) {
     s3.faults(request -> Fault.refusal(status, code));
@@ -66,8 +67,11 @@ class S3TroublesTest {
     assertNames(trouble, () -> store.list("d"));
     assertNames(trouble, () -> store.delete("d/f"));
     assertNames(trouble, () -> store.publish("d/f", "g"));
-    assertNames(trouble, () -> write("g"));
-    assertTrue(trouble != StoreTrouble.THROTTLED || BlobStores.isThrottled());
+    IOException upload = assertNames(trouble, () -> write("g"));
+    assertFalse(upload instanceof BlobRefusedException, "a sink waits instead of failing");
+    assertTrue(
+        trouble != StoreTrouble.THROTTLED
+            || BlobStores.recentTrouble().equals(Optional.of(trouble)));
   }
 
   @Test
@@ -98,6 +102,30 @@ class S3TroublesTest {
       assertNames(StoreTrouble.ARCHIVED, () -> file.readFully(0, new byte[1], 0, 1));
       assertTrue(StoreTrouble.isDenial(assertNames(StoreTrouble.ARCHIVED, all::readAllBytes)));
     }
+  }
+
+  @Test
+  void aStoreThatClosesEveryConnectionIsUnavailable() {
+    s3.faults(request -> Fault.ANSWER_LOST);
+    assertNames(StoreTrouble.UNAVAILABLE, () -> store.open("d/f"));
+    assertNames(StoreTrouble.UNAVAILABLE, () -> store.list("d"));
+  }
+
+  @Test
+  void theMessageOfAnotherClientOfS3IsUnderstood() {
+    assertEquals(
+        Optional.of(StoreTrouble.UNKNOWN_CREDENTIALS),
+        StoreTrouble.behindS3Message(
+            "No (Service: Amazon S3; Status Code: 403; Error Code: InvalidAccessKeyId)"));
+    assertEquals(
+        Optional.of(StoreTrouble.THROTTLED),
+        StoreTrouble.behindS3Message("Slow down (Service: S3, Status Code: 503, Request ID: 1)"));
+    assertEquals(
+        Optional.empty(),
+        StoreTrouble.behindS3Message("No such key (Service: S3, Status Code: 404, Request ID: 1)"));
+    assertEquals(
+        Optional.empty(),
+        StoreTrouble.behindS3Message("No (Service: Kinesis, Status Code: 403, Request ID: 1)"));
   }
 
   @Test

@@ -7,13 +7,24 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Wraps a store on S3, so that the message of each failure begins with its {@link StoreTrouble}.
- * This class is thread-safe.
+ * Wraps a remote store, so that the message of a failure begins with its {@link StoreTrouble}. This
+ * class is thread-safe.
  */
-final class S3BlobStore implements BlobStore {
+final class ExplainedBlobStore implements BlobStore {
 
   private final BlobStore store;
-  private final S3Troubles troubles;
+  private final Troubles troubles;
+
+  /** Finds the causes of the failures of one kind of store. */
+  interface Troubles {
+    /**
+     * Returns a failure whose message begins with the cause, or the failure itself if its cause is
+     * unknown.
+     *
+     * @param denied what a missing permission means for the operation that has failed
+     */
+    IOException explained(IOException failure, StoreTrouble denied);
+  }
 
   private interface Request<T> {
     T send() throws IOException;
@@ -23,9 +34,9 @@ final class S3BlobStore implements BlobStore {
     void run() throws IOException;
   }
 
-  S3BlobStore(BlobStore store) {
+  ExplainedBlobStore(BlobStore store, Troubles troubles) {
     this.store = store;
-    this.troubles = new S3Troubles(store);
+    this.troubles = troubles;
   }
 
   private <T> T ask(Request<T> request) throws IOException {
@@ -85,6 +96,11 @@ final class S3BlobStore implements BlobStore {
   @Override
   public boolean delete(String path) throws IOException {
     return deleted(() -> store.delete(path));
+  }
+
+  @Override
+  public boolean deletesTreesAtOnce() {
+    return store.deletesTreesAtOnce();
   }
 
   @Override
