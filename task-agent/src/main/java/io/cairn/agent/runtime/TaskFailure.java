@@ -27,10 +27,11 @@ public record TaskFailure(
 
   /** Returns the failure for an exception that the job's code has thrown. */
   static TaskFailure of(int task, Throwable thrown, boolean consequence) {
+    Thrown.ByJob copy = Thrown.copyOf(thrown);
     return new TaskFailure(
         task,
-        reasonOf(thrown),
-        Thrown.copyOf(thrown),
+        StoreCause.prefixed(reasonOf(thrown), copy),
+        copy,
         consequence,
         Thrown.isCausedBy(thrown, IncompatibleStateException.class));
   }

@@ -271,7 +271,7 @@ public final class SnapshotPipeline {
                     .setTask(id.task())
                     .setUploadedBytes(upload.uploadedBytes)
                     .setTotalBytes(upload.totalBytes)
-                    .setTrouble(upload.trouble)
+                    .setTrouble(upload.currentTrouble())
                     .addAllPublicRanges(Upload.ALL_PUBLIC)
                     .build());
           }

@@ -3,6 +3,8 @@ package io.cairn.agent.snapshot;
 import io.cairn.agent.OneLine;
 import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.process.failpoint.Failpoint;
+import io.cairn.storage.blob.BlobStores;
+import io.cairn.storage.blob.StoreTrouble;
 import io.cairn.storage.snapshot.UploadListener;
 import java.io.IOException;
 import java.util.List;
@@ -43,6 +45,17 @@ final class Upload implements UploadListener {
     if (half) {
       Failpoint.DURING_UPLOAD.reached();
     }
+  }
+
+  /**
+   * Returns why the upload is held up, or an empty string. The client of an object store retries a
+   * request for a minute before the upload fails.
+   */
+  String currentTrouble() {
+    String failure = trouble;
+    return failure.isEmpty()
+        ? BlobStores.recentTrouble().map(StoreTrouble::cause).orElse("")
+        : failure;
   }
 
   @Override
