@@ -1485,11 +1485,11 @@ components:
           properties: {forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
         unreadableFiles:
           type: array
-          description: For each job whose checkpoints need a file that exists but cannot be read, the error. Only the leader reports them
+          description: Files that checkpoints need and that are lost or cannot be read, one of each job and kind. Only the leader reports them
           items:
             type: object
-            required: [job, why]
-            properties: {job: {type: string}, why: {type: string}}
+            required: [job, why, kind, replaced]
+            properties: {job: {type: string}, why: {type: string}, kind: {type: string, enum: [STATE, CODE, METADATA]}, replaced: {type: boolean}}
         expiredPeers:
           type: array
           description: Peers that have presented an expired certificate in the last seconds
@@ -2199,7 +2199,7 @@ components:
       required: [job, kind, operator, severity, what, why, forMillis, next]
       properties:
         job: {type: string}
-        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, scaling, upgrade-rolled-back]}
+        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, scaling, upgrade-rolled-back, files-replaced]}
         operator: {type: string, description: Empty if it concerns the whole job}
         severity: {type: string, enum: [warning, critical]}
         what: {type: string}

@@ -63,6 +63,8 @@ public enum AlarmKind {
   SCALING,
   /** The upgrade of a job was rolled back a short time ago. */
   UPGRADE_ROLLED_BACK,
+  /** Files of a job's checkpoints were lost a short time ago, and have been replaced. */
+  FILES_REPLACED,
   /** A job reads timestamps far ahead of the clock. */
   FUTURE_TIMESTAMPS,
   /** A job drops late records. */

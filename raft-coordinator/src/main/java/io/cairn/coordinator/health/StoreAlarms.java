@@ -3,6 +3,7 @@ package io.cairn.coordinator.health;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.Severity;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
 import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Adds what the coordinators know about refusals of the blob store to the alarms, and gives each
@@ -25,19 +27,38 @@ final class StoreAlarms {
           AlarmKind.JOB_KEEPS_FAILING,
           AlarmKind.OUTPUT_WAITS,
           AlarmKind.FILES_MISSING,
+          AlarmKind.FILES_REPLACED,
+          AlarmKind.INPUT_UNREACHABLE,
           AlarmKind.NO_CHECKPOINT,
           AlarmKind.CHECKPOINT_ABORTED,
           AlarmKind.CHECKPOINT_LATE,
           AlarmKind.STANDBY_CANNOT_COPY);
 
+  private static final String RUNBOOK = "docs/operations.md#lost-files";
+
   private StoreAlarms() {}
 
-  /** Returns the alarms with causes and advice, plus an alarm about refused deletions. */
+  /**
+   * Returns the alarms with causes and advice, plus those about lost files and refused deletions.
+   */
   static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms, long now) {
     Map<String, String> unreadable = new HashMap<>();
-    Answer.rows(answers, ReplicaInfo.Observations::unreadableFiles)
-        .forEach(file -> unreadable.put(file.job(), file.why()));
+    List<Alarm> ofCode = new ArrayList<>();
     List<Alarm> all = new ArrayList<>();
+    for (ReplicaInfo.UnreadableFile file :
+        Answer.rows(answers, ReplicaInfo.Observations::unreadableFiles)) {
+      if (file.replaced()) {
+        all.add(about(file, Severity.WARNING, AlarmKind.FILES_REPLACED, "has replaced lost files"));
+      } else if (file.kind().equals("CODE")) {
+        ofCode.add(
+            about(file, Severity.CRITICAL, AlarmKind.FILES_MISSING, "a jar of its code is lost")
+                .next("upload the jar again; " + RUNBOOK));
+      } else if (file.kind().equals("METADATA")) {
+        all.add(about(file, Severity.WARNING, AlarmKind.FILES_MISSING, "its metadata is lost"));
+      } else {
+        unreadable.put(file.job(), file.why());
+      }
+    }
     for (Alarm alarm : alarms) {
       String why = alarm.kind() == AlarmKind.FILES_MISSING ? unreadable.get(alarm.subject()) : null;
       all.add(why == null ? alarm : alarm.because(why));
@@ -56,7 +77,14 @@ final class StoreAlarms {
         }
       }
     }
-    return all.stream().map(StoreAlarms::advised).toList();
+    return Stream.concat(all.stream().map(StoreAlarms::advised), ofCode.stream()).toList();
+  }
+
+  private static Alarm about(
+      ReplicaInfo.UnreadableFile file, Severity severity, AlarmKind kind, String what) {
+    return Alarm.of(severity, kind, file.job(), what)
+        .because(file.why())
+        .next("check the store's lifecycle rules and who else writes to it; " + RUNBOOK);
   }
 
   private static Alarm advised(Alarm alarm) {

@@ -95,7 +95,7 @@ public final class BlobOwnership {
       if (StoredCheckpoints.areAllMissing(store, state)) {
         throw ForeignStoreException.withoutCheckpoints();
       }
-      claim(clusterId);
+      claim(writtenAside(clusterId));
       owner = StoreOwner.read(store);
       if (owner.isEmpty()) {
         throw new IOException("the blob store's " + PATH + " disappeared after it was written");
@@ -108,12 +108,26 @@ public final class BlobOwnership {
   }
 
   /**
-   * Writes the owner to a temporary file, and then renames that file unless an owner file already
-   * exists. So no reader ever sees a partly written owner file.
+   * Replaces an owner file that is known to hold this cluster's id, but cannot be read any more.
    */
-  private void claim(String clusterId) throws IOException {
+  void claimAgain(String clusterId) throws IOException {
+    // The old file is deleted only if a new one can be written.
+    String aside = PATH + "-again";
+    store.delete(aside); // The name is fixed, so that repeated failures leave only one file behind.
+    WholeFiles.write(store, aside, clusterId.getBytes(StandardCharsets.US_ASCII));
+    store.delete(PATH);
+    claim(aside);
+  }
+
+  /** Writes the owner to a temporary file, so that no reader ever sees a partly written one. */
+  private String writtenAside(String clusterId) throws IOException {
     String aside = PATH + "-" + UUID.randomUUID();
     WholeFiles.write(store, aside, clusterId.getBytes(StandardCharsets.US_ASCII));
+    return aside;
+  }
+
+  /** Renames the temporary file, unless an owner file already exists. */
+  private void claim(String aside) throws IOException {
     try {
       store.publish(aside, PATH);
     } catch (FileAlreadyExistsException e) {

@@ -169,11 +169,17 @@ final class CheckpointDuties {
 
   /**
    * Returns when the next periodic checkpoint is due. It is brought forward if a {@link Move} waits
-   * for it, and at the start of a {@link Resumption}. The job's minimum pause always applies.
+   * for it, and at the start of a {@link Resumption}. The job's minimum pause applies unless files
+   * are lost.
    */
   private static long periodicDueMillis(LeaderView view, JobState job) {
-    long scheduled = scheduledMillis(job, view.elapsedMillis());
     CheckpointState last = lastProgress(job);
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    if (last != null && newest != null && job.files().lacks(newest.segments())) {
+      // The job cannot be restored, so its state is uploaded again without waiting for any pause.
+      return sum(last.endedElapsedMillis(), MIN_RETRY_MILLIS);
+    }
+    long scheduled = scheduledMillis(job, view.elapsedMillis());
     long afterPause =
         last == null
             ? 0
@@ -202,10 +208,6 @@ final class CheckpointDuties {
       return first;
     }
     CheckpointPolicy policy = job.policy();
-    CheckpointState newest = job.checkpoint(job.newestCompleted());
-    if (newest != null && job.files().lacks(newest.segments())) {
-      return Math.max(first, sum(last.endedElapsedMillis(), MIN_RETRY_MILLIS));
-    }
     if (policy.hasGoal() && last.abort() != null) {
       long pause = Math.max(MIN_RETRY_MILLIS, policy.get(Setting.MIN_PAUSE_MILLIS));
       return Math.max(first, sum(last.endedElapsedMillis(), pause));

@@ -105,6 +105,22 @@ public final class MetadataFiles {
     }
   }
 
+  /**
+   * Replaces a {@code _metadata} that is known to be of no use. It is deleted only after its
+   * replacement has been read back, and a restore accepts the pending file meanwhile.
+   */
+  void replace(String checkpointDirectory, MetadataStamp stamp, byte[] bytes) throws IOException {
+    if (!stamp.equals(MetadataCodec.stampOf(bytes))) {
+      throw new IOException("its rebuilt content does not match the checksum in the log");
+    }
+    writePending(checkpointDirectory, bytes);
+    if (!matches(StorePaths.pending(checkpointDirectory), stamp)) {
+      throw new IOException("its replacement cannot be read back");
+    }
+    store.delete(StorePaths.metadata(checkpointDirectory));
+    publish(checkpointDirectory, stamp, () -> bytes);
+  }
+
   /** Renames the file. Returns false if another leader has published it or is about to. */
   private boolean rename(String pending, String metadata) throws IOException {
     try {
@@ -134,7 +150,8 @@ public final class MetadataFiles {
     }
   }
 
-  private boolean matches(String path, MetadataStamp stamp) throws IOException {
+  /** Returns whether the file exists and has the length and checksum that the log records. */
+  boolean matches(String path, MetadataStamp stamp) throws IOException {
     byte[] found = WholeFiles.read(store, path);
     // The checksum in the log does not cover the last four bytes, where the file stores its own
     // checksum. So those bytes are checked separately.

@@ -12,6 +12,7 @@ import io.cairn.process.Repeated;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,8 @@ public final class OrphanSweep implements AutoCloseable {
   private final MetadataFiles files;
   private final BlobOwnership ownership;
   private final MissingFiles missing;
+  private final MetadataRepair metadata;
+  private final FileLosses losses = new FileLosses();
   private final ScheduledThreadPoolExecutor thread;
 
   /** Creates the sweep. Until {@link #startEvery} is called, it runs only on request. */
@@ -71,6 +74,7 @@ public final class OrphanSweep implements AutoCloseable {
     this.files = new MetadataFiles(store);
     this.ownership = new BlobOwnership(store);
     this.missing = new MissingFiles(store, new Random());
+    this.metadata = new MetadataRepair(store, replicated::state);
     this.thread = new ScheduledThreadPoolExecutor(1, Daemons.named("orphan-sweep"));
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     thread.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
@@ -101,9 +105,9 @@ public final class OrphanSweep implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  /** Returns the errors with which the last run could not read files that checkpoints need. */
+  /** Returns the files that the last runs have found to be of no use. Only the leader knows any. */
   public List<ReplicaInfo.UnreadableFile> unreadableFiles() {
-    return missing.unreadable(replicated.state());
+    return replicated.leadership().isReady() ? losses.of(replicated.state()) : List.of();
   }
 
   /** Returns the current plan, without deleting anything. */
@@ -147,7 +151,16 @@ public final class OrphanSweep implements AutoCloseable {
 
   private Swept sweep() throws IOException {
     ClusterState before = readState();
-    StoreListing listing = StoreListing.read(store);
+    StoreListing listing;
+    try {
+      listing = StoreListing.read(store);
+    } catch (IOException e) {
+      if (StoreTrouble.isDenial(e)) {
+        // One forbidden directory must not keep the needed files from being read.
+        reportMissing(before, StoreListing.expectedBy(before), readState());
+      }
+      throw e;
+    }
     ClusterState after = readState();
     reportMissing(before, listing, after);
     return follow(planOf(listing, after));
@@ -159,7 +172,11 @@ public final class OrphanSweep implements AutoCloseable {
     if (term.isEmpty() || after.members().format() < MISSING_LEVEL) {
       return;
     }
-    for (Event found : missing.find(before, listing, after)) {
+    FileLosses.Round round = new FileLosses.Round();
+    List<Event> events = missing.find(before, listing, after, round);
+    metadata.run(before, listing, round);
+    losses.endRound(round);
+    for (Event found : events) {
       // If the proposal is lost, the next round finds the same files again.
       var unused = replicated.propose(term.get(), List.of(found));
     }

@@ -1,7 +1,6 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.storage.blob.BlobInput;
-import io.cairn.storage.blob.BlobStore;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -26,6 +25,8 @@ final class SegmentCheck {
    */
   private static final byte FOOTER = 'C';
 
+  private static final byte[] REST_OF_FOOTER_MAGIC = "RNFOOT1".getBytes(StandardCharsets.US_ASCII);
+
   /**
    * The maximum size of a valid entry. An entry with snapshot data has at most 1 MiB. An entry with
    * a snapshot's index can be larger, but stays below this limit even if it lists 100,000 files.
@@ -41,17 +42,15 @@ final class SegmentCheck {
    *
    * @throws IOException if it cannot be read, which does not mean that it is damaged
    */
-  static boolean isSound(BlobStore store, String path) throws IOException {
-    try (BlobInput file = store.open(path)) {
-      if (!hasEnd(file)) {
-        return false;
-      }
-      try (DataInputStream in =
-          new DataInputStream(new BufferedInputStream(file.stream(0), BUFFER_BYTES))) {
-        return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC) && areSound(in);
-      } catch (EOFException e) {
-        return false;
-      }
+  static boolean isSound(BlobInput file) throws IOException {
+    if (!hasEnd(file)) {
+      return false;
+    }
+    try (DataInputStream in =
+        new DataInputStream(new BufferedInputStream(file.stream(0), BUFFER_BYTES))) {
+      return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC) && areSound(in);
+    } catch (EOFException e) {
+      return false;
     }
   }
 
@@ -60,13 +59,7 @@ final class SegmentCheck {
    *
    * @throws IOException if it cannot be read, which does not mean that it is damaged
    */
-  static boolean isComplete(BlobStore store, String path) throws IOException {
-    try (BlobInput file = store.open(path)) {
-      return hasEnd(file);
-    }
-  }
-
-  private static boolean hasEnd(BlobInput file) throws IOException {
+  static boolean hasEnd(BlobInput file) throws IOException {
     if (file.length() < MAGIC.length + END.length) {
       return false;
     }
@@ -80,7 +73,8 @@ final class SegmentCheck {
     while (true) {
       byte kind = entries.readByte();
       if (kind == FOOTER) {
-        return true;
+        // A damaged kind may look like the footer's first byte, and would hide all later entries.
+        return Arrays.equals(entries.readNBytes(REST_OF_FOOTER_MAGIC.length), REST_OF_FOOTER_MAGIC);
       }
       int left = entries.readInt();
       int checksum = entries.readInt();

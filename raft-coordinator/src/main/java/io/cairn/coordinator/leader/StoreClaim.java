@@ -6,6 +6,7 @@ import io.cairn.coordinator.leader.StoreFit.Kind;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -16,6 +17,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whether the configured blob store is the cluster's, and claims it for a new cluster. To
@@ -40,6 +43,8 @@ public final class StoreClaim {
   private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final String RUNBOOK = "docs/troubleshooting.md#the-blob-store-is-wrong";
+
+  private static final Logger LOG = LoggerFactory.getLogger(StoreClaim.class);
 
   private final ReplicatedState replica;
   private final BlobStore store;
@@ -120,7 +125,7 @@ public final class StoreClaim {
 
   private StoreFit judge() throws IOException {
     ClusterState state = replica.state();
-    if (StoreOwner.read(store).equals(state.clusterId())
+    if (owner(state).equals(state.clusterId())
         && (remembered.equals(root) || (caughtUp && !hasCheckpoints(state)))) {
       return owned();
     }
@@ -151,6 +156,26 @@ public final class StoreClaim {
       remember();
     }
     return owned();
+  }
+
+  /**
+   * Reads the owner file. It is the oldest file of the store, so a lifecycle rule archives it
+   * first, and no checkpoint completes then. An archived file has not changed for a long time. So
+   * if the leader has read the cluster's id from it before, the leader writes the file again.
+   */
+  private String owner(ClusterState state) throws IOException {
+    try {
+      return StoreOwner.read(store);
+    } catch (IOException e) {
+      if (StoreTrouble.namedIn(e.toString()).orElse(null) != StoreTrouble.ARCHIVED
+          || fit.kind() != Kind.RIGHT
+          || !replica.leadership().isReady()) {
+        throw e;
+      }
+      LOG.warn("{}; the file is written again", e.getMessage());
+      new BlobOwnership(store).claimAgain(state.clusterId());
+      return StoreOwner.read(store);
+    }
   }
 
   private StoreFit owned() {

@@ -2,6 +2,8 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
@@ -70,6 +72,23 @@ record StoreListing(List<JobFolder> jobs) {
       if (job.directory()) {
         jobs.add(readJob(store, job));
       }
+    }
+    return new StoreListing(jobs);
+  }
+
+  /**
+   * Stands in for a listing that the store denies. It has the segments that the state needs, and
+   * nothing else, so it must not be used to find orphans.
+   */
+  static StoreListing expectedBy(ClusterState state) {
+    List<JobFolder> jobs = new ArrayList<>();
+    for (JobState job : state.jobs().values()) {
+      List<BlobInfo> segments = new ArrayList<>();
+      for (SegmentPath segment : job.files().holders().keySet()) {
+        segments.add(new BlobInfo(StorePaths.segment(job.id(), segment), 0, false));
+      }
+      String name = Long.toString(job.id().value());
+      jobs.add(new JobFolder(name, segments, List.of(), List.of(), List.of()));
     }
     return new StoreListing(jobs);
   }

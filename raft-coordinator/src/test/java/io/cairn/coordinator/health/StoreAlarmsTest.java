@@ -61,4 +61,21 @@ class StoreAlarmsTest {
     assertEquals(
         List.of(lost.because(why).next(StoreTrouble.ARCHIVED.advice())), explained(status, lost));
   }
+
+  @Test
+  void aLostJarIsCriticalAndAReplacedFileLeavesAWarningWithItsCause() throws Exception {
+    String row =
+        "\"unreadableFiles\": [{\"job\": \"flights\", \"why\": \"%s\","
+            + " \"kind\": \"%s\", \"replaced\": %s}]";
+    String why = StoreTrouble.ARCHIVED.cause();
+    Alarm jar = explained(row.formatted(why, "CODE", false)).get(0);
+    assertEquals(List.of(Severity.CRITICAL, why), List.of(jar.severity(), jar.why()));
+    assertEquals("upload the jar again; docs/operations.md#lost-files", jar.next());
+    assertEquals(
+        List.of(
+            Alarm.warning(AlarmKind.FILES_REPLACED, "flights", "has replaced lost files")
+                .because(why)
+                .next(StoreTrouble.ARCHIVED.advice())),
+        explained(row.formatted(why, "STATE", true)));
+  }
 }

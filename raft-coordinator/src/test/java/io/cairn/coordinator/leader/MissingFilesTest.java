@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.admin.answer.ReplicaInfo.UnreadableFile;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import io.cairn.storage.blob.StoreTrouble;
@@ -62,7 +64,8 @@ class MissingFilesTest {
   /** What the log is told in a round, and takes in. */
   private List<SegmentPath> found() throws IOException {
     List<Event> events =
-        new MissingFiles(store, new Random(1)).find(s.state, StoreListing.read(store), s.state);
+        new MissingFiles(store, new Random(1))
+            .find(s.state, StoreListing.read(store), s.state, new FileLosses.Round());
     events.forEach(s::apply);
     assertTrue(events.size() <= 1, "one replaces the other");
     return events.isEmpty() ? null : ((Event.FilesMissing) events.get(0)).segments();
@@ -95,15 +98,64 @@ class MissingFilesTest {
     WatchedReads reads = new WatchedReads(store);
     reads.failures.put(path(segments.get(2)), new IOException(archived));
     MissingFiles files = new MissingFiles(reads.store(), new Random(1));
-    files.find(s.state, StoreListing.read(store), s.state).forEach(s::apply);
+    FileLosses losses = new FileLosses();
+    search(files, losses);
+    String name = s.job().spec().name();
     assertEquals(Set.of(segments.get(2)), s.job().files().missing().all());
-    assertEquals(
-        List.of(new ReplicaInfo.UnreadableFile(s.job().spec().name(), archived)),
-        files.unreadable(s.state));
+    assertEquals(List.of(new UnreadableFile(name, archived, "STATE", false)), of("STATE", losses));
+
     reads.failures.clear();
-    files.find(s.state, StoreListing.read(store), s.state).forEach(s::apply);
+    for (int round = 0; round < FileLosses.REMEMBERED_ROUNDS; round++) {
+      search(files, losses);
+      assertEquals(0, s.job().files().missing().size());
+      assertEquals(List.of(new UnreadableFile(name, archived, "STATE", true)), of("STATE", losses));
+    }
+    search(files, losses);
+    assertEquals(List.of(), of("STATE", losses));
+  }
+
+  @Test
+  void aLossIsRepairedWithoutWaitingForTheIntervalOrTheJitter() {
+    long hour = 3_600_000;
+    Scenario slow = Scenario.running(Scenario.policy(hour, hour).with(Setting.JITTER_MILLIS, hour));
+    slow.request(CheckpointKind.PERIODIC);
+    slow.ack(1, 0, 1, 2, 3);
+    slow.complete(1);
+    slow.sinceBatch = 2 * CheckpointDuties.MIN_RETRY_MILLIS;
+    Event request = new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
+    assertFalse(slow.proposals().contains(request));
+    slow.apply(new Event.FilesMissing(Scenario.JOB, segments));
+    slow.sinceBatch = 2 * CheckpointDuties.MIN_RETRY_MILLIS;
+    assertTrue(slow.proposals().contains(request));
+  }
+
+  @Test
+  void aLostJarIsReportedWithoutAnEvent() throws IOException {
+    FileLosses losses = new FileLosses();
+    search(new MissingFiles(store, new Random(1)), losses);
+    String why = FileReads.missing("jars/" + s.job().spec().jarSha256() + ".jar");
+    assertEquals(
+        List.of(new UnreadableFile(s.job().spec().name(), why, "CODE", false)), losses.of(s.state));
     assertEquals(0, s.job().files().missing().size());
-    assertEquals(List.of(), files.unreadable(s.state));
+  }
+
+  @Test
+  void theFilesAreReadWithoutAListingToo() throws IOException {
+    damageAll();
+    new MissingFiles(store, new Random(1))
+        .find(s.state, StoreListing.expectedBy(s.state), s.state, new FileLosses.Round())
+        .forEach(s::apply);
+    assertEquals(Set.copyOf(segments), s.job().files().missing().all());
+  }
+
+  private void search(MissingFiles files, FileLosses losses) throws IOException {
+    FileLosses.Round round = new FileLosses.Round();
+    files.find(s.state, StoreListing.read(store), s.state, round).forEach(s::apply);
+    losses.endRound(round);
+  }
+
+  private List<UnreadableFile> of(String kind, FileLosses losses) {
+    return losses.of(s.state).stream().filter(file -> file.kind().equals(kind)).toList();
   }
 
   @Test
@@ -123,11 +175,25 @@ class MissingFilesTest {
 
   @Test
   void everyChangedByteOfItsContentIsNoticed() throws IOException {
-    assertTrue(SegmentCheck.isSound(store, path(segments.get(0))));
+    assertTrue(isSound(segments.get(0)));
     for (int i = 0; i < sound.length; i++) {
       byte[] cut = Arrays.copyOf(sound, i);
       write(segments.get(0), cut);
-      assertFalse(SegmentCheck.isSound(store, path(segments.get(0))), "cut at " + i);
+      assertFalse(isSound(segments.get(0)), "cut at " + i);
+    }
+  }
+
+  @Test
+  void anEntryWhoseKindLooksLikeTheFooterIsNoticed() throws IOException {
+    byte[] damaged = sound.clone();
+    damaged["CRNSEG01".length()] = 'C';
+    write(segments.get(0), damaged);
+    assertFalse(isSound(segments.get(0)));
+  }
+
+  private boolean isSound(SegmentPath segment) throws IOException {
+    try (BlobInput file = store.open(path(segment))) {
+      return SegmentCheck.isSound(file);
     }
   }
 }

@@ -18,6 +18,7 @@ import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import io.cairn.storage.blob.StoreOwner;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -105,6 +106,25 @@ class StoreClaimTest {
     assertFalse(claim.isSettled());
     nanos += TimeUnit.SECONDS.toNanos(11);
     assertTrue(claim.isSettled());
+  }
+
+  @Test
+  void anArchivedOwnerFileIsWrittenAgainOnlyByALeaderThatHasReadIt() throws IOException {
+    IOException archived = new IOException(StoreTrouble.ARCHIVED.cause());
+    BlobStore theirs = store("theirs");
+    WatchedReads unread = new WatchedReads(theirs);
+    unread.failures.put(StoreOwner.PATH, archived);
+    start(ROOT, unread.store()).look();
+    assertEquals("theirs", StoreOwner.read(theirs));
+
+    BlobStore store = store("ours");
+    WatchedReads reads = new WatchedReads(store);
+    StoreClaim claim = start(ROOT, reads.store());
+    claim.look();
+    reads.failures.put(StoreOwner.PATH, archived);
+    claim.look();
+    assertEquals("ours", StoreOwner.read(reads.store()));
+    assertEquals(1, store.list("").size());
   }
 
   @Test

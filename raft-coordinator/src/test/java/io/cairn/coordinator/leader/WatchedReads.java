@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Records which files of a store are opened, and lets that fail for chosen files. */
+/**
+ * Records which files of a store are opened, and lets that fail for chosen files until they are
+ * deleted.
+ */
 final class WatchedReads {
 
   final List<String> opened = new ArrayList<>();
@@ -32,6 +35,9 @@ final class WatchedReads {
                 if (failures.containsKey(path)) {
                   throw failures.get(path);
                 }
+              }
+              if (method.getName().equals("delete")) {
+                failures.remove(arguments[0]);
               }
               try {
                 return method.invoke(real, arguments);

@@ -109,8 +109,13 @@ public record ReplicaInfo(
   /** The upload error of one job. */
   public record UploadTrouble(String job, String why) {}
 
-  /** Why a file that a job's checkpoints need cannot be read, although it exists. */
-  public record UnreadableFile(String job, String why) {}
+  /**
+   * Why a file that a job's checkpoints need is of no use.
+   *
+   * @param kind STATE for a segment, CODE for a jar, or METADATA
+   * @param replaced whether the job has recovered from the loss
+   */
+  public record UnreadableFile(String job, String why, String kind, boolean replaced) {}
 
   /** A peer with an expired certificate. */
   public record ExpiredPeer(String kind, String id, String end) {}

@@ -2,10 +2,13 @@ package io.cairn.coordinator.admin.commands;
 
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
+import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -90,8 +93,40 @@ final class JarUpload {
       throw e;
     }
     // COMMIT POINT: from here on a job may name this jar.
-    blobs.publishOnce(temporary, path);
+    publish(path);
     return sha256;
+  }
+
+  /**
+   * Gives the jar its name. A file of that name is replaced if it is damaged or cannot be read, so
+   * uploading a jar again repairs the jobs that use it.
+   */
+  private void publish(String path) throws IOException {
+    try {
+      blobs.publishOnce(temporary, path);
+    } catch (IOException e) {
+      boolean unusable = e instanceof FileAlreadyExistsException || StoreTrouble.isDenial(e);
+      if (!unusable || !canReplace(path, e)) {
+        throw e;
+      }
+      blobs.delete(path);
+      blobs.publishOnce(temporary, path);
+    }
+  }
+
+  /** A denial may also concern the upload or the whole store. Then nothing must be deleted. */
+  private boolean canReplace(String path, IOException failure) {
+    return isReadable(temporary)
+        && (failure instanceof FileAlreadyExistsException || !isReadable(path));
+  }
+
+  private boolean isReadable(String path) {
+    try (BlobInput file = blobs.open(path)) {
+      file.readFully(0, new byte[1], 0, 1);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Discards the upload. It does nothing after {@link #finish}. */

@@ -2,13 +2,11 @@ package io.cairn.coordinator.admin.commands;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,12 +27,11 @@ class JarUploadTest {
   }
 
   @Test
-  void aJarIsStoredOnlyWhenItsFileHoldsIt() throws IOException {
+  void anUploadReplacesADamagedFile() throws IOException {
     String path = "jars/" + put() + ".jar";
     blobs.overwrite(path, new byte[JAR.length]);
-    assertThrows(FileAlreadyExistsException.class, this::put);
-    blobs.delete(path);
     put();
     assertArrayEquals(JAR, blobs.read(path));
+    assertEquals(List.of(path), blobs.paths());
   }
 }
