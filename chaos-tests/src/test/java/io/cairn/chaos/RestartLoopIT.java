@@ -167,6 +167,7 @@ class RestartLoopIT {
         assertTrue(page.contains("ledger keeps failing") && page.contains("fails\n"), page);
         assertFalse(page.contains("keeps up") || page.contains("nothing\nleft to read"), page);
         assertEquals(role == Role.ADMIN, page.contains(VALUE), page);
+        assertTrue(page.lines().anyMatch(line -> line.startsWith("at org.example.Wallet")), page);
       }
       browser.phone(390);
       browser.awaitPainted();
