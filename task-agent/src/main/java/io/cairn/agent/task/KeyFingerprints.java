@@ -116,7 +116,8 @@ public final class KeyFingerprints {
     return false;
   }
 
-  private static <T> Optional<byte[]> of(JobPlan.Edge<T> edge) {
+  /** Returns the element for an input, or nothing if its key function cannot be checked. */
+  static <T> Optional<byte[]> of(JobPlan.Edge<T> edge) {
     if (edge.keyBy().isEmpty()) {
       return Optional.empty();
     }
