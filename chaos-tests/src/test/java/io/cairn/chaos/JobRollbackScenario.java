@@ -82,7 +82,9 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
   }
 
   private void takeBackAVersionThatHasFailed() throws Exception {
-    upgrade("throws");
+    String changed = upgrade("throws --set database=jdbc:postgresql://ada:s3cr3t@db/shop");
+    assertSays(changed, "jdbc:postgresql://");
+    assertFalse(changed.contains("s3cr3t"), changed);
     job().client().changeSettings(Map.of("maxRestarts", 0L));
     Files.createFile(directory.resolve(FlawedCounts.TRIGGER));
     job().await("it has failed", JobInfo::hasEnded);
