@@ -35,6 +35,8 @@ record Transport(
     Optional<String> token,
     Duration patience) {
   private static final long PAUSE_MILLIS = 200;
+
+  private static final int TOO_MANY_REQUESTS = 429;
   private static final String EVENT_DATA = "data: ";
 
   private interface Request {
@@ -167,7 +169,9 @@ record Transport(
       try {
         return read(request.send());
       } catch (AdminException e) {
-        if (e.isRefusal() || System.nanoTime() - deadline >= 0) {
+        // A leader also answers 429 while it hands its leadership over.
+        boolean passes = !e.isRefusal() || e.status() == TOO_MANY_REQUESTS;
+        if (!passes || System.nanoTime() - deadline >= 0) {
           throw e;
         }
       }

@@ -91,6 +91,15 @@ class AdminClientTest {
   }
 
   @Test
+  void aCommandThatMeetsABusyLeaderIsRepeated() throws Exception {
+    respond(429, "{\"code\": \"overloaded\"}");
+    respond(200, "{\"checkpointId\": 4}");
+    JobClient job = client.retryingFor(Duration.ofMinutes(1)).job("words");
+
+    assertEquals(4, job.triggerCheckpoint().checkpointId());
+  }
+
+  @Test
   void aRefusalHasItsStatusAndCodeAndIsNotRepeated() {
     respond(404, NO_SUCH_JOB);
     JobClient job = client.retryingFor(Duration.ofMinutes(1)).job("words");
