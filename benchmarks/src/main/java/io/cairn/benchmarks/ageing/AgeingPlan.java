@@ -23,7 +23,7 @@ record AgeingPlan(
    */
   static final AgeingPlan LONG =
       new AgeingPlan(
-          new Events(100_000, 2_000, 500, 100), 2, 1_000, new Intervals(150, 250), 4, 1.2);
+          new Events(100_000, 1_200, 500, 100), 2, 1_000, new Intervals(200, 250), 10, 1.2);
 
   /** The run for CI. Its tenths are a few seconds long, so their values vary more. */
   static final AgeingPlan SHORT =

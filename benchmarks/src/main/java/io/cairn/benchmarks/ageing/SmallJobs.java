@@ -21,7 +21,7 @@ final class SmallJobs {
   private static final int NUMBERS = 10;
 
   /** So many jobs run at once, because a job spends most of its short life waiting. */
-  private static final int AT_ONCE = 8;
+  private static final int AT_ONCE = 16;
 
   private final AgeingCluster cluster;
   private final Path outputs;
