@@ -143,7 +143,8 @@ public final class AdminClient {
 
   /**
    * Returns a copy that repeats a request for this long, for example through a failover, unless the
-   * cluster refuses it for another reason than being busy. A repeated command keeps its id, and waits as long as an upload does.
+   * cluster refuses it for another reason than being busy. A repeated command keeps its id, and
+   * waits as long as an upload does.
    */
   public AdminClient retryingFor(Duration patience) {
     return with(calls.transport().retryingFor(patience));

@@ -91,7 +91,15 @@ final class VisitsJobs {
   private JobRequest request(String jar, String name, String run, long intervalMillis) {
     // The cut of an upgrade is usually kept for a day, which passes in a second here.
     Map<String, Long> settings =
-        Map.of("intervalMillis", intervalMillis, "restartDelayMillis", 0L, "jitterMillis", 0L, "rollbackWindowMillis", 1_000L);
+        Map.of(
+            "intervalMillis",
+            intervalMillis,
+            "restartDelayMillis",
+            0L,
+            "jitterMillis",
+            0L,
+            "rollbackWindowMillis",
+            1_000L);
     return new JobRequest(name, code(jar, run), graph, settings, Restore.CONTINUE);
   }
 
