@@ -31,7 +31,7 @@ public final class AgeingCommand implements Callable<Integer> {
 
   @Mixin private final ReportOptions output = new ReportOptions();
 
-  @Option(names = "--short", description = "Runs for two minutes, and finds only fast growth.")
+  @Option(names = "--short", description = "A short run, which finds only fast growth.")
   private boolean brief;
 
   @Option(

@@ -18,8 +18,8 @@ record AgeingPlan(
     int fullEvery,
     double level) {
   /**
-   * The run whose results the manual shows. A cluster remembers 1,000 jobs, so the first round
-   * fills that list. Whatever grows afterwards has no such limit.
+   * The full run. A cluster remembers 1,000 jobs, so the first round fills that list. Whatever
+   * grows afterwards has no such limit.
    */
   static final AgeingPlan LONG =
       new AgeingPlan(
