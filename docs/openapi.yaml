@@ -329,7 +329,7 @@ paths:
                 restore:
                   type: object
                   properties:
-                    dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids or as OPERATOR/STATE"}
+                    dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids, as OPERATOR/STATE, or as OPERATOR/STATE.COMPONENT in lower case"}
                     returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back; needs format level 13"}
                     irreversible: {type: boolean, description: "The check has found that the old code cannot use the new version's state"}
                 timeoutMillis: {type: integer, format: int64, default: 120000, description: "The longest time from the cut to the new version's first checkpoint"}
@@ -1892,7 +1892,7 @@ components:
             fresh: {type: boolean, description: "Start with empty state. It cannot be combined with the other fields"}
             older: {type: boolean, description: "Continue from an older state, and repeat output, if the state that matches the name's committed output has been deleted"}
             savepoint: {type: string, description: JOB/NAME or the path of a savepoint}
-            dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids or as OPERATOR/STATE"}
+            dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids, as OPERATOR/STATE, or as OPERATOR/STATE.COMPONENT in lower case"}
             returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back; needs format level 13"}
             irreversible: {type: boolean, description: "The check has found that the old code cannot use the new version's state"}
     CheckpointState:

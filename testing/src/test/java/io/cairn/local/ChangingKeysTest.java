@@ -84,6 +84,22 @@ class ChangingKeysTest {
   }
 
   @Test
+  void aKeyThatFollowsTheClockSurvivesARestartIfTheRecordsHaveNoEnum() throws Exception {
+    AtomicInteger day = new AtomicInteger();
+    Job daily =
+        (job, arguments) ->
+            job.source(
+                    "numbers", 1, () -> new GeneratorSource<>(n -> n, 1_000_000, 500), Long.class)
+                .keyBy(number -> day.get(), Integer.class)
+                .reduce("newest", 1, (older, newer) -> newer);
+    try (RestartingJob job = RestartingJob.of(daily, Map.of()).start()) {
+      job.checkpoint();
+      day.incrementAndGet();
+      assertSurvivesRestart(job);
+    }
+  }
+
+  @Test
   void aRandomKeyAndOneThatRefusesMadeUpRecordsAreNotJudged() throws Exception {
     Function<Visit, Integer> random = visit -> ThreadLocalRandom.current().nextInt(2);
     Function<Visit, Integer> picky = visit -> Map.of(DayOfWeek.MONDAY, 1).get(visit.day()) + 1;

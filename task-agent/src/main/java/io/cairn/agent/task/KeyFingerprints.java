@@ -46,7 +46,7 @@ public final class KeyFingerprints {
    */
   private static final int TRIES = 4;
 
-  private static final String OF_NEW_CODE =
+  private static final String WARNING =
       "its key function gives other keys than when the state was written, so it may not find that"
           + " state; if the function has not changed, it may use hashCode() of an enum or of an"
           + " object with one, which differs between processes";
@@ -57,8 +57,8 @@ public final class KeyFingerprints {
    * Compares the task's keys with those of the restored state, and stores the new fingerprints.
    * Call it when the operator has been opened.
    *
-   * @return a finding if the keys differ, and the state is from other code or from another job
-   * @throws IllegalStateException if the keys differ although the code is the same
+   * @return a finding if the keys differ, and that may be intended
+   * @throws IllegalStateException if the same code gives other keys for records with an enum
    */
   public static Optional<CheckFinding> check(TaskIdentity task, StoreContext context) {
     if (!(task.node().code() instanceof OperatorCode.OfKeyed<?, ?, ?>)) {
@@ -87,14 +87,26 @@ public final class KeyFingerprints {
     if (now.stream().noneMatch(one -> stored.stream().anyMatch(old -> differ(one, old)))) {
       return Optional.empty();
     }
-    if (task.spec().inherited().checked() || task.spec().restoredCheckpoint() == 0) {
-      return Optional.of(CheckFinding.note(OF_NEW_CODE));
+    if (task.spec().inherited().checked()
+        || task.spec().restoredCheckpoint() == 0
+        || !readsEnums(task)) {
+      return Optional.of(CheckFinding.note(WARNING));
     }
     throw new IllegalStateException(
         "the key function gives other keys than in the process that wrote the state, so the state"
             + " would not be found; it may use hashCode() of an enum or of an object with one,"
             + " which differs between processes; upgrade to a version whose key consists of the"
             + " record's fields");
+  }
+
+  /**
+   * Without an enum in the records, the key may just as well follow the clock on purpose. Such a
+   * job must be able to restart.
+   */
+  private static boolean readsEnums(TaskIdentity task) {
+    return task.plan().edges().stream()
+        .anyMatch(
+            edge -> edge.to() == task.operator() && edge.serializer().schema().contains("enum "));
   }
 
   private static boolean isOfSameInput(byte[] one, byte[] other) {
