@@ -39,7 +39,10 @@ final class UpgradeLines {
   /** Says what the new version of an upgrade that is STARTING has to do. */
   static String starting(JobInfo.Upgrade upgrade) {
     JobInfo.Probation probation = upgrade.probation();
-    if (probation == null || probation.limitMillis() == 0 || probation.hadInput()) {
+    if (probation != null && probation.hadInput()) {
+      return "input has reached the new version, which must complete a checkpoint";
+    }
+    if (probation == null || probation.limitMillis() == 0) {
       return "the new version starts, and must complete a checkpoint";
     }
     return "the new version runs, and waits up to "
