@@ -62,6 +62,7 @@ class RandomWalkTest {
   }
 
   @Test
+  @Tag("simulator")
   void everyInvariantHoldsAtTheNewestFormatLevelWithProbationsAndRollbacks() {
     Set<Class<?>> accepted = new HashSet<>();
     Apply noting =
@@ -72,7 +73,7 @@ class RandomWalkTest {
           }
           return step;
         };
-    for (long seed = 1; seed <= Integer.getInteger("cairn.seeds", SEEDS / 10); seed++) {
+    for (long seed = 1; seed <= SEEDS / 6; seed++) {
       Walk.run(noting, new RandomEvents(seed).atNewestLevel(), seed, EVENTS, new TransitionLog());
     }
     Set<Class<?>> missing = new HashSet<>(Set.of(VersionEvent.class.getPermittedSubclasses()));

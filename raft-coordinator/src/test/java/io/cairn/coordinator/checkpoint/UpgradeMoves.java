@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.rules.KeptCuts;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -43,6 +44,9 @@ final class UpgradeMoves {
     if (upgrade != null && upgrade.status() == UpgradeStatus.PREPARING && random.nextInt(6) == 0) {
       return Samples.request(job.id().value(), CheckpointKind.UPGRADE, "");
     }
+    if (KeptCuts.dueElapsedMillis(state, job) <= state.elapsedMillis()) {
+      return new VersionEvent.CutExpired(job.id());
+    }
     Event other = ofVersions(job, requestId);
     if (other != null) {
       return other;
@@ -67,6 +71,9 @@ final class UpgradeMoves {
     JobSpec to = Samples.withJar(job.spec().withGraph(graph), (char) ('0' + random.nextInt(10)));
     Map<Setting, Long> settings =
         random.nextInt(3) == 0 ? Map.of(Setting.RETAINED, (long) random.nextInt(4)) : Map.of();
+    if (versions && random.nextBoolean()) {
+      settings = Map.of(Setting.RETAINED, 1L, Setting.ROLLBACK_WINDOW_MILLIS, 1_000L);
+    }
     long probation = versions && random.nextBoolean() ? random.nextInt(3_000) : 0;
     VersionStep step =
         versions && random.nextInt(4) == 0
