@@ -1,6 +1,5 @@
 package io.cairn.cli.state;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,9 +11,6 @@ import io.cairn.cli.TypedPlace;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.offline.StoredCheckpoint;
-import io.cairn.cli.terminal.Look;
-import io.cairn.cli.terminal.Table;
-import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
@@ -22,10 +18,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,10 +54,6 @@ import picocli.CommandLine.Spec;
 final class FindCommand implements Callable<Integer> {
   private static final Pattern NUMBER = Pattern.compile("(?:job-|id:)?([1-9][0-9]{0,17})");
   private static final String DELETE = "cairn checkpoint delete ";
-  private static final String ERASE =
-      "Stop it with a savepoint, remove the key with 'cairn state import --erase', and restore it.";
-  private static final String FULL_CHECKPOINT =
-      "After 'cairn checkpoint trigger --full', its new checkpoints need no old segment.";
 
   @Mixin private CheckpointAddress address = new CheckpointAddress();
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -136,7 +126,7 @@ final class FindCommand implements Callable<Integer> {
     ArrayNode notSearched = answer.put("searched", search.searched()).putArray("notSearched");
     search.notSearched().forEach(notSearched::add);
     otherOrigins(roots).forEach(notSearched::add);
-    address.output().show(spec, answer, FindCommand::lines);
+    address.output().show(spec, answer, FindLines::of);
     return ExitCode.OK;
   }
 
@@ -264,55 +254,5 @@ final class FindCommand implements Callable<Integer> {
       one.put("holds", holder.holds().words()).put("otherStore", !own);
       one.put("deleteWith", running && checkpoint != null ? "" : command);
     }
-  }
-
-  private static List<String> lines(JsonNode answer, Look look) {
-    List<String> lines = new ArrayList<>();
-    JsonNode holders = answer.path("holders");
-    String searched = Words.count(answer.path("searched").asLong(), "checkpoint");
-    lines.add(
-        "searched %s and their files: %s the key %s"
-            .formatted(
-                searched,
-                holders.isEmpty() ? "none holds" : "these hold",
-                answer.path("key").asText()));
-    Table table = new Table("JOB", "KIND", "NAME", "HOLDS", "+DIRECTORY");
-    Set<String> commands = new LinkedHashSet<>();
-    Map<String, Boolean> running = new LinkedHashMap<>();
-    for (JsonNode one : holders) {
-      String savepoint = one.path("savepoint").asText();
-      String job = "job-" + one.path("jobId").asLong();
-      table.row(
-          job,
-          one.path("kind").asText() + (one.path("otherStore").asBoolean() ? " elsewhere" : ""),
-          savepoint.isEmpty() ? one.path("checkpoint").asText() : savepoint,
-          one.path("holds").asText(),
-          one.path("directory").asText());
-      String command = one.path("deleteWith").asText();
-      if (command.isEmpty()) {
-        String holds = one.path("holds").asText();
-        running.merge(job, holds.equals(KeySearch.Holds.SHARED_SEGMENT.words()), (a, b) -> a && b);
-      } else {
-        commands.add("  " + command);
-      }
-    }
-    if (!holders.isEmpty()) {
-      lines.add("");
-      lines.addAll(table.lines(look));
-    }
-    running.forEach(
-        (job, onlyShared) -> {
-          lines.add("");
-          lines.add(job + " has not ended. " + (onlyShared ? FULL_CHECKPOINT : ERASE));
-        });
-    if (!commands.isEmpty()) {
-      lines.addAll(List.of("", "Once no job needs them, these commands delete them:"));
-      lines.addAll(commands);
-    }
-    if (!answer.path("notSearched").isEmpty()) {
-      lines.addAll(List.of("", "Not searched:"));
-      answer.path("notSearched").forEach(place -> lines.add("  " + place.asText()));
-    }
-    return lines;
   }
 }
