@@ -83,7 +83,8 @@ final class SpreadsheetPropertyTest {
                 : saved.contains("E+")
                     || new BigDecimal(saved).compareTo(new BigDecimal(cell)) != 0
                     || (german && saved.matches("\\d{1,3}\\.\\d{3}"));
-        cells.add(german ? saved.replace('.', ',') : saved);
+        boolean keptAsText = text && saved.equals(cell);
+        cells.add(german && !keptAsText ? saved.replace('.', ',') : saved);
       }
       file.add(String.join(separator, cells));
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.cairn.agent.inspect.StateLayout;
 import io.cairn.agent.inspect.values.BadValueException;
 import io.cairn.agent.inspect.values.JsonText;
@@ -13,6 +14,7 @@ import io.cairn.agent.inspect.values.ValueCodec;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -278,12 +280,21 @@ public final class CellReader {
         && now.isTextual()
         && old.isTextual()
         && !now.equals(old)
-        && Spellings.afterSaving(old).contains(Spellings.plain(now))) {
+        && isRespelled(now, old)) {
       throw new BadValueException(
           "%s is only another spelling of the stored text %s; write that in quotes, %s"
               .formatted(Spellings.show(now, old), Spellings.show(old, now), Rounding.CURE));
     }
     return now;
+  }
+
+  /** A spreadsheet that takes a text for a number may save it with a decimal comma. */
+  private static boolean isRespelled(JsonNode now, JsonNode old) {
+    Set<String> spellings = Spellings.afterSaving(old);
+    String withPoint = now.asText().replace(',', '.');
+    return spellings.contains(Spellings.plain(now))
+        || (Rounding.number(withPoint) != null
+            && spellings.contains(Spellings.plain(TextNode.valueOf(withPoint))));
   }
 
   private JsonNode compareNumbers(JsonNode now, JsonNode old) {
