@@ -71,6 +71,7 @@ class ManualIT {
           Map.entry("kafka-acls.sh", "a tool of Kafka; KafkaSinkIT sets such rights"),
           Map.entry("cairn job bad-records", "needs a job that is stuck: StuckOutputScenario"),
           Map.entry("cairn job apply", "needs a job file and two versions: JobApplyScenario"),
+          Map.entry("cairn job rollback", "needs a job with two versions: JobRollbackScenario"),
           Map.entry("cairn job tap shop", "needs the job of the page: InspectionScenario"),
           Map.entry("cairn state ", "needs the job of the page: InspectionScenario"),
           Map.entry("cairn agent remove", "needs an agent that is gone"),
