@@ -262,7 +262,7 @@ class PlantedBugsTest {
             MemberSubstitution.relaxed()
                 .method(named("salvage"))
                 .replaceWith(older)
-                .on(named("report"))));
+                .on(named("apply"))));
   }
 
   @Test
@@ -289,7 +289,7 @@ class PlantedBugsTest {
             MemberSubstitution.relaxed()
                 .method(named("retained").and(isDeclaredBy(JobState.class)))
                 .replaceWith(JobState.class.getMethod("completed"))
-                .on(named("subsume"))));
+                .on(named("surplus"))));
   }
 
   @Test
