@@ -1,6 +1,8 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.coordinator.http.Json;
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * hardly ever be reused, because the index changes with each batch of checkpoint acks.
  *
  * <p>This class is thread-safe. The cache's size is bounded, and the least recently used entry is
- * evicted first. The cache holds only weak references to the inputs.
+ * evicted first. The cache holds only weak references to the inputs. An entry is dropped when one
+ * of its inputs has been collected, so the answers about forgotten jobs do not fill it.
  */
 final class JsonCache {
   /**
@@ -66,7 +69,17 @@ final class JsonCache {
         }
       };
 
-  private record Rendering(List<WeakReference<Object>> of, Json json) {
+  /** A reference to one input of the entry with this key. */
+  private static final class Input extends WeakReference<Object> {
+    private final Key key;
+
+    Input(Object input, Key key, ReferenceQueue<Object> collected) {
+      super(input, collected);
+      this.key = key;
+    }
+  }
+
+  private record Rendering(List<Input> of, Json json) {
     boolean isOf(List<?> inputs) {
       boolean same = of.size() == inputs.size();
       for (int i = 0; same && i < of.size(); i++) {
@@ -77,6 +90,7 @@ final class JsonCache {
   }
 
   private final Map<Key, Rendering> kept = new LinkedHashMap<>(16, 0.75f, true);
+  private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
   private final long maxBytes;
   private long bytes;
 
@@ -108,7 +122,10 @@ final class JsonCache {
       }
     }
     Json json = Json.of(view.made().apply(inputs));
-    keep(key, new Rendering(given.stream().map(WeakReference<Object>::new).toList(), json));
+    keep(
+        key,
+        new Rendering(
+            given.stream().map(input -> new Input(input, key, collected)).toList(), json));
     return json;
   }
 
@@ -129,6 +146,7 @@ final class JsonCache {
   }
 
   private synchronized void keep(Key what, Rendering rendering) {
+    dropOutdated();
     Rendering before = kept.put(what, rendering);
     bytes += rendering.json().length() - (before == null ? 0 : before.json().length());
     Iterator<Rendering> oldest = kept.values().iterator();
@@ -136,5 +154,21 @@ final class JsonCache {
       bytes -= oldest.next().json().length();
       oldest.remove();
     }
+  }
+
+  private void dropOutdated() {
+    for (Reference<?> gone = collected.poll(); gone != null; gone = collected.poll()) {
+      Key key = ((Input) gone).key;
+      Rendering entry = kept.get(key);
+      if (entry != null && entry.of().stream().anyMatch(input -> input.refersTo(null))) {
+        kept.remove(key);
+        bytes -= entry.json().length();
+      }
+    }
+  }
+
+  /** Returns the total size of the cached JSON. */
+  synchronized long bytes() {
+    return bytes;
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.cairn.coordinator.http.Json;
+import io.cairn.coordinator.replication.Await;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -95,5 +96,21 @@ final class JsonCacheTest {
     assertEquals("{\"name\":\"é\\\"\\n\"}", inner.toString());
     assertEquals("{\"a\":" + inner + "}", Json.of(Map.of("a", inner)).toString());
     assertEquals("[" + inner + "," + inner + "]", Json.of(List.of(inner, inner)).toString());
+  }
+
+  @Test
+  void theAnswerAboutSomethingThatIsGoneIsDropped() {
+    Object lasting = new Object();
+    var unused = kept.of(view, "lasting", new Two(lasting, null));
+    long one = kept.bytes();
+    unused = kept.of(view, "gone", new Two(new Object(), null));
+    Await.until(
+        "the entry is dropped",
+        () -> {
+          System.gc();
+          var replaced = kept.of(view, "lasting", new Two(lasting, new Object()));
+          return kept.bytes() == replaced.length();
+        });
+    assertEquals(one, kept.bytes());
   }
 }
