@@ -30,7 +30,8 @@ final class AgeingCluster implements Closeable {
   /** The coordinator that leads whenever a sample is taken. */
   static final String LEADER = "c1";
 
-  static final List<String> OLD_COORDINATORS = List.of(LEADER, "c2");
+  static final String FOLLOWER = "c2";
+  static final List<String> OLD_COORDINATORS = List.of(LEADER, FOLLOWER);
   static final List<String> OLD_AGENTS = List.of("a1", "a2");
 
   /** The heap of each process, which is resident from the start. */

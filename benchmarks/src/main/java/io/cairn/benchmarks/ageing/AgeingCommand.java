@@ -31,7 +31,9 @@ public final class AgeingCommand implements Callable<Integer> {
 
   @Mixin private final ReportOptions output = new ReportOptions();
 
-  @Option(names = "--short", description = "A short run, which finds only fast growth.")
+  @Option(
+      names = "--short",
+      description = "A run of less than two minutes, which finds only fast growth.")
   private boolean brief;
 
   @Option(

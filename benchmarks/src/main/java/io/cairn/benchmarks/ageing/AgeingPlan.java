@@ -1,21 +1,25 @@
 package io.cairn.benchmarks.ageing;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * The size of a run.
  *
  * @param events the least number of events
- * @param roundsPerTenth how many rounds, and thus samples, each tenth of the run has
+ * @param tenths the tenth of the run for which each round, and thus each sample, stands
  * @param firstJobs how many jobs the first round submits in addition
  * @param intervals how often the jobs take checkpoints
- * @param fullEvery how often a round outside of the second and the last tenth is a full one
+ * @param startsMuch whether the run has the events that take many seconds each: Flink jobs, and
+ *     processes that start
  * @param level the factor by which a value may grow from the second tenth to the last one
  */
 record AgeingPlan(
     Events events,
-    int roundsPerTenth,
+    List<Integer> tenths,
     int firstJobs,
     Intervals intervals,
-    int fullEvery,
+    boolean startsMuch,
     double level) {
   /**
    * The full run. A cluster remembers 1,000 jobs, so the first round fills that list. Whatever
@@ -23,27 +27,40 @@ record AgeingPlan(
    */
   static final AgeingPlan LONG =
       new AgeingPlan(
-          new Events(100_000, 1_200, 500, 100), 2, 1_000, new Intervals(200, 250), 10, 1.2);
+          new Events(100_000, 1_200, 500, 100),
+          IntStream.range(0, 20).mapToObj(round -> round / 2 + 1).toList(),
+          1_000,
+          new Intervals(200, 24, 250),
+          true,
+          1.2);
 
   /** The run for CI. Its tenths are a few seconds long, so their values vary more. */
   static final AgeingPlan SHORT =
-      new AgeingPlan(new Events(3_000, 60, 20, 10), 1, 0, new Intervals(50, 1_000), 10, 1.5);
+      new AgeingPlan(
+          new Events(1_500, 24, 8, 4),
+          List.of(1, 2, 6, 10),
+          0,
+          new Intervals(20, 2, 250),
+          false,
+          1.5);
 
   /**
    * The checkpoint intervals.
    *
    * @param steadyMillis that of the job with state that is never restarted
-   * @param endlessMillis that of each job that only takes checkpoints
+   * @param endlessJobs how many jobs only take checkpoints. The events of many jobs share entries
+   *     of the Raft log, so this is cheaper than one job with a shorter interval.
+   * @param endlessMillis the interval of each of those
    */
-  record Intervals(long steadyMillis, long endlessMillis) {}
+  record Intervals(long steadyMillis, int endlessJobs, long endlessMillis) {}
 
   int rounds() {
-    return 10 * roundsPerTenth;
+    return tenths.size();
   }
 
   /** Returns the tenth of the run that a round is in. Both are counted from 1. */
   int tenthOf(int round) {
-    return (round - 1) / roundsPerTenth + 1;
+    return tenths.get(round - 1);
   }
 
   /**
@@ -51,6 +68,6 @@ record AgeingPlan(
    * JVM or a Flink job, because these take most of the time.
    */
   boolean isFull(int round) {
-    return round % fullEvery == 0 || tenthOf(round) == 2 || tenthOf(round) == 10;
+    return round == 10 || tenthOf(round) == 2 || tenthOf(round) == 10;
   }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ages a cluster in rounds. In each round, submissions, commands and leader changes happen at the
@@ -22,11 +23,6 @@ import java.util.function.Consumer;
  * So each sample finds the same jobs, the same processes and the same leader.
  */
 final class AgeingRun {
-  /**
-   * The jobs that only add checkpoints. The events of many jobs share entries of the Raft log, so
-   * this is cheaper than one job with a shorter interval.
-   */
-  private static final int ENDLESS_JOBS = 24;
 
   /** At least this share of a round's checkpoints has no other events beside it. */
   private static final int CALM_DIVISOR = 10;
@@ -43,7 +39,7 @@ final class AgeingRun {
   private final Probes probes;
   private final SmallJobs small;
   private final VisitsJobs visits;
-  private final FlinkJobs flink;
+  private final @Nullable FlinkJobs flink;
   private final List<JobHandle> lasting = new ArrayList<>();
   private final List<Sample> samples = new ArrayList<>();
 
@@ -55,10 +51,13 @@ final class AgeingRun {
     this.table = table;
     this.probes = new Probes(cluster);
     this.small = new SmallJobs(cluster);
-    this.flink = new FlinkJobs(cluster, flinkHome);
+    this.flink = plan.startsMuch() ? new FlinkJobs(cluster, flinkHome) : null;
     this.visits = new VisitsJobs(cluster, table, plan.intervals().steadyMillis());
-    lasting.addAll(List.of(visits.steady(), visits.restless(), flink.steady()));
-    for (int number = 1; number <= ENDLESS_JOBS; number++) {
+    lasting.addAll(List.of(visits.steady(), visits.restless()));
+    if (flink != null) {
+      lasting.add(flink.steady());
+    }
+    for (int number = 1; number <= plan.intervals().endlessJobs(); number++) {
       lasting.add(small.submitEndless("endless-" + number, plan.intervals().endlessMillis()));
     }
   }
@@ -83,10 +82,12 @@ final class AgeingRun {
     Events due = plan.events().dueAfter(round, plan.rounds());
     boolean full = plan.isFull(round);
     long jobs = due.jobs() + plan.firstJobs();
-    flink.feed();
+    if (flink != null) {
+      flink.feed();
+    }
     Future<?> submissions = threads.submit(action(() -> small.runUntil(jobs)));
     Future<?> commands = threads.submit(action(() -> command(due, full)));
-    if (full) {
+    if (full && plan.startsMuch()) {
       sample.put(Quantity.START_TIME, "c3", (double) cluster.killLeader().toMillis());
     }
     while (cluster.leaderChanges() < due.leaderChanges()) {
@@ -96,7 +97,7 @@ final class AgeingRun {
     cluster.lead(AgeingCluster.LEADER);
     submissions.get();
     commands.get();
-    if (full) {
+    if (full && plan.startsMuch()) {
       replaceAgent();
       visits.sampleDurations(sample);
     }
@@ -107,7 +108,11 @@ final class AgeingRun {
     sample.put(Quantity.MARKS, "", (double) table.marks());
     // Besides the versions of the visits, the small jobs and each Flink job have a jar.
     sample.takenAt(
-        new Sample.Age(events(), visits.upgrades() + 4L, visits.sinkStarts(), flink.files()));
+        new Sample.Age(
+            events(),
+            visits.upgrades() + 4L,
+            visits.sinkStarts(),
+            flink == null ? 0 : flink.files()));
     return sample;
   }
 
@@ -115,7 +120,7 @@ final class AgeingRun {
     visits.restartUntil(due.restarts());
     visits.replaceSavepoint();
     visits.upgrade();
-    if (full) {
+    if (full && flink != null) {
       flink.continueAndRestart();
     }
   }
@@ -140,7 +145,9 @@ final class AgeingRun {
     for (int read = 0; read < readings || now < Math.max(due, before + least); read++) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       visits.sampleSizes(sample);
-      flink.sampleSizes(sample);
+      if (flink != null) {
+        flink.sampleSizes(sample);
+      }
       probes.sampleFiles(sample, lasting);
       long counted = now;
       now = Await.value(AgeingCluster.BOUND, this::checkpoints, n -> n > counted, "a checkpoint");
@@ -158,8 +165,13 @@ final class AgeingRun {
   }
 
   private Events events() throws InterruptedException {
-    long jobs = small.finished() + ENDLESS_JOBS + 3 + visits.freshJobs() + flink.submitted();
+    long jobs =
+        small.finished() + plan.intervals().endlessJobs() + 3 + visits.freshJobs() + flinkJobs();
     return new Events(checkpoints(), jobs, visits.restarts(), cluster.leaderChanges());
+  }
+
+  private int flinkJobs() {
+    return flink == null ? 0 : flink.submitted();
   }
 
   /** Ends the jobs, checks their output, and adds the numbers of events to the report. */
@@ -168,7 +180,7 @@ final class AgeingRun {
     report.setting("checkpoints", events.checkpoints());
     report.setting("of the steady job", visits.steady().info().counts().completed());
     report.setting("submitted jobs", events.jobs());
-    report.setting("of them Flink jobs", flink.submitted());
+    report.setting("of them Flink jobs", flinkJobs());
     report.setting("restarts", events.restarts());
     report.setting("upgrades", visits.upgrades());
     report.setting("rescales", visits.rescales());
@@ -176,7 +188,7 @@ final class AgeingRun {
     report.setting("leader changes", events.leaderChanges());
     report.setting("of them by kills", cluster.leaderKills());
     report.setting("new agents", cluster.addedAgents());
-    report.setting("exact rows", visits.finish() + flink.finish());
+    report.setting("exact rows", visits.finish() + (flink == null ? 0 : flink.finish()));
   }
 
   /** A part of a round. */

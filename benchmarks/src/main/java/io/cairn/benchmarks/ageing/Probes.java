@@ -99,7 +99,8 @@ final class Probes {
     // The histogram follows a full collection, which also unloads classes.
     List<String> histogram = Jcmd.run(processes.child(id).pid(), "GC.class_histogram");
     Files.write(cluster.directory("heaps").resolve(id + "-" + round + ".txt"), histogram);
-    sample.put(Quantity.HEAP, id, number(histogram, "Total", 2) / KIB);
+    Quantity heap = id.equals(AgeingCluster.LEADER) ? Quantity.LEADER_HEAP : Quantity.HEAP;
+    sample.put(heap, id, number(histogram, "Total", 2) / KIB);
     List<String> metrics = metrics(metricsAddress);
     String metaspace = "jvm_memory_used_bytes{area=\"nonheap\",id=\"Metaspace\"}";
     sample.put(Quantity.METASPACE, id, number(metrics, metaspace, 1) / KIB);

@@ -17,6 +17,8 @@ enum Quantity {
   PROCESSOR_TIME("CPU per checkpoint, ms"),
   START_TIME("CPU for a start, ms"),
   HEAP("live heap, KiB"),
+  /** The leader has the state that a follower has, and a cache of 8 MiB of JSON in two forms. */
+  LEADER_HEAP("live heap, KiB", sample -> sample.value(HEAP, AgeingCluster.FOLLOWER) + (32 << 10)),
   METASPACE("metaspace, KiB"),
   /** The JVM takes less than 256 MiB, and the default budget for keyed state is as much. */
   AGENT_NATIVE("native memory, KiB", sample -> 512 << 10),

@@ -61,6 +61,11 @@ final class Sample {
     return age;
   }
 
+  /** Returns one value, or NaN if it was not measured. */
+  double value(Quantity quantity, String owner) {
+    return values().getOrDefault(new Series(quantity, owner), Double.NaN);
+  }
+
   SortedMap<Series, Double> values() {
     SortedMap<Series, Double> medians = new TreeMap<>();
     readings.forEach((series, all) -> medians.put(series, Contender.median(all)));
