@@ -779,6 +779,38 @@ paths:
           description: The key's states, open windows and timers
           content: {application/json: {schema: {$ref: "#/components/schemas/KeyState"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/requests:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: askJob
+      x-role: operator
+      tags: [jobs]
+      summary: Pass a request of a Flink program to its job, or get the job's result
+      description: The program fetches the rows of `collect()`, the accumulators and the original exception in this way. Only Cairn's runner for Flink knows what the bytes mean.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                who: {$ref: "#/components/schemas/Who"}
+                request: {type: string, description: "The request in Base64. Without it, the answer is the result of the job's last attempt"}
+                offset: {type: integer, minimum: 0, default: 0, description: "Where the page begins. Above 0, the last answer is continued, and the job is not asked again"}
+      responses:
+        "200":
+          description: At most 1 MiB of the answer
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [found, data, size, checksum]
+                properties:
+                  found: {type: boolean, description: "False if no agent has the answer"}
+                  data: {type: string, description: "The page in Base64"}
+                  size: {type: integer, description: "The size of the whole answer in bytes"}
+                  checksum: {type: integer, format: int64, description: "The CRC-32C of the whole answer"}
+        default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/taps:
     parameters: [{$ref: "#/components/parameters/job"}]
     post:

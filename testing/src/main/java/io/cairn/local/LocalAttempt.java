@@ -262,7 +262,16 @@ public final class LocalAttempt implements AutoCloseable {
 
   /** Lets all tasks take a snapshot, and returns the id of the checkpoint, which still runs. */
   long snapshots(BarrierKind kind) throws LocalJobException, InterruptedException {
-    return checkpoints.takeUntilWhole(tasks, kind);
+    return checkpoints.takeUntilWhole(tasks, kind, false);
+  }
+
+  /** Does the same as {@link #snapshots} for a user's savepoint. */
+  long savepoint(BarrierKind kind) throws LocalJobException, InterruptedException {
+    return checkpoints.takeUntilWhole(tasks, kind, true);
+  }
+
+  Optional<CompletableFuture<byte[]>> answer(byte[] request) {
+    return tasks.answer(request);
   }
 
   /** Completes a checkpoint that {@link #snapshots} has returned. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -40,6 +41,7 @@ final class LocalCheckpoints implements TaskListener {
   private final long begunNanos = System.nanoTime();
   private @Nullable TaskFailure failure;
   private volatile LocalAttempt.@Nullable Uploads uploads;
+  private volatile Optional<byte[]> result = Optional.empty();
 
   /** The time at which the newest checkpoint began. */
   private long triggeredNanos = begunNanos;
@@ -80,7 +82,7 @@ final class LocalCheckpoints implements TaskListener {
   /** Takes checkpoints until the input has ended and all sinks have committed. */
   void run(AttemptControl tasks, Duration within) throws LocalJobException, InterruptedException {
     takeUntil(tasks, () -> false, within);
-    long id = takeUntilWhole(tasks, BarrierKind.END_OF_INPUT);
+    long id = takeUntilWhole(tasks, BarrierKind.END_OF_INPUT, false);
     complete(tasks, id);
     awaitCommits(id);
   }
@@ -91,7 +93,7 @@ final class LocalCheckpoints implements TaskListener {
     patienceMillis = within.toMillis();
     awaitRunning();
     while (!awaitEndOfInput(() -> false) && !enough.getAsBoolean()) {
-      long id = take(tasks, BarrierKind.CONTINUE);
+      long id = take(tasks, BarrierKind.CONTINUE, false);
       if (id > 0) {
         complete(tasks, id);
       }
@@ -137,11 +139,11 @@ final class LocalCheckpoints implements TaskListener {
   }
 
   /** Lets all tasks take a snapshot, tries again if one declines, and returns the checkpoint. */
-  long takeUntilWhole(AttemptControl tasks, BarrierKind kind)
+  long takeUntilWhole(AttemptControl tasks, BarrierKind kind, boolean savepoint)
       throws LocalJobException, InterruptedException {
     long id = 0;
     while (id == 0) {
-      id = take(tasks, kind);
+      id = take(tasks, kind, savepoint);
     }
     return id;
   }
@@ -150,7 +152,7 @@ final class LocalCheckpoints implements TaskListener {
    * Lets all tasks take a snapshot, and returns the id of the checkpoint, which is still running.
    * If a task declines, this method aborts the checkpoint and returns 0.
    */
-  private long take(AttemptControl tasks, BarrierKind kind)
+  private long take(AttemptControl tasks, BarrierKind kind, boolean savepoint)
       throws LocalJobException, InterruptedException {
     long id;
     synchronized (this) {
@@ -160,7 +162,7 @@ final class LocalCheckpoints implements TaskListener {
       declined = false;
     }
     Barrier barrier =
-        new Barrier(id, kind == BarrierKind.END_OF_INPUT, kind == BarrierKind.SUSPEND);
+        new Barrier(id, kind == BarrierKind.END_OF_INPUT, kind == BarrierKind.SUSPEND, savepoint);
     tasks.tell(Orders.NONE.settle(id - 1, List.of(id)).trigger(barrier));
     await(() -> declined || taken.size() == graph.tasks(), Long.MAX_VALUE);
     synchronized (this) {
@@ -194,7 +196,8 @@ final class LocalCheckpoints implements TaskListener {
     while (!what.getAsBoolean()) {
       TaskFailure failed = failure;
       if (failed != null) {
-        throw new LocalJobException(describe(failed), failed.thrown());
+        Throwable cause = failed.bare() == null ? failed.thrown() : failed.bare().original();
+        throw new LocalJobException(describe(failed), cause, failed.isFatal());
       }
       long now = System.nanoTime();
       long rest = millis - TimeUnit.NANOSECONDS.toMillis(now - begun);
@@ -276,6 +279,16 @@ final class LocalCheckpoints implements TaskListener {
   public synchronized void committed(int task, long checkpointId) {
     committed.merge(task, checkpointId, Math::max);
     notifyAll();
+  }
+
+  /** Returns what the tasks have left for the job's client. */
+  Optional<byte[]> result() {
+    return result;
+  }
+
+  @Override
+  public void result(byte[] left) {
+    result = Optional.of(left);
   }
 
   @Override

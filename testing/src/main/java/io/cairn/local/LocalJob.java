@@ -1,6 +1,7 @@
 package io.cairn.local;
 
 import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.task.ReleaseHooks;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
@@ -42,11 +43,13 @@ public final class LocalJob implements AutoCloseable {
   private final Thread coordinator = new Thread(this::coordinate, "local-job");
   private final Thread cleaner = new Thread(this::deleteFiles, "local-job-files");
   private final CompletableFuture<Void> end = new CompletableFuture<>();
+  private final Runnable releaseClasses;
 
   private LocalJob(JobDefinition job, JobArguments arguments, Duration every) throws IOException {
     directory = Files.createTempDirectory("cairn-local-");
     String run = UUID.randomUUID().toString(); // makes the names of the sinks' files unique
     tasks = new LocalAttempt(new LocalAttempt.Run(run, job, arguments, directory, every), 1, 0);
+    releaseClasses = ReleaseHooks.retain(Thread.currentThread().getContextClassLoader());
   }
 
   /**
@@ -137,6 +140,7 @@ public final class LocalJob implements AutoCloseable {
   public void close() {
     coordinator.interrupt();
     tasks.close();
+    releaseClasses.run();
     deleteFiles();
     try {
       Runtime.getRuntime().removeShutdownHook(cleaner);

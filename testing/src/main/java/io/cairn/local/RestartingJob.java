@@ -2,6 +2,7 @@ package io.cairn.local;
 
 import io.cairn.agent.runtime.TaskLoad;
 import io.cairn.agent.snapshot.Directories;
+import io.cairn.agent.task.ReleaseHooks;
 import io.cairn.api.Internal;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
@@ -53,7 +54,9 @@ public final class RestartingJob implements AutoCloseable {
   private final Queue<Request<?>> requests = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Void> end = new CompletableFuture<>();
   private final List<LocalJobException> failures = new CopyOnWriteArrayList<>();
+  private final Runnable releaseClasses;
   private volatile @Nullable LocalAttempt current;
+  private volatile Optional<byte[]> result = Optional.empty();
 
   // Only the coordinator's thread uses the following fields.
   private LocalAttempt.Start start;
@@ -73,6 +76,7 @@ public final class RestartingJob implements AutoCloseable {
     private Duration checkpointEvery = Duration.ofDays(1);
     private Duration timeLimit = Duration.ofMinutes(5);
     private int maxRestarts;
+    private Duration restartDelay = Duration.ZERO;
     private Optional<LocalSavepoint> savepoint = Optional.empty();
 
     private Builder(Job job, JobArguments arguments) {
@@ -89,6 +93,12 @@ public final class RestartingJob implements AutoCloseable {
     /** Sets how often tasks may fail by themselves before the job fails. The default is 0. */
     public Builder maxRestarts(int count) {
       maxRestarts = count;
+      return this;
+    }
+
+    /** Sets the pause between a task's failure and the restart. By default, there is none. */
+    public Builder restartDelay(Duration pause) {
+      restartDelay = pause;
       return this;
     }
 
@@ -133,6 +143,7 @@ public final class RestartingJob implements AutoCloseable {
     this.directory = Files.createTempDirectory("cairn-local-");
     this.start =
         settings.savepoint.map(LocalAttempt.Start::ofOtherJob).orElse(LocalAttempt.Start.EMPTY);
+    this.releaseClasses = ReleaseHooks.retain(Thread.currentThread().getContextClassLoader());
   }
 
   /** Prepares a job with these arguments. */
@@ -198,7 +209,7 @@ public final class RestartingJob implements AutoCloseable {
   public LocalSavepoint savepoint(Path target) throws LocalJobException, InterruptedException {
     return request(
         attempt -> {
-          long id = attempt.snapshots(BarrierKind.CONTINUE);
+          long id = attempt.savepoint(BarrierKind.CONTINUE);
           LocalSavepoint saved = attempt.copy(id, target);
           attempt.abort(id);
           return saved;
@@ -225,8 +236,13 @@ public final class RestartingJob implements AutoCloseable {
     LocalSavepoint saved =
         request(
             attempt -> {
-              BarrierKind kind = BarrierKind.SUSPEND;
-              stopsAt = kills ? restartAt(attempt, kind) : complete(attempt, kind);
+              stopsAt = attempt.savepoint(BarrierKind.SUSPEND);
+              restarts = kills;
+              if (kills) {
+                attempt.checkpoints().completed(stopsAt);
+              } else {
+                attempt.complete(stopsAt);
+              }
               return attempt.copy(stopsAt, target);
             });
     awaitEnd();
@@ -256,6 +272,17 @@ public final class RestartingJob implements AutoCloseable {
   /** Returns the failures of tasks so far. Kills by this class are not among them. */
   public List<LocalJobException> failures() {
     return List.copyOf(failures);
+  }
+
+  /** Passes a request to the job's first task. Returns nothing if that task does not run now. */
+  public Optional<CompletableFuture<byte[]>> answer(byte[] request) {
+    LocalAttempt attempt = current;
+    return attempt == null ? Optional.empty() : attempt.answer(request);
+  }
+
+  /** Returns the result that the last ended attempt has left for the job's client. */
+  public Optional<byte[]> result() {
+    return result;
   }
 
   /** Returns the counters of the running tasks, as an agent reports them. */
@@ -310,6 +337,9 @@ public final class RestartingJob implements AutoCloseable {
   private void coordinate() {
     try {
       while (!runAttempt()) {
+        if (!restarts) {
+          TimeUnit.NANOSECONDS.sleep(settings.restartDelay.toNanos());
+        }
         restarts = false;
       }
       end.complete(null);
@@ -339,13 +369,14 @@ public final class RestartingJob implements AutoCloseable {
       return serve(attempt);
     } catch (LocalJobException e) {
       failures.add(e);
-      if (failures.size() > settings.maxRestarts) {
+      if (e.fatal || failures.size() > settings.maxRestarts) {
         throw e;
       }
       return false;
     } finally {
       current = null;
       start = attempt.next();
+      result = attempt.checkpoints().result();
     }
   }
 
@@ -382,6 +413,7 @@ public final class RestartingJob implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    releaseClasses.run();
     Directories.delete(directory);
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.admin;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.answer.Accepted;
+import io.cairn.admin.answer.AnswerPage;
 import io.cairn.admin.answer.BadRecordRule;
 import io.cairn.admin.answer.CheckInfo;
 import io.cairn.admin.answer.CheckpointHistory;
@@ -17,7 +18,9 @@ import io.cairn.admin.answer.SettingsInfo;
 import io.cairn.admin.answer.TapInfo;
 import io.cairn.admin.answer.TapPage;
 import io.cairn.admin.answer.VersionsInfo;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -346,6 +349,34 @@ public final class JobClient {
   /** Ends a tap, if it still exists. */
   public Accepted closeTap(String tap) throws InterruptedException {
     return command("/taps/" + Calls.segment("tap", tap) + "/close", calls.signedBody());
+  }
+
+  /**
+   * Sends a request to the job's first task, and returns the answer. A Flink job answers the
+   * requests of its own client in this way. Returns nothing if that task does not run now.
+   */
+  public Optional<byte[]> request(byte[] request) throws InterruptedException {
+    return fetch(calls.body().put("request", Base64.getEncoder().encodeToString(request)));
+  }
+
+  /** Returns the result that the job has left for its client, if an agent still has it. */
+  public Optional<byte[]> result() throws InterruptedException {
+    return fetch(calls.body());
+  }
+
+  /** Joins the pages of an answer. Returns nothing if the answer is replaced meanwhile. */
+  private Optional<byte[]> fetch(ObjectNode body) throws InterruptedException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    AnswerPage first = calls.postSlow(commands + "/requests", body, AnswerPage.class);
+    for (AnswerPage page = first; page.found() && page.checksum() == first.checksum(); ) {
+      bytes.writeBytes(Base64.getDecoder().decode(page.data()));
+      if (bytes.size() >= page.size()) {
+        return Optional.of(bytes.toByteArray());
+      }
+      body.put("offset", bytes.size());
+      page = calls.postSlow(commands + "/requests", body, AnswerPage.class);
+    }
+    return Optional.empty();
   }
 
   private KeyState lookUp(String operator, String key, ObjectNode body)

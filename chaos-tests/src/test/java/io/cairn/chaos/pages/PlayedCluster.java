@@ -258,7 +258,8 @@ public final class PlayedCluster implements AutoCloseable {
               SalvageWait.NONE,
               false,
               false,
-              ""));
+              "",
+              false));
     }
     log.append(playedUntil, events);
   }

@@ -5,8 +5,8 @@ import io.cairn.api.TaskContext;
 import java.nio.file.Path;
 
 /**
- * Gives a {@link BareOperator} access to its task. Only the task's thread may use it, except for
- * {@link #wake} and {@link #sendFeedback}.
+ * Gives a {@link BareOperator} access to its task. Only the task's thread may use it, unless a
+ * method says otherwise.
  *
  * <p>A bare operator is a low-level operator that exchanges raw bytes and handles keys, timers and
  * watermarks itself. Cairn runs Flink's operators inside bare operators.
@@ -53,17 +53,56 @@ public interface BareContext {
 
   /**
    * Returns whether an output channel waits for credit. The operator may still send, but should
-   * return to its task soon, because the messages wait in memory.
+   * return to its task soon, because the messages wait in memory. Any thread may call this method.
    */
   boolean isBlocked();
 
   /**
    * Adds to the task's counts of read and emitted records. The task's messages are counted
    * automatically. An operator must count the input that it reads from outside the job. Otherwise a
-   * busy task that neither receives nor sends messages looks stalled.
+   * busy task that neither receives nor sends messages looks stalled. One thread at a time may call
+   * this method.
    */
   void countRecords(long read, long emitted);
 
   /** Makes the task call {@link BareOperator#work} soon. Any thread may call this method. */
   void wake();
+
+  /**
+   * Waits until the output is not {@linkplain #isBlocked blocked}. This method is for other threads
+   * than the task's, and needs no help from that one.
+   */
+  void awaitCredit() throws InterruptedException;
+
+  /**
+   * Sends the barrier during {@link BareOperator#beforeBarrier}. Later messages follow the barrier.
+   */
+  void sendBarrier() throws Exception;
+
+  /**
+   * Takes the task's snapshot during {@link BareOperator#beforeBarrier}, after it has sent the
+   * barrier if that has not been done. An operator with threads of its own calls this method while
+   * those are kept from the state.
+   */
+  void takeSnapshot() throws Exception;
+
+  /** Tells a source whether a checkpoint whose barrier it has yet to emit is a user's savepoint. */
+  boolean isSavepoint(long checkpointId);
+
+  /**
+   * Lets a source give up a checkpoint whose barrier it has not accepted. The job keeps running.
+   *
+   * @param reason one line, which must not quote records
+   */
+  void decline(long checkpointId, String reason);
+
+  /** Leaves bytes that the job's client can fetch for some time after the job has ended. */
+  void leaveResult(byte[] result);
+
+  /**
+   * Registers an action that runs when this process will run no further task with the job's
+   * classes. Of several actions with one name, only the first counts. Any thread may call this
+   * method.
+   */
+  void onRelease(String name, Runnable action);
 }

@@ -3,6 +3,7 @@ package io.cairn.api.bare;
 import io.cairn.api.Internal;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The code of one task of a bare operator. A bare operator is a low-level operator that exchanges
@@ -10,8 +11,8 @@ import java.util.Optional;
  * bare operators.
  *
  * <p>The task has a thread of its own, and that thread calls all methods except {@link
- * #receiveReply}, {@link #status} and {@link #callWaitNanos}. A bare operator without input edges
- * is a source: checkpoints begin there.
+ * #receiveReply}, {@link #answer}, {@link #status} and {@link #callWaitNanos}. A bare operator
+ * without input edges is a source: checkpoints begin there.
  *
  * <p>The edges of an operator are numbered from 0 in the order of their definition. Input edges and
  * output edges are numbered separately. Barriers are always aligned, so a barrier never overtakes a
@@ -102,9 +103,8 @@ public interface BareOperator {
   }
 
   /**
-   * Prepares the task's snapshot. Messages that the operator sends during this call precede the
-   * barrier. The snapshot holds the keyed state and the operator state as they are when the call
-   * returns.
+   * Prepares the task's snapshot. Unless the operator calls {@link BareContext#sendBarrier} and
+   * {@link BareContext#takeSnapshot} itself, the task does both when this call returns.
    */
   default void beforeBarrier(long checkpointId, BarrierKind kind) throws Exception {}
 
@@ -133,7 +133,7 @@ public interface BareOperator {
    * {@link BarrierKind#CONTINUE}. The task also calls this method before it has seen a barrier, if
    * a restored job is {@linkplain #draining draining}.
    */
-  default boolean isFinished() {
+  default boolean isFinished() throws Exception {
     return true;
   }
 
@@ -176,6 +176,20 @@ public interface BareOperator {
    */
   default Optional<List<BareTap>> taps() {
     return Optional.of(List.of());
+  }
+
+  /**
+   * Answers a request of the job's client. Only the job's first task is asked. Any thread may call
+   * this method at any time, so it must not block.
+   */
+  default CompletableFuture<byte[]> answer(byte[] request) {
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException("the job does not answer requests"));
+  }
+
+  /** Describes the exception with which the task fails. It is called before {@link #close}. */
+  default Optional<BareFailure> explain(Throwable thrown) {
+    return Optional.empty();
   }
 
   /** Closes the operator. This method is called once, even if {@link #open} has failed. */

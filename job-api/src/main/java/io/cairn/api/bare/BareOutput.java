@@ -5,6 +5,9 @@ import io.cairn.api.Internal;
 /**
  * The channels from one task to all tasks of a receiving operator. The sender addresses each
  * message, which may have up to 64 MiB. The bytes are copied before a method returns.
+ *
+ * <p>Any thread may send. The task's own thread does not wait for credit, because it can return to
+ * the task instead. Another thread waits while the output is blocked.
  */
 @Internal
 public interface BareOutput {
@@ -29,6 +32,9 @@ public interface BareOutput {
    */
   void reply(int receiver, byte[] message);
 
-  /** Sends the buffered messages as soon as credit allows, without waiting for more. */
+  /**
+   * Sends the buffered messages as soon as credit allows, without waiting for more. On another
+   * thread than the task's, it does nothing while a message is being written.
+   */
   void flush();
 }

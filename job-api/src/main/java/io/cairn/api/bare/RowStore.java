@@ -7,7 +7,7 @@ import java.util.Set;
  * The keyed state of a task that runs a {@link BareOperator}. The state consists of named tables. A
  * table is a sorted map of bytes, and a row is one of its key-value pairs. Each row belongs to a
  * key group, and moves with that key group in a rescale. The tasks of an operator need not have the
- * same tables. Only the task's thread may use the store and its tables.
+ * same tables. Only one thread at a time may use the store and its tables.
  */
 @Internal
 public interface RowStore {

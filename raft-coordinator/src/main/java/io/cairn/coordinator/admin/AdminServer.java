@@ -3,6 +3,7 @@ package io.cairn.coordinator.admin;
 import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.admin.commands.CheckCommands;
+import io.cairn.coordinator.admin.commands.ClientCommands;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.LibraryCommands;
 import io.cairn.coordinator.admin.commands.MemberCommands;
@@ -190,6 +191,7 @@ public final class AdminServer implements AutoCloseable {
                 new RestoreCommands(
                     cluster.replica(), stores.own(), stores.others(), restoreThreads, toLeader),
                 new StateCommands(cluster.replica(), live.keys(), toLeader, readThreads),
+                new ClientCommands(cluster.replica(), live.clients(), toLeader, readThreads),
                 new TapCommands(cluster.replica(), live.taps(), toLeader)));
     this.server = AdminPort.server();
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());

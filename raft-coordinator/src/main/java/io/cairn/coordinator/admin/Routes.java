@@ -9,6 +9,7 @@ import io.cairn.coordinator.admin.commands.AgentCommands;
 import io.cairn.coordinator.admin.commands.BadRecordCommands;
 import io.cairn.coordinator.admin.commands.CheckCommands;
 import io.cairn.coordinator.admin.commands.CheckpointingCommands;
+import io.cairn.coordinator.admin.commands.ClientCommands;
 import io.cairn.coordinator.admin.commands.Command;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.JobCommands;
@@ -115,6 +116,7 @@ final class Routes {
       MemberCommands members,
       RestoreCommands restores,
       StateCommands state,
+      ClientCommands clients,
       TapCommands taps) {}
 
   Routes(ReplicatedState replica, LeaderRoute leader, Subjects of) {
@@ -147,6 +149,7 @@ final class Routes {
     add(OPERATOR, "POST plans", of.plans::plan);
     add(OPERATOR, "POST checks", call -> of.checks.check(call, starts));
     add(OPERATOR, "POST jobs/*/rollback/check", of.checks::checkRollback);
+    add(OPERATOR, "POST jobs/*/requests", of.clients::ask);
     add(OPERATOR, "POST leader/transfer", of.members::transfer);
     add(ADMIN, "POST gc/run", of.orphans::run);
     add(ADMIN, "POST members", of.members::add);
@@ -260,7 +263,7 @@ final class Routes {
   static boolean isInspection(List<String> segments) {
     return segments.size() > 2
         && segments.get(0).equals("jobs")
-        && (segments.get(2).equals("state") || segments.get(2).equals("taps"));
+        && List.of("state", "taps", "requests").contains(segments.get(2));
   }
 
   /** Returns whether this is the path for uploading a job's jar or a library. */

@@ -79,6 +79,8 @@ public final class AuditLog {
     ObjectNode line = begin(call, call.path().replaceFirst("(?s)\\?.*", ""), body, reply);
     if (reply.status() >= 400) {
       line.put("code", answer.path("code").asText(""));
+    } else if (answer.has("checksum") && body.has("request")) {
+      return; // A job's client polls many times a second. Only its fetch of the result is logged.
     } else if (answer.has("entries")) {
       int records = 0;
       for (JsonNode entry : answer.path("entries")) {

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.progress.RecentPaces;
@@ -96,6 +97,7 @@ public final class LiveProgress implements AgentTroubles {
   private final JobPlans plans = new JobPlans(System::nanoTime);
   private final Taps taps = new Taps(System::nanoTime, System::currentTimeMillis);
   private final KeyLookups keys = new KeyLookups(System::nanoTime);
+  private final ClientQuestions clients = new ClientQuestions();
   private final CopyBoard copies = new CopyBoard();
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
 
@@ -150,6 +152,11 @@ public final class LiveProgress implements AgentTroubles {
   /** Returns the users' unanswered key look-ups. */
   public KeyLookups keys() {
     return keys;
+  }
+
+  /** Returns the questions of jobs' clients that wait for an agent. */
+  public ClientQuestions clients() {
+    return clients;
   }
 
   /**
@@ -224,5 +231,6 @@ public final class LiveProgress implements AgentTroubles {
     tasks.clear();
     taps.clear();
     keys.clear();
+    clients.clear();
   }
 }

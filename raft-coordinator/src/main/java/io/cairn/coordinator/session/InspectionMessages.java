@@ -1,13 +1,17 @@
 package io.cairn.coordinator.session;
 
+import com.google.protobuf.ByteString;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.TapEntry;
 import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.protocol.v1.AgentHeartbeat;
+import io.cairn.protocol.v1.ClientAnswer;
+import io.cairn.protocol.v1.ClientQuestion;
 import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.KeyAnswer;
 import io.cairn.protocol.v1.KeyQuestion;
@@ -15,9 +19,12 @@ import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.protocol.v1.TapOrder;
 import io.cairn.protocol.v1.TapSample;
 import io.cairn.protocol.v1.TapSamples;
+import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Carries taps and key look-ups in heartbeats and their replies. */
+/**
+ * Carries taps, key look-ups and the questions of jobs' clients in heartbeats and their replies.
+ */
 final class InspectionMessages {
   private InspectionMessages() {}
 
@@ -40,6 +47,12 @@ final class InspectionMessages {
               agent,
               new KeyLookups.Answer(key.getJson(), key.getRefusal(), key.getFailure()));
     }
+    for (ClientAnswer answer : heartbeat.getClientAnswersList()) {
+      var page = new ClientQuestions.Page(answer.getPage(), answer.getSize(), answer.getChecksum());
+      live.clients()
+          .answered(
+              answer.getNumber(), agent, answer.getFound() ? Optional.of(page) : Optional.empty());
+    }
   }
 
   /** Adds the agent's taps and its next look-up to the reply to a heartbeat. */
@@ -59,6 +72,19 @@ final class InspectionMessages {
     if (heartbeat.getInspects()) {
       live.keys().next(agent).ifPresent(next -> reply.addKeys(message(next)));
     }
+    live.clients().next(agent).ifPresent(next -> reply.addClientQuestions(message(next)));
+  }
+
+  private static ClientQuestion message(ClientQuestions.Numbered next) {
+    ClientQuestions.Question question = next.question();
+    return ClientQuestion.newBuilder()
+        .setNumber(next.number())
+        .setJobId(question.job().value())
+        .setAttempt(question.attempt().value())
+        .setResult(question.request().isEmpty())
+        .setRequest(question.request().orElse(ByteString.EMPTY))
+        .setOffset(question.offset())
+        .build();
   }
 
   private static TapEntry entry(TapSample sample) {

@@ -91,7 +91,8 @@ class RegionRestartTest {
             SalvageWait.NONE,
             true,
             false,
-            "");
+            "",
+            false);
     Scenario isNew =
         Scenario.bootstrapped()
             .then(new MemberEvent.FormatRaised(5))
@@ -108,6 +109,25 @@ class RegionRestartTest {
     assertEquals(JobStatus.RESTARTING, older.job().status(), "some member does not know it");
     Scenario proven = running(5).then(incurable);
     assertEquals(JobStatus.RESTARTING, proven.job().status(), "it has worked before");
+  }
+
+  @Test
+  void aJobWhoseCodeForbidsARestartFailsAtOnce() {
+    Event fatal =
+        new Event.TaskStatusUpdate(
+            new JobId(1),
+            new Attempt(1),
+            2,
+            TaskPhase.FAILED,
+            CheckpointId.NONE,
+            "no restart",
+            SalvageWait.NONE,
+            false,
+            false,
+            "",
+            true);
+    assertEquals(JobStatus.FAILED, running(13).then(fatal).job().status());
+    assertEquals(JobStatus.RESTARTING, running(12).then(fatal).job().status());
   }
 
   @Test

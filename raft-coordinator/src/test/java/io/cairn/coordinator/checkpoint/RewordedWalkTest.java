@@ -56,7 +56,8 @@ class RewordedWalkTest {
           e.salvage(),
           e.incurable(),
           e.storeOutage(),
-          text);
+          text,
+          e.fatal());
     }
     if (event instanceof Event.AbortCheckpoint e) {
       return new Event.AbortCheckpoint(

@@ -276,7 +276,8 @@ class SchemaDecodingTest {
         SalvageWait.NONE,
         true,
         true,
-        "trace");
+        "trace",
+        false);
   }
 
   @Test

@@ -70,7 +70,8 @@ class TaskRestoresTest {
         SalvageWait.NONE,
         true,
         false,
-        "");
+        "",
+        false);
   }
 
   @Test

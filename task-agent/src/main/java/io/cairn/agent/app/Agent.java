@@ -323,6 +323,7 @@ public final class Agent implements AutoCloseable {
         new PeerGrace(),
         new UnsentLogLines(resources.own(JobLines.begin())),
         resources.own(new KeyQuestions(store)),
+        new ClientQuestions(System::nanoTime),
         directory.work());
   }
 

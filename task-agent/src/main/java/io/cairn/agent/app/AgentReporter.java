@@ -84,6 +84,7 @@ final class AgentReporter implements SnapshotReports {
     send(
         status(task, TaskPhase.TASK_PHASE_FAILED, damagedCheckpoint)
             .setIncurable(incurable)
+            .setFatal(failure.isFatal())
             .setTrace(PrivateText.plain(trace))
             .addAllTracePublicRanges(PrivateText.publicRanges(trace)),
         failure.markedReason());

@@ -11,6 +11,8 @@ import io.cairn.process.FaultHandler;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.CheckpointComplete;
+import io.cairn.protocol.v1.ClientAnswer;
+import io.cairn.protocol.v1.ClientQuestion;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.FailedLink;
 import io.cairn.protocol.v1.Follow;
@@ -74,6 +76,7 @@ final class AgentSessionListener implements SessionListener {
   private final JobQuestions questions;
   private final Taps taps;
   private final KeyQuestions keys;
+  private final ClientQuestions clients;
   private final Follower follower;
   private final JarPrefetch prefetch;
   private volatile boolean registered;
@@ -113,6 +116,7 @@ final class AgentSessionListener implements SessionListener {
         new ProgressToReport(System::nanoTime, jobs::activity, jobs::activityOnProbation);
     this.taps = new Taps(jobs::tapPoints, System::nanoTime);
     this.keys = services.keys();
+    this.clients = services.clients();
     this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
     this.follower = services.follower();
     this.prefetch = new JarPrefetch(services.jars(), services.workers(), room::hasRoomForCopies);
@@ -162,6 +166,7 @@ final class AgentSessionListener implements SessionListener {
   public void lost(long term, String coordinator, String reason) {
     taps.endAll();
     keys.sessionLost();
+    clients.sessionLost();
     history.session("lost", term, coordinator, reason);
     registered = false;
     meters.connected(false);
@@ -320,6 +325,21 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public List<KeyAnswer> keyAnswers() {
     return keys.answers();
+  }
+
+  @Override
+  public void clientQuestions(List<ClientQuestion> asked) {
+    asked.forEach(question -> clients.ask(question, jobs::answer));
+  }
+
+  @Override
+  public List<ClientAnswer> clientAnswers() {
+    return clients.answers();
+  }
+
+  @Override
+  public boolean hasClient() {
+    return clients.isInDialogue();
   }
 
   @Override

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -190,7 +191,12 @@ final class AttemptHost implements HostedJobs.Host {
   private void startTasks(AttemptPreparation.Prepared prepared) {
     TaskEvents events =
         new TaskEvents(
-            tasks, services.reporter(), services.pipeline(), services.meters(), this::failureSeen);
+            tasks,
+            services.reporter(),
+            services.pipeline(),
+            services.meters(),
+            this::failureSeen,
+            result -> services.clients().keepResult(jobId(), attempt(), result));
     AttemptRuntime made = null;
     TaskFailure trouble = null;
     try {
@@ -296,6 +302,12 @@ final class AttemptHost implements HostedJobs.Host {
   public List<TapPoint<?>> tapPoints() {
     AttemptRuntime running = runtime;
     return running == null || state != State.RUNNING ? List.of() : running.tapPoints();
+  }
+
+  @Override
+  public Optional<CompletableFuture<byte[]>> answer(byte[] request) {
+    AttemptRuntime running = runtime;
+    return running == null || state != State.RUNNING ? Optional.empty() : running.answer(request);
   }
 
   @Override

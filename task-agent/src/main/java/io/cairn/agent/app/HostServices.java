@@ -39,6 +39,7 @@ record HostServices(
     PeerGrace grace,
     UnsentLogLines lines,
     KeyQuestions keys,
+    ClientQuestions clients,
     Path work) {
 
   String agentId() {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -101,6 +102,11 @@ public final class HostedJobs {
     /** Returns the places at which the tasks' records can be tapped. */
     default List<TapPoint<?>> tapPoints() {
       return List.of();
+    }
+
+    /** Passes a request of the job's client to the job's first task, if that runs here. */
+    default Optional<CompletableFuture<byte[]>> answer(byte[] request) {
+      return Optional.empty();
     }
 
     /** Stops the tasks. The future completes when they have ended, and never fails. */
@@ -249,6 +255,13 @@ public final class HostedJobs {
     return hosts.getOrDefault(jobId, Map.of()).values().stream()
         .flatMap(host -> host.tapPoints().stream())
         .toList();
+  }
+
+  /** Passes a request of a job's client to the job's first task, if that runs on this agent. */
+  Optional<CompletableFuture<byte[]>> answer(long jobId, byte[] request) {
+    return hosts.getOrDefault(jobId, Map.of()).values().stream()
+        .flatMap(host -> host.answer(request).stream())
+        .findFirst();
   }
 
   /** Returns the errors of this agent's sinks that cannot write to their external systems. */

@@ -1,5 +1,6 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.task.ReleaseHooks;
 import io.cairn.protocol.v1.JobSpec;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,6 +59,7 @@ final class JobLoaders implements AutoCloseable {
     private final JobClassLoader loader;
     private final JobJars.Pinned files;
     private final JobSpec code;
+    private final Runnable release;
     private int users = 1;
     private int failures;
     private long idleSinceNanos;
@@ -66,6 +68,7 @@ final class JobLoaders implements AutoCloseable {
       this.code = code;
       this.loader = loader;
       this.files = files;
+      this.release = ReleaseHooks.retain(loader);
     }
 
     JobClassLoader loader() {
@@ -107,6 +110,7 @@ final class JobLoaders implements AutoCloseable {
     }
 
     private void close() {
+      release.run();
       try (files) {
         loader.close();
       } catch (IOException e) {

@@ -20,24 +20,28 @@ final class TaskEvents implements TaskListener {
   private final SnapshotPipeline pipeline;
   private final AgentMeters meters;
   private final Consumer<TaskFailure> failures;
+  private final Consumer<byte[]> results;
 
   /**
    * Creates the listener.
    *
    * @param tasks this agent's tasks, by number
    * @param failures receives the failures of tasks, and must not block
+   * @param results receives what tasks leave for the job's client
    */
   TaskEvents(
       Map<Integer, HostedTask> tasks,
       AgentReporter reporter,
       SnapshotPipeline pipeline,
       AgentMeters meters,
-      Consumer<TaskFailure> failures) {
+      Consumer<TaskFailure> failures,
+      Consumer<byte[]> results) {
     this.tasks = Map.copyOf(tasks);
     this.reporter = reporter;
     this.pipeline = pipeline;
     this.meters = meters;
     this.failures = failures;
+    this.results = results;
   }
 
   @Override
@@ -73,6 +77,11 @@ final class TaskEvents implements TaskListener {
   @Override
   public void committed(int task, long checkpointId) {
     reporter.committed(hosted(task), checkpointId);
+  }
+
+  @Override
+  public void result(byte[] result) {
+    results.accept(result);
   }
 
   @Override

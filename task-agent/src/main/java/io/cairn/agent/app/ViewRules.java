@@ -32,7 +32,10 @@ public final class ViewRules {
                 || kind == CheckpointKind.CHECKPOINT_KIND_RELOCATION
                 || kind == CheckpointKind.CHECKPOINT_KIND_RESCALE
                 || kind == CheckpointKind.CHECKPOINT_KIND_UPGRADE;
-        orders = orders.trigger(new Barrier(running.getCheckpointId(), last, halts));
+        boolean savepoint =
+            kind == CheckpointKind.CHECKPOINT_KIND_SAVEPOINT
+                || kind == CheckpointKind.CHECKPOINT_KIND_FINAL_SAVEPOINT;
+        orders = orders.trigger(new Barrier(running.getCheckpointId(), last, halts, savepoint));
         if (running.hasUnalignAfterMillis()) {
           orders =
               orders.unalignAfter(

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -96,6 +97,18 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
    */
   public List<TapPoint<?>> tapPoints() {
     return chains.stream().flatMap(chain -> chain.tapPoints().stream()).toList();
+  }
+
+  /**
+   * Passes a request of the job's client to the job's first task. Returns nothing if that task does
+   * not run here, or is not a bare operator.
+   */
+  public Optional<CompletableFuture<byte[]>> answer(byte[] request) {
+    return chains.stream()
+        .filter(chain -> chain.tasks().first().task() == 0 && !chain.isClosing())
+        .findFirst()
+        .flatMap(ChainThread::bareOperator)
+        .map(first -> first.answer(request));
   }
 
   /** Returns how each running task has spent its time. Any thread may call this method. */
@@ -277,6 +290,9 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   @Override
   public void failed(TaskFailure failure) {
     if (over.compareAndSet(false, true)) {
+      if (failure.bare() != null) {
+        listener.result(failure.bare().result());
+      }
       listener.failed(failure);
     }
   }

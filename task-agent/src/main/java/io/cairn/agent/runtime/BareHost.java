@@ -35,6 +35,16 @@ record BareHost(int task, TaskSnapshots snapshots, ChainInbox inbox, ChainServic
   }
 
   @Override
+  public void declined(long checkpointId, String reason) {
+    services.listener().declined(task, checkpointId, reason);
+  }
+
+  @Override
+  public void result(byte[] result) {
+    services.listener().result(result);
+  }
+
+  @Override
   public void aligning(@Nullable AligningTask progress) {
     inbox.aligning(progress);
   }

@@ -11,6 +11,7 @@ import io.cairn.agent.task.ChainMachine;
 import io.cairn.agent.task.ChainOutputs;
 import io.cairn.agent.task.CheckpointView;
 import io.cairn.agent.task.Control;
+import io.cairn.agent.task.CreditSignal;
 import io.cairn.agent.task.Machine;
 import io.cairn.agent.task.TaskException;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class ChainInbox implements InputChannel.Listener {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final ReplyReceiver replies = new ReplyReceiver();
+  private final CreditSignal credits = new CreditSignal();
   private List<Arrival> arrivals = new ArrayList<>();
   private List<Arrival> taken = new ArrayList<>();
 
@@ -118,6 +120,11 @@ final class ChainInbox implements InputChannel.Listener {
     return replies;
   }
 
+  /** Returns the signal on which a bare operator's own threads wait for credit. */
+  CreditSignal credits() {
+    return credits;
+  }
+
   @Override
   public void connected(InputChannel channel) {
     lock.lock();
@@ -156,6 +163,7 @@ final class ChainInbox implements InputChannel.Listener {
 
   /** Signals that the output channel with this number has credit again, or has failed. */
   void credited(int port) {
+    credits.arrived();
     lock.lock();
     try {
       credited.set(port);

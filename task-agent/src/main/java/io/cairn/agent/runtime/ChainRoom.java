@@ -25,6 +25,7 @@ final class ChainRoom implements ChainOutputs.Room {
 
   private final WaitingBytes all;
   private final ChainInbox inbox;
+  private @Nullable Thread chain;
   private @Nullable ChainOutputs outputs;
   private boolean mayBlock = true;
   private long own;
@@ -34,9 +35,10 @@ final class ChainRoom implements ChainOutputs.Room {
     this.inbox = inbox;
   }
 
-  /** Sets the outputs whose buffers are counted. */
+  /** Sets the outputs whose buffers are counted. The chain's thread must call this method. */
   void of(ChainOutputs those, boolean receivesFeedback) {
     outputs = those;
+    chain = Thread.currentThread();
     mayBlock = !receivesFeedback;
   }
 
@@ -49,7 +51,9 @@ final class ChainRoom implements ChainOutputs.Room {
           "more than %d MiB of messages wait for receivers that do not read"
               .formatted(MOST_WITHOUT_BLOCKING >> 20));
     }
-    while (mayBlock && outputs != null && own > OWN && all.isFull()) {
+    // Any other thread has waited for credit before it began its message.
+    boolean waits = mayBlock && Thread.currentThread().equals(chain);
+    while (waits && outputs != null && own > OWN && all.isFull()) {
       inbox.awaitCredit(outputs);
     }
   }

@@ -18,12 +18,15 @@ import io.cairn.agent.task.TaskException;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskTimes;
 import io.cairn.api.InputProgress;
+import io.cairn.api.bare.BareFailure;
+import io.cairn.api.bare.BareOperator;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.logging.LogFields;
 import io.cairn.storage.state.KeyedStateStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -145,11 +148,16 @@ final class ChainThread implements Runnable {
   }
 
   private @Nullable InputProgress progressOfBareOperator() {
-    return stepped instanceof BareMachine bare ? bare.progress() : null;
+    return bareOperator().flatMap(bare -> bare.status().input()).orElse(null);
+  }
+
+  /** Returns the chain's operator if it is a bare one that has been created. */
+  Optional<BareOperator> bareOperator() {
+    return stepped instanceof BareMachine bare ? Optional.of(bare.operator()) : Optional.empty();
   }
 
   private long callWaitOfBareOperator() {
-    return stepped instanceof BareMachine bare ? bare.callWaitNanos() : 0;
+    return bareOperator().map(BareOperator::callWaitNanos).orElse(0L);
   }
 
   private int queuePercent() {
@@ -348,9 +356,21 @@ final class ChainThread implements Runnable {
     // If user code has only wrapped the exception of a broken output channel, this failure, like
     // the case above, is just a consequence of another task's failure.
     boolean consequence = Thrown.isCausedBy(why, ChannelException.class);
-    TaskFailure failure = TaskFailure.of(task.task(), why, consequence);
+    Optional<BareFailure> bare = consequence ? Optional.empty() : explained(why);
+    TaskFailure failure =
+        bare.isPresent()
+            ? TaskFailure.of(task.task(), bare.get())
+            : TaskFailure.of(task.task(), why, consequence);
     owner.failed(failure);
     log.warn("{} failed: {}", task.shown(), failure.reason(), failure.thrown());
+  }
+
+  private Optional<BareFailure> explained(Throwable thrown) {
+    try {
+      return bareOperator().flatMap(bare -> bare.explain(thrown));
+    } catch (Throwable e) { // The exception's methods are user code, which may throw anything.
+      return Optional.empty();
+    }
   }
 
   private List<OutputChannel> awaitOutputs() throws Exception {

@@ -195,6 +195,7 @@ final class MachineFactory {
                 channels,
                 outputs,
                 inbox.replies(),
+                inbox.credits(),
                 inbox::wake,
                 caller(task)::isOwn),
             new BareHost(task.task(), snapshotter(task, context), inbox, services));

@@ -66,7 +66,8 @@ final class TapPoints {
 
   /** Adds the outputs of a bare operator, which may name them only after it has opened. */
   void addBare(TaskIdentity task, BareMachine machine) {
-    ofBareOperator = () -> machine.taps().map(taps -> ofBare(task, taps)).orElse(List.of());
+    ofBareOperator =
+        () -> machine.operator().taps().map(taps -> ofBare(task, taps)).orElse(List.of());
   }
 
   private static List<TapPoint<Object>> ofBare(TaskIdentity task, List<BareTap> taps) {

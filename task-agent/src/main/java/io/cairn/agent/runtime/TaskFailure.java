@@ -3,6 +3,7 @@ package io.cairn.agent.runtime;
 import io.cairn.agent.OneLine;
 import io.cairn.agent.StackTraces;
 import io.cairn.agent.Thrown;
+import io.cairn.api.bare.BareFailure;
 import io.cairn.api.files.BrokenLineException;
 import io.cairn.process.PrivateText;
 import io.cairn.process.SafePhrases;
@@ -19,11 +20,34 @@ import org.jspecify.annotations.Nullable;
  * @param consequence whether the task failed only because it lost contact with another task;
  *     another agent may then know the real cause
  * @param incurable whether every restart would fail in the same way
+ * @param bare what a bare operator says about the failure, or null if it says nothing
  */
 public record TaskFailure(
-    int task, String reason, @Nullable Exception thrown, boolean consequence, boolean incurable) {
+    int task,
+    String reason,
+    @Nullable Exception thrown,
+    boolean consequence,
+    boolean incurable,
+    @Nullable BareFailure bare) {
   private static final String INTERRUPTED =
       "InterruptedException: the job's own code interrupted the task";
+
+  /** Creates a failure about which no bare operator says anything. */
+  public TaskFailure(
+      int task, String reason, @Nullable Exception thrown, boolean consequence, boolean incurable) {
+    this(task, reason, thrown, consequence, incurable, null);
+  }
+
+  /** Returns the failure that a bare operator has described. */
+  static TaskFailure of(int task, BareFailure bare) {
+    TaskFailure shown = of(task, bare.shown(), false);
+    return new TaskFailure(task, shown.reason, shown.thrown, false, shown.incurable, bare);
+  }
+
+  /** Returns whether the job's code forbids a restart. */
+  public boolean isFatal() {
+    return bare != null && !bare.restartable();
+  }
 
   /** Returns the failure for an exception that the job's code has thrown. */
   static TaskFailure of(int task, Throwable thrown, boolean consequence) {

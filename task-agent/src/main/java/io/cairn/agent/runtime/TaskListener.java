@@ -41,6 +41,9 @@ public interface TaskListener {
   /** Called when a sink task has committed all its transactions up to this checkpoint. */
   void committed(int task, long checkpointId);
 
+  /** Called when a task leaves bytes for the job's client. */
+  default void result(byte[] result) {}
+
   /**
    * Called once, for the first failure of the attempt. This method must not wait for the attempt to
    * stop, because it may run on a task's thread.

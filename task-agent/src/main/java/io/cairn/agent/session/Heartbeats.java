@@ -58,6 +58,7 @@ final class Heartbeats {
             .clearPlans()
             .clearTaps()
             .clearKeys()
+            .clearClientAnswers()
             .build();
     last = new Last(leader, again, everyMillis, Thread.currentThread());
     repeated = 0;

@@ -247,7 +247,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
         session, LeaderSilence.isUnusual(silentMillis, welcome.getHeartbeatMillis()), now);
     if (now >= heartbeatDueMillis
         || (now - heartbeatSentMillis >= EARLY_HEARTBEAT_MILLIS
-            && (listener.hasNewCopies() || listener.hasFirstInput()))) {
+            && (listener.hasNewCopies() || listener.hasFirstInput() || listener.hasClient()))) {
       sendHeartbeat(session, now);
       sendReports();
     }
@@ -326,6 +326,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
         listener.questions(message.getHeartbeatReply().getPlansList());
         listener.taps(message.getHeartbeatReply().getTapsList());
         listener.keyQuestions(message.getHeartbeatReply().getKeysList());
+        listener.clientQuestions(message.getHeartbeatReply().getClientQuestionsList());
         if (message.getHeartbeatReply().hasLibraries()) {
           listener.librariesInUse(message.getHeartbeatReply().getLibraries().getLibrariesList());
         }
@@ -459,6 +460,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
             .setInspects(true)
             .addAllTaps(listener.samples())
             .addAllKeys(listener.keyAnswers())
+            .addAllClientAnswers(listener.clientAnswers())
             .setStopping(stopping != null)
             .setLeaving(leaving != null)
             .build();

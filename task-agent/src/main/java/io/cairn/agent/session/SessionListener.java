@@ -2,6 +2,8 @@ package io.cairn.agent.session;
 
 import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.CheckpointComplete;
+import io.cairn.protocol.v1.ClientAnswer;
+import io.cairn.protocol.v1.ClientQuestion;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.FailedLink;
 import io.cairn.protocol.v1.Follow;
@@ -172,6 +174,19 @@ public interface SessionListener {
   /** Returns the answers to {@link #keyQuestions} that are ready and fit into one heartbeat. */
   default List<KeyAnswer> keyAnswers() {
     return List.of();
+  }
+
+  /** Called when the leader passes on questions of the clients of jobs. */
+  default void clientQuestions(List<ClientQuestion> questions) {}
+
+  /** Returns the answers to {@link #clientQuestions} that are ready and fit into one heartbeat. */
+  default List<ClientAnswer> clientAnswers() {
+    return List.of();
+  }
+
+  /** Returns whether a job's client waits for answers, so that heartbeats should be frequent. */
+  default boolean hasClient() {
+    return false;
   }
 
   /** Returns the progress of the running uploads. */

@@ -2,8 +2,8 @@ package io.cairn.agent.task;
 
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BarrierKind;
-import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -17,12 +17,15 @@ final class BareCheckpoints {
   private final long restored;
 
   /** The barriers that a source has yet to emit. */
-  private final NavigableMap<Long, BarrierKind> triggered = new TreeMap<>();
+  private final NavigableMap<Long, Barrier> triggered = new TreeMap<>();
 
   /** The running checkpoints of which the operator knows. */
   private final NavigableMap<Long, BarrierKind> known = new TreeMap<>();
 
   private long lastTaken;
+
+  /** The newest checkpoint that a source has declined. */
+  private long lastDeclined;
 
   /** The checkpoint with which the job may be ending, or 0 if there is none. */
   private long ending;
@@ -38,25 +41,38 @@ final class BareCheckpoints {
 
   /** Notes that a source must emit this barrier, unless it has done so already. */
   void trigger(Barrier barrier) {
-    if (barrier.checkpointId() > lastTaken) {
-      BarrierKind unlessLast = barrier.halts() ? BarrierKind.SUSPEND : BarrierKind.CONTINUE;
-      triggered.put(barrier.checkpointId(), barrier.last() ? BarrierKind.END_OF_INPUT : unlessLast);
+    if (barrier.checkpointId() > Math.max(lastTaken, lastDeclined)) {
+      triggered.put(barrier.checkpointId(), barrier);
     }
+  }
+
+  /** Notes that a source will not emit this barrier. */
+  void declined(long checkpointId) {
+    triggered.remove(checkpointId);
+    lastDeclined = Math.max(lastDeclined, checkpointId);
+  }
+
+  /** Returns whether a barrier that a source has yet to emit is that of a savepoint. */
+  boolean isSavepoint(long checkpointId) {
+    Barrier barrier = triggered.get(checkpointId);
+    return barrier != null && barrier.savepoint();
   }
 
   /** Returns the next barrier for a source, or 0 if there is none or the operator refuses it. */
   long accepted(BareOperator operator) throws Exception {
-    Map.Entry<Long, BarrierKind> next = triggered.firstEntry();
-    if (next == null) {
+    if (triggered.isEmpty()) {
       return 0;
     }
-    known.put(next.getKey(), next.getValue());
-    return operator.acceptsBarrier(next.getKey(), next.getValue()) ? next.getKey() : 0;
+    long next = triggered.firstKey();
+    known.put(next, kindOf(next));
+    return operator.acceptsBarrier(next, kindOf(next)) ? next : 0;
   }
 
   /** Returns the kind of a barrier that {@link #accepted} has returned. */
   BarrierKind kindOf(long checkpointId) {
-    return triggered.getOrDefault(checkpointId, BarrierKind.CONTINUE);
+    Barrier barrier = Objects.requireNonNull(triggered.get(checkpointId));
+    BarrierKind unlessLast = barrier.halts() ? BarrierKind.SUSPEND : BarrierKind.CONTINUE;
+    return barrier.last() ? BarrierKind.END_OF_INPUT : unlessLast;
   }
 
   /** Notes that the task has taken its snapshot. */

@@ -7,14 +7,12 @@ import io.cairn.agent.channel.InputChannel;
 import io.cairn.agent.channel.MessageAssembler;
 import io.cairn.agent.channel.OutputChannel;
 import io.cairn.agent.channel.ReplyReceiver;
-import io.cairn.api.InputProgress;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.TaskContext;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareOutput;
 import io.cairn.api.bare.BareStatus;
-import io.cairn.api.bare.BareTap;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.api.bare.RowStore;
 import java.nio.file.Path;
@@ -22,8 +20,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +59,7 @@ public final class BareMachine implements Machine {
   /** Whether a source has reported the end of its input. */
   private boolean exhausted;
 
+  private @Nullable BareCut cutting;
   private boolean draining;
   private boolean hasRoom = true;
 
@@ -78,6 +76,7 @@ public final class BareMachine implements Machine {
    * @param outputs the output channels; the forward channels come first
    * @param buffers collects the forward messages; it has no channel yet
    * @param replies receives the buffers of the reply channels, which bypass {@link #arrived}
+   * @param credits tells other threads than the task's that credit has arrived
    * @param wake makes the task take a step soon; any thread may call it
    * @param isOwnThread returns whether the calling thread is the task's thread
    */
@@ -86,6 +85,7 @@ public final class BareMachine implements Machine {
       List<OutputChannel> outputs,
       ChainOutputs buffers,
       ReplyReceiver replies,
+      CreditSignal credits,
       Runnable wake,
       BooleanSupplier isOwnThread) {}
 
@@ -99,6 +99,12 @@ public final class BareMachine implements Machine {
 
     /** Reports that a sink has done all that this checkpoint requires. */
     void committed(long checkpointId);
+
+    /** Reports that a source gives a checkpoint up. */
+    void declined(long checkpointId, String reason);
+
+    /** Keeps bytes for the job's client. */
+    void result(byte[] result);
 
     /** Returns the task's scratch directory, which exists from then on. */
     Path scratchDirectory();
@@ -159,12 +165,12 @@ public final class BareMachine implements Machine {
 
   @Override
   public void credited(int port, long now) throws ChannelException {
-    wiring.buffers().credited(port, now);
+    outputs.credited(port, now);
   }
 
   @Override
   public void obey(Control control, long now) throws TaskException {
-    wiring.buffers().now(now);
+    outputs.now(now);
     inputs.view(control.view());
     if (isSource()) {
       control.triggers().forEach(checkpoints::trigger);
@@ -190,7 +196,7 @@ public final class BareMachine implements Machine {
   @Override
   public long step(long now, long wallMillis, int budget) throws TaskException {
     try {
-      wiring.buffers().now(now);
+      outputs.now(now);
       context.now(wallMillis);
       checkOtherThreads();
       deliverFeedback();
@@ -201,11 +207,11 @@ public final class BareMachine implements Machine {
       finishIfDone();
       noteWatermark();
       hasRoom = operator.room() > 0;
-      wiring.buffers().flushIfDue(now);
+      long untilFlush = outputs.flushIfDue(now);
       boolean more = works || (hasRoom && inputs.hasMore());
       return hasCut || (more && !outputs.isBlocked())
           ? 0
-          : Math.min(wiring.buffers().flushInNanos(now), ChainMachine.LONGEST_REST_NANOS);
+          : Math.min(untilFlush, ChainMachine.LONGEST_REST_NANOS);
     } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(identity.task(), e);
     }
@@ -271,20 +277,22 @@ public final class BareMachine implements Machine {
     return checkpointId != 0;
   }
 
-  /** Forwards a barrier and takes the snapshot. The operator does not run between the two. */
+  /** Forwards a barrier and takes the snapshot. */
   private void cut(long checkpointId, BarrierKind kind, Alignment alignment) throws Exception {
     TaskSnapshots snapshots = host.snapshots();
     snapshots.reached(checkpointId);
+    var parts = new BareCut.Parts(context, outputs, snapshots, this::checkHealth);
+    BareCut cut = new BareCut(checkpointId, kind, alignment, parts);
+    cutting = cut;
     operator.beforeBarrier(checkpointId, kind);
+    cutting = null;
+    cut.takeSnapshot();
+    checkpoints.taken(checkpointId, kind);
+  }
+
+  private void checkHealth() throws ChannelException, TaskException {
     chain.blame().check(identity.task());
     checkOtherThreads();
-    if (kind == BarrierKind.END_OF_INPUT) {
-      context.store().operatorState().put(OperatorStateNames.ENDED, new byte[] {1});
-    }
-    snapshots.prepared();
-    outputs.mark(checkpointId, Elements.typeOf(kind));
-    snapshots.begin(checkpointId, alignment, CompletableFuture.completedFuture(null));
-    checkpoints.taken(checkpointId, kind);
   }
 
   private void finishIfDone() throws Exception {
@@ -309,9 +317,9 @@ public final class BareMachine implements Machine {
     return outputs.isBlocked() ? 0 : operator.callShare();
   }
 
-  /** Returns {@link BareOperator#callWaitNanos}. Any thread may call this method. */
-  public long callWaitNanos() {
-    return operator.callWaitNanos();
+  /** Returns the operator. Other threads may call only those methods that allow it. */
+  public BareOperator operator() {
+    return operator;
   }
 
   @Override
@@ -331,11 +339,6 @@ public final class BareMachine implements Machine {
     return -1;
   }
 
-  /** Returns how much outside input the operator has read, or null. Any thread may call this. */
-  public @Nullable InputProgress progress() {
-    return operator.status().input().orElse(null);
-  }
-
   /** Returns how many messages the operator has sent. The result may be slightly stale. */
   public long emitted() {
     return outputs.emitted();
@@ -350,11 +353,6 @@ public final class BareMachine implements Machine {
     } finally {
       host.deleteScratchDirectory();
     }
-  }
-
-  /** Returns the operator's outputs that can be tapped. Any thread may call this method. */
-  public Optional<List<BareTap>> taps() {
-    return operator.taps();
   }
 
   private interface Work {
@@ -385,6 +383,8 @@ public final class BareMachine implements Machine {
   }
 
   private final class Context implements BareContext {
+    private final ClassLoader code = Thread.currentThread().getContextClassLoader();
+
     @Override
     public TaskContext task() {
       return context;
@@ -434,6 +434,42 @@ public final class BareMachine implements Machine {
     @Override
     public void wake() {
       wiring.wake().run();
+    }
+
+    @Override
+    public void awaitCredit() throws InterruptedException {
+      outputs.awaitCredit();
+    }
+
+    @Override
+    public void sendBarrier() throws Exception {
+      Objects.requireNonNull(cutting, "no barrier is due").sendBarrier();
+    }
+
+    @Override
+    public void takeSnapshot() throws Exception {
+      Objects.requireNonNull(cutting, "no snapshot is due").takeSnapshot();
+    }
+
+    @Override
+    public boolean isSavepoint(long checkpointId) {
+      return checkpoints.isSavepoint(checkpointId);
+    }
+
+    @Override
+    public void decline(long checkpointId, String reason) {
+      checkpoints.declined(checkpointId);
+      host.declined(checkpointId, reason);
+    }
+
+    @Override
+    public void leaveResult(byte[] result) {
+      host.result(result);
+    }
+
+    @Override
+    public void onRelease(String name, Runnable action) {
+      ReleaseHooks.add(code, name, action);
     }
   }
 }

@@ -9,6 +9,7 @@ import io.cairn.storage.state.KeyGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -19,20 +20,27 @@ import java.util.function.BooleanSupplier;
  * watermarks itself. Cairn runs Flink's operators inside bare operators. Forward channels carry the
  * ordinary messages and the barriers downstream. Feedback flows upstream, and replies are the
  * answers to feedback.
+ *
+ * <p>A lock guards the forward channels, because the operator may have threads that send, or that
+ * flush while the task's thread is blocked in user code. Such threads cannot count on the task's
+ * thread, so they use arriving credit themselves.
  */
 final class BareOutputs {
   private final int task;
   private final int keyGroups;
   private final Chain chain;
   private final ChainOutputs forward;
+  private final ReentrantLock lock = new ReentrantLock();
   private final BooleanSupplier isOwnThread;
+  private final Runnable wake;
+  private final CreditSignal credits;
   private final MessageSender.Backlog backlog;
   private final List<Edge> edges = new ArrayList<>();
 
   /** The senders of feedback, by input edge and then by receiver. */
   private final List<List<MessageSender>> feedback = new ArrayList<>();
 
-  private Phase phase = Phase.OPENING;
+  private volatile Phase phase = Phase.OPENING;
   private long emitted;
 
   private enum Phase {
@@ -48,6 +56,8 @@ final class BareOutputs {
     this.chain = chain;
     this.forward = wiring.buffers();
     this.isOwnThread = wiring.isOwnThread();
+    this.wake = wiring.wake();
+    this.credits = wiring.credits();
     this.backlog = new MessageSender.Backlog(wiring.wake());
     for (int edge = 0; edge < numbers.outputEdges(); edge++) {
       edges.add(new Edge());
@@ -72,7 +82,66 @@ final class BareOutputs {
   }
 
   void close() {
-    phase = Phase.CLOSED;
+    lock.lock();
+    try {
+      phase = Phase.CLOSED;
+    } finally {
+      lock.unlock();
+    }
+    credits.arrived();
+  }
+
+  /** Sets the time by which the rate of the channels is measured. */
+  void now(long nanos) {
+    lock.lock();
+    try {
+      forward.now(nanos);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  void credited(int port, long now) throws ChannelException {
+    lock.lock();
+    try {
+      forward.credited(port, now);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Flushes if that is due, and returns the nanoseconds until the next flush. */
+  long flushIfDue(long now) throws ChannelException {
+    lock.lock();
+    try {
+      forward.flushIfDue(now);
+      return forward.flushInNanos(now);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Lets another thread than the task's wait until no forward channel lacks credit. */
+  void awaitCredit() throws InterruptedException {
+    while (forward.isBlocked()) {
+      long seen = credits.arrivals();
+      lock.lockInterruptibly();
+      try {
+        if (phase == Phase.CLOSED) {
+          return;
+        }
+        forward.useCredit(System.nanoTime());
+        if (!forward.isBlocked()) {
+          return;
+        }
+      } catch (ChannelException e) {
+        throw failed(e);
+      } finally {
+        lock.unlock();
+      }
+      wake.run(); // The task then counts as backpressured.
+      credits.awaitMoreThan(seen);
+    }
   }
 
   BareOutput output(int edge) {
@@ -120,12 +189,17 @@ final class BareOutputs {
    * finish marker says that this task has done all that the job's last checkpoint requires.
    */
   void mark(long checkpointId, byte type) throws ChannelException {
-    for (Edge edge : edges) {
-      for (OutputPort port : edge.ports) {
-        port.marker(checkpointId, type);
+    lock.lock();
+    try {
+      for (Edge edge : edges) {
+        for (OutputPort port : edge.ports) {
+          port.marker(checkpointId, type);
+        }
       }
+      forward.flush();
+    } finally {
+      lock.unlock();
     }
-    forward.flush();
   }
 
   /** The channels of one output edge. */
@@ -140,10 +214,7 @@ final class BareOutputs {
 
     @Override
     public void sendTo(int receiver, byte[] bytes, int offset, int length) {
-      if (maySend()) {
-        write(ports.get(receiver), bytes, offset, length);
-        emitted++;
-      }
+      send(receiver, receiver + 1, bytes, offset, length);
     }
 
     @Override
@@ -154,35 +225,70 @@ final class BareOutputs {
 
     @Override
     public void sendToAll(byte[] bytes, int offset, int length) {
-      if (maySend()) {
-        for (int receiver = 0; receiver < ports.size(); receiver++) {
-          write(ports.get(receiver), bytes, offset, length);
+      send(0, ports.size(), bytes, offset, length);
+    }
+
+    private void send(int first, int end, byte[] bytes, int offset, int length) {
+      Objects.checkFromToIndex(first, end, ports.size());
+      Objects.checkFromIndexSize(offset, length, bytes.length);
+      boolean own = isOwnThread.getAsBoolean();
+      if (!own) {
+        awaitTurn();
+      }
+      lock.lock();
+      try {
+        if (maySend()) {
+          if (!own && !forward.hasUnsent()) {
+            wake.run(); // The task schedules the flush.
+          }
+          for (int receiver = first; receiver < end; receiver++) {
+            write(ports.get(receiver), bytes, offset, length);
+          }
+          emitted++;
         }
-        emitted++;
+      } finally {
+        lock.unlock();
       }
     }
 
     @Override
     public void reply(int receiver, byte[] message) {
-      send(replies, receiver, message);
+      BareOutputs.send(replies, receiver, message);
     }
 
     @Override
     public void flush() {
+      boolean own = isOwnThread.getAsBoolean();
+      if (own) {
+        lock.lock();
+      } else if (!lock.tryLock()) {
+        return;
+      }
       try {
         for (int receiver = 0; maySend() && receiver < ports.size(); receiver++) {
+          if (!own) {
+            ports.get(receiver).credited();
+          }
           ports.get(receiver).flush();
         }
       } catch (ChannelException e) {
         throw failed(e);
+      } finally {
+        lock.unlock();
       }
     }
   }
 
-  private boolean maySend() {
-    if (!isOwnThread.getAsBoolean()) {
-      throw new IllegalStateException("only the task's thread may send messages");
+  private void awaitTurn() {
+    try {
+      awaitCredit();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw failed(e);
     }
+  }
+
+  private boolean maySend() {
     if (phase == Phase.OPENING) {
       throw new IllegalStateException("a message cannot be sent before the operator is running");
     }
@@ -190,7 +296,6 @@ final class BareOutputs {
   }
 
   private void write(OutputPort port, byte[] bytes, int offset, int length) {
-    Objects.checkFromIndexSize(offset, length, bytes.length);
     try {
       port.record(bytes, offset, length);
     } catch (ChannelException | InterruptedException | RuntimeException e) {

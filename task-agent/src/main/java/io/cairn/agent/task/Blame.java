@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Blame {
   private final BooleanSupplier interrupted;
-  private @Nullable TaskException first;
+  private volatile @Nullable TaskException first;
 
   /**
    * Creates an instance that has seen no failure.

@@ -115,6 +115,18 @@ public final class ChainOutputs {
     ports.get(port).credited();
   }
 
+  /** Sends the waiting buffers of all channels that have credit by now. */
+  void useCredit(long atNanos) throws ChannelException {
+    for (int port = 0; port < ports.size(); port++) {
+      credited(port, atNanos);
+    }
+  }
+
+  /** Returns whether a partly filled buffer waits for the next flush. */
+  boolean hasUnsent() {
+    return !noted.isEmpty();
+  }
+
   /** Returns the latest reading of the chain's monotonic clock, in nanoseconds. */
   long now() {
     return now;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.task.Barrier;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -383,11 +383,28 @@ class BareTasksTest {
   }
 
   @Test
-  void anotherThreadCannotSendMessages() throws Exception {
+  void anotherThreadSendsAndWaitsForCreditWhileTheTaskIsStuck() throws Exception {
     start(1);
-    IllegalStateException refused =
-        assertThrows(IllegalStateException.class, () -> up.send(new byte[1]));
-    assertEquals("only the task's thread may send messages", refused.getMessage());
+    CountDownLatch stuck = new CountDownLatch(1);
+    up.soon(stuck::await);
+    down.room = 0;
+    int count = 2_000;
+    Thread sender =
+        new Thread(() -> Collections.nCopies(count, new byte[10_000]).forEach(up::send));
+    sender.start();
+    running
+        .recorder()
+        .await(
+            "the sender waits",
+            () -> sender.getState() == Thread.State.WAITING && up.context.isBlocked());
+    down.room = Integer.MAX_VALUE;
+    down.context.wake();
+    sender.join(Recorder.PATIENCE.toMillis());
+    assertFalse(sender.isAlive(), "the sender has not used the credit");
+    stuck.countDown();
+    for (int i = 0; i < count; i++) {
+      assertEquals(10_000, take(down.messages).length);
+    }
   }
 
   @Test

@@ -176,10 +176,12 @@ public sealed interface Event
 
   /**
    * A task reports a phase of its attempt or of a checkpoint. If the phase is FAILED, the leader
-   * sets {@code salvage}, and the task sets {@code incurable} if every retry would fail too. The
-   * leader sets {@code storeOutage} if it blames a store for a failure or a declined checkpoint.
+   * sets {@code salvage}, and {@code storeOutage} if it blames a store, also for a decline. The
+   * task sets {@code incurable} if every retry would fail too, and {@code fatal} to forbid a
+   * restart.
    */
   @Field(6)
+  @Reserved("12, 13")
   record TaskStatusUpdate(
       @Field(1) JobId job,
       @Field(2) Attempt attempt,
@@ -190,7 +192,8 @@ public sealed interface Event
       @Field({7, 8}) SalvageWait salvage,
       @Field(value = 9, level = 5, ignorable = true) boolean incurable,
       @Field(value = 10, level = RuleLevel.STORE_OUTAGES, ignorable = true) boolean storeOutage,
-      @Field(value = 11, level = FailureHistory.LEVEL) String trace)
+      @Field(value = 11, level = FailureHistory.LEVEL) String trace,
+      @Field(value = 14, level = RuleLevel.FATAL_FAILURES, ignorable = true) boolean fatal)
       implements OfJob {
     public TaskStatusUpdate {
       reason = Text.reason(reason);
@@ -200,23 +203,22 @@ public sealed interface Event
     /** Creates the event as a task reports it, without a salvage wait. */
     public TaskStatusUpdate(
         JobId job, Attempt attempt, int task, TaskPhase phase, CheckpointId cut, String reason) {
-      this(job, attempt, task, phase, cut, reason, SalvageWait.NONE, false, false, "");
+      this(job, attempt, task, phase, cut, reason, SalvageWait.NONE, false, false, "", false);
     }
 
-    /** Returns a copy with the leader's salvage wait. */
-    public TaskStatusUpdate with(SalvageWait wait) {
+    public TaskStatusUpdate with(SalvageWait due) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, checkpoint, reason, wait, incurable, storeOutage, trace);
+          job, attempt, task, phase, checkpoint, reason, due, incurable, storeOutage, trace, fatal);
     }
 
     public TaskStatusUpdate withStoreOutage(boolean outage) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, checkpoint, reason, salvage, incurable, outage, trace);
+          job, attempt, task, phase, checkpoint, reason, salvage, incurable, outage, trace, fatal);
     }
 
-    public TaskStatusUpdate withTexts(String why, String stack) {
+    public TaskStatusUpdate withTexts(String why, String text) {
       return new TaskStatusUpdate(
-          job, attempt, task, phase, checkpoint, why, salvage, incurable, storeOutage, stack);
+          job, attempt, task, phase, checkpoint, why, salvage, incurable, storeOutage, text, fatal);
     }
   }
 

@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 
 /**
@@ -58,7 +59,8 @@ final class TaskRules {
       if (HoldRules.isDamage(attempt, event)) {
         return Verdict.accepted(HoldRules.damaged(next, kept, cause));
       }
-      if (event.incurable() && !back && isNew(state, job)) {
+      boolean fatal = event.fatal() && state.members().format() >= RuleLevel.FATAL_FAILURES;
+      if (fatal || (event.incurable() && !back && isNew(state, job))) {
         return Verdict.accepted(JobRules.failForGood(next, kept, cause));
       }
       return Verdict.accepted(

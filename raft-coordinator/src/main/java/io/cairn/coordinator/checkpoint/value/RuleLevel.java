@@ -35,5 +35,8 @@ public final class RuleLevel {
   /** An upgrade replaces a version that hangs, without waiting for a cut. */
   public static final int CUT_GIVEN_UP = 13;
 
+  /** A job whose code forbids a restart fails at once. */
+  public static final int FATAL_FAILURES = 13;
+
   private RuleLevel() {}
 }
