@@ -46,7 +46,8 @@
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-testing</artifactId>
-      <scope>test</scope>
+      <!-- Only FlinkProgram.runOnCairn needs it. -->
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.flink</groupId>

@@ -4,6 +4,7 @@ import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinitionException;
+import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareGraph;
 import io.cairn.flink.adapter.control.ControlTask;
 import io.cairn.flink.adapter.plan.Edge;
@@ -16,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -33,6 +35,12 @@ public final class FlinkJob implements Job {
   }
 
   static void define(JobBuilder job, Plan plan, ClassLoader loader) {
+    if (Arrays.stream(BareContext.class.getMethods())
+        .noneMatch(method -> method.getName().equals("takeSnapshot"))) {
+      throw new JobDefinitionException(
+          "this runner for Flink needs agents of release 0.5.0 or later; upgrade them, or submit"
+              + " the job with the command of their release");
+    }
     BareGraph graph = job.keyGroups(plan.keyGroups()).bareGraph();
     BareGraph.Node control =
         graph.add(Plan.CONTROL_ID, 1, () -> new ControlTask(plan, loader)).keepParallelism();

@@ -3,8 +3,10 @@ package io.cairn.flink;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.client.ClientEnvironment;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.ProgramRunner;
+import io.cairn.flink.adapter.secret.PlainSecrets;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -14,7 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.DeploymentOptions;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.util.TemporaryClassLoaderContext;
 
 /**
  * Gives an unchanged Flink program to Cairn's test kit, which runs it in this process:
@@ -28,7 +32,8 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
  * <p>The program runs once for each set of job arguments, when the job is first defined with them.
  * As in a cluster, a restart of the job does not rerun the program. The program must execute
  * exactly one job. Its call of {@code execute} returns at once, because that job runs only
- * afterwards. This class is immutable.
+ * afterwards. A program that needs its job's results, or executes several jobs, runs with {@link
+ * #runOnCairn}. This class is immutable.
  */
 public final class FlinkProgram {
   private static final Pattern ARGUMENT = Pattern.compile("\\$\\{([\\w.-]+)}");
@@ -111,6 +116,27 @@ public final class FlinkProgram {
 
   Plan plan(JobArguments arguments) {
     return ProgramRunner.plan(() -> entry.run(arguments), Configuration.fromMap(settings), loader);
+  }
+
+  /** Does the same as {@link #runOnCairn(Map)} without arguments. */
+  public void runOnCairn() throws Exception {
+    runOnCairn(Map.of());
+  }
+
+  /**
+   * Runs the program as {@code cairn flink run} does, but with its jobs in this process. The
+   * program gets their collected rows, accumulators and exceptions. Returns when all its jobs have
+   * ended.
+   */
+  public void runOnCairn(Map<String, String> arguments) throws Exception {
+    Configuration all = Configuration.fromMap(settings).set(DeploymentOptions.ATTACHED, true);
+    all.setString(PlainSecrets.ALLOW, "true"); // No cluster stores the plan.
+    TemporaryClassLoaderContext context = TemporaryClassLoaderContext.of(loader);
+    try (context;
+        InProcessCluster cluster = new InProcessCluster()) {
+      var unused = ClientEnvironment.run(() -> entry.run(JobArguments.of(arguments)), all, cluster);
+      cluster.awaitAll();
+    }
   }
 
   /** Does the same as {@link #runOnFlink(Map)} without arguments. */

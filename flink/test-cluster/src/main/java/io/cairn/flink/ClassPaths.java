@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Divides the class path of the tests, which has everything, into the part for coordinators and
  * agents and the part for the libraries of a Flink job.
  */
-final class ClassPaths {
+public final class ClassPaths {
   /**
    * The jars that Flink's own jars need. Its distribution has them inside of {@code flink-dist}.
    */
@@ -54,7 +54,7 @@ final class ClassPaths {
   }
 
   /** Fills a new directory with links to Flink's jars, for {@code --flink-home}, and returns it. */
-  static Path flinkHome(Path directory) throws IOException {
+  public static Path flinkHome(Path directory) throws IOException {
     Files.createDirectories(directory);
     for (Path jar : entries().toList()) {
       if (isOfFlink(nameOf(jar)) || PLANNER.matcher(nameOf(jar)).matches()) {

@@ -19,9 +19,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -50,6 +52,8 @@ public final class ClusterBridge {
    */
   private static final int MAX_STEM_LENGTH = 58;
 
+  private static final int RANDOM_LENGTH = 8;
+
   private final JobOptions options;
   private final CommandSpec spec;
   private final FlinkJars jars;
@@ -58,6 +62,10 @@ public final class ClusterBridge {
   private final Map<String, Integer> jobsByName = new HashMap<>();
   private final Set<String> reportedSettings = new HashSet<>();
   private final Set<Long> reportedEnds = new HashSet<>();
+  private final Set<String> warnings = new HashSet<>();
+  private final List<Long> collecting = new CopyOnWriteArrayList<>();
+  private final Map<Long, CliException> unreportedFailures = new ConcurrentHashMap<>();
+  private volatile boolean commandChecksFailures;
 
   ClusterBridge(JobOptions options, CommandSpec spec, FlinkJars jars) {
     this.options = options;
@@ -107,14 +115,16 @@ public final class ClusterBridge {
    * @param added the jars that the program has named itself
    * @param policy the job's settings, under the names of the HTTP API
    * @param savepoint the savepoint of Cairn to start from, or an empty string
+   * @param collects whether the job returns its records to this process. Such a job is cancelled
+   *     when the process ends, because nobody else can read them.
    */
   public synchronized long submit(
       String name,
-      String entryClass,
       Map<String, byte[]> resources,
       List<Path> added,
       Map<String, Long> policy,
-      String savepoint)
+      String savepoint,
+      boolean collects)
       throws IOException, InterruptedException {
     JobSubmission.Policy all = options.policy();
     for (Map.Entry<String, Long> setting : policy.entrySet()) {
@@ -123,8 +133,11 @@ public final class ClusterBridge {
     JobSubmission submission =
         new JobSubmission(
             Packing.entries(resources, jars.scratch().resolve("job-" + submitted.size() + ".jar")),
-            entryClass,
-            unique(options.name().orElse(name)),
+            FlinkJars.ENTRY_CLASS,
+            unique(
+                options
+                    .name()
+                    .orElse(collects ? stem(name, RANDOM_LENGTH) + "-" + randomWord() : name)),
             Map.of(),
             all,
             options.restore(savepoint),
@@ -136,14 +149,62 @@ public final class ClusterBridge {
       JobLaunch launch = new JobLaunch(options.admin(), spec);
       JobInfo job = launch.submit(submission);
       submitted.add(job.id());
-      launch.follow(submission, job);
-      if (info(job.id()).hasEnded()) {
-        reportedEnds.add(job.id());
+      if (collects) {
+        cancelOnExit(job.id());
       }
+      follow(launch, submission, job);
       return job.id();
     } finally {
       thread.setContextClassLoader(ofTheProgram);
     }
+  }
+
+  /** A job that fails at once is left to the program, which may expect its exception. */
+  private void follow(JobLaunch launch, JobSubmission submission, JobInfo job)
+      throws InterruptedException {
+    try {
+      launch.follow(submission, job);
+    } catch (CliException e) {
+      if (!commandChecksFailures || !info(job.id()).state().equals("FAILED")) {
+        throw e;
+      }
+      unreportedFailures.put(job.id(), e);
+    }
+    if (info(job.id()).hasEnded()) {
+      reportedEnds.add(job.id());
+    }
+  }
+
+  /**
+   * Runs a program, and then throws if a job has failed at its start without the program asking.
+   */
+  void whileChecking(Program program) throws IOException {
+    commandChecksFailures = true;
+    program.run();
+    for (CliException failure : unreportedFailures.values()) {
+      throw failure;
+    }
+  }
+
+  /** A program that submits its jobs to this bridge. */
+  interface Program {
+    void run() throws IOException;
+  }
+
+  private void cancelOnExit(long job) {
+    if (collecting.isEmpty()) {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> cancel(collecting), "cancel-queries"));
+    }
+    collecting.add(job);
+  }
+
+  private static String randomWord() {
+    return UUID.randomUUID().toString().substring(0, RANDOM_LENGTH);
+  }
+
+  /** Shortens a name to leave room for a suffix. */
+  private static String stem(String name, int more) {
+    return name.substring(0, Math.min(name.length(), MAX_STEM_LENGTH - more));
   }
 
   /**
@@ -152,9 +213,7 @@ public final class ClusterBridge {
    */
   private String unique(String name) {
     int number = jobsByName.merge(name, 1, Integer::sum);
-    return number == 1
-        ? name
-        : name.substring(0, Math.min(name.length(), MAX_STEM_LENGTH)) + "-" + number;
+    return number == 1 ? name : stem(name, 0) + "-" + number;
   }
 
   /** Returns a job's state, as the HTTP API names it. */
@@ -169,6 +228,7 @@ public final class ClusterBridge {
    */
   public void awaitFinished(long job) throws InterruptedException {
     JobInfo ended = awaitEnd(job);
+    unreportedFailures.remove(job);
     String state = ended.state();
     String who = "job-" + job + " " + ended.name();
     if (state.equals("CANCELLED")) {
@@ -177,7 +237,9 @@ public final class ClusterBridge {
       throw new CliException(ExitCode.FAILED, who + " FAILED: " + ended.reason());
     }
     synchronized (this) {
-      if (reportedEnds.add(job) && !options.admin().output().format().isForPrograms()) {
+      if (reportedEnds.add(job)
+          && !collecting.contains(job)
+          && !options.admin().output().format().isForPrograms()) {
         print(spec.commandLine().getOut(), who + " is FINISHED");
       }
     }
@@ -192,7 +254,11 @@ public final class ClusterBridge {
 
   /** Cancels the submitted jobs while the process ends. */
   void cancelAll() {
-    for (long job : submitted) {
+    cancel(submitted);
+  }
+
+  private void cancel(List<Long> jobs) {
+    for (long job : jobs) {
       try {
         cancel(job);
       } catch (CliException | InterruptedException e) {
@@ -208,7 +274,7 @@ public final class ClusterBridge {
    *     end.
    */
   public String savepoint(long job, boolean stop) throws InterruptedException {
-    String name = "savepoint-" + UUID.randomUUID().toString().substring(0, 8);
+    String name = "savepoint-" + randomWord();
 
     if (stop) {
       options.admin().ask(same -> same.job(job).stopWithSavepoint(name));
@@ -226,6 +292,23 @@ public final class ClusterBridge {
           "the savepoint was not completed; 'cairn checkpoint list job-" + job + "' says why");
     }
     return "job-" + job + "/" + name;
+  }
+
+  /** Returns the answer of a job's control task, or nothing if that task does not run now. */
+  public Optional<byte[]> request(long job, byte[] request) throws InterruptedException {
+    return await(same -> same.job(job).request(request), any -> true);
+  }
+
+  /** Returns what an ended job has left for its client, if an agent still has it. */
+  public Optional<byte[]> result(long job) throws InterruptedException {
+    return await(same -> same.job(job).result(), any -> true);
+  }
+
+  /** Tells the user of something that can change a job's result, but only once. */
+  public synchronized void warn(String line) {
+    if (warnings.add(line)) {
+      print(spec.commandLine().getErr(), "warning: " + line);
+    }
   }
 
   /** Tells the user which of Flink's settings have no effect, but names each only once. */

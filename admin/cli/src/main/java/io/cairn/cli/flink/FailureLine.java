@@ -6,6 +6,7 @@ import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
@@ -43,8 +44,8 @@ final class FailureLine {
     String place = inScript ? first + ": " : "";
     List<Throwable> causes = chain.subList(inScript ? 1 : 0, chain.size());
     for (Throwable cause : causes) {
-      // Cairn's own messages are complete.
-      if (cause instanceof CliException known) {
+      // Cairn's own messages are complete. That of a failed job is beside the job's own exception.
+      if (ownOf(cause) instanceof CliException known) {
         return new CliException(known.exitCode(), place + known.getMessage(), failure);
       } else if (cause instanceof JobDefinitionException) {
         return new CliException(ExitCode.USAGE, place + cause.getMessage(), failure);
@@ -59,6 +60,13 @@ final class FailureLine {
             inScript ? ExitCode.USAGE : ExitCode.FAILED,
             (inScript ? first : text) + wayOut(chain, "; run again with --stacktrace to see where"),
             failure);
+  }
+
+  private static Throwable ownOf(Throwable link) {
+    return Arrays.stream(link.getSuppressed())
+        .filter(CliException.class::isInstance)
+        .findFirst()
+        .orElse(link);
   }
 
   /** Joins the messages from the outermost one on, and leaves out those that only repeat. */

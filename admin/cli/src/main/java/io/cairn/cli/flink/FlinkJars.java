@@ -40,7 +40,9 @@ final class FlinkJars implements Closeable {
    */
   private static final Pattern OF_CAIRN = Pattern.compile("cairn-(flink|job-api)-[0-9].*");
 
-  private static final String ENTRY_CLASS = "io/cairn/flink/FlinkJob.class";
+  static final String ENTRY_CLASS = "io.cairn.flink.FlinkJob";
+
+  private static final String ENTRY_FILE = ENTRY_CLASS.replace('.', '/') + ".class";
 
   private final Path home;
   private final Path scratch;
@@ -116,12 +118,12 @@ final class FlinkJars implements Closeable {
 
   /** Returns the jar or the directory with the classes of the module {@code cairn-flink}. */
   private static Path moduleForFlink(String cairnHome) throws IOException {
-    URL onClassPath = FlinkJars.class.getClassLoader().getResource(ENTRY_CLASS);
+    URL onClassPath = FlinkJars.class.getClassLoader().getResource(ENTRY_FILE);
     if (onClassPath != null) {
       return rootOf(onClassPath);
     }
     Path built = Path.of(cairnHome, "flink", "runner", "target", "classes");
-    if (Files.exists(built.resolve(ENTRY_CLASS))) {
+    if (Files.exists(built.resolve(ENTRY_FILE))) {
       return built;
     }
     // The jar is not in lib, because that is the class path of coordinators and agents.

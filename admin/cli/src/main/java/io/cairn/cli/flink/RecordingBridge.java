@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +34,18 @@ public final class RecordingBridge {
   /** Keeps a job. The parameters are those of {@link ClusterBridge#submit}. */
   public synchronized long submit(
       String name,
-      String entryClass,
       Map<String, byte[]> resources,
       List<Path> added,
       Map<String, Long> policy,
-      String savepoint)
+      String savepoint,
+      boolean collects)
       throws IOException {
+    if (collects) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "a job under test cannot return records, as collect() and a plain SELECT do;"
+              + " write them to a sink");
+    }
     if (job != null) {
       throw new CliException(
           ExitCode.USAGE,
@@ -53,7 +60,7 @@ public final class RecordingBridge {
     job =
         new PlannedJob(
             Packing.entries(resources, directory.resolve("job.jar")),
-            entryClass,
+            FlinkJars.ENTRY_CLASS,
             jars.forAgents(added),
             // The plan is the only resource of a job.
             Files.write(directory.resolve("plan"), resources.values().iterator().next()));
@@ -83,4 +90,19 @@ public final class RecordingBridge {
 
   /** Prints nothing, because a test plans the same program many times. */
   public void note(String line) {}
+
+  /** Prints nothing, because a test plans the same program many times. */
+  public void warn(String line) {}
+
+  /** Has no answer, because the job does not run yet. */
+  public Optional<byte[]> request(long id, byte[] request) {
+    return Optional.empty();
+  }
+
+  /** Refuses to return accumulators. */
+  @SuppressWarnings("DoNotCallSuggester") // The only call is made by reflection.
+  public Optional<byte[]> result(long id) {
+    throw new CliException(
+        ExitCode.USAGE, "a program under test cannot read accumulators; leave that call out");
+  }
 }

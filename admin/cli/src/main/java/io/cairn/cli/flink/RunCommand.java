@@ -92,7 +92,7 @@ final class RunCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(cancel);
       }
       try {
-        var unused = FlinkCode.call(jars, settings, "run", bridge, main, arguments);
+        bridge.whileChecking(() -> FlinkCode.call(jars, settings, "run", bridge, main, arguments));
       } finally {
         Runtime.getRuntime().removeShutdownHook(cancel);
       }

@@ -21,10 +21,12 @@ import picocli.CommandLine.Spec;
     description = {
       "Run a file of Flink SQL, as 'sql-client.sh -f' does.",
       "",
-      "The file may hold SET, RESET, DDL, INSERT statements and statement sets. Each INSERT and"
-          + " each statement set is a job, which starts without state unless -s or --continue is"
-          + " given. The command goes on once a job runs. With the setting table.dml-sync=true, it"
-          + " waits until the job has ended."
+      "The file may hold SET, RESET, DDL, queries, INSERT statements and statement sets. Each"
+          + " INSERT and each statement set is a job, which starts without state unless -s or"
+          + " --continue is given. The command goes on once a job runs. With the setting"
+          + " table.dml-sync=true, it waits until the job has ended.",
+      "",
+      "A SELECT prints its rows until its input ends. Ctrl-C cancels its job."
     },
     footer = {
       "",
@@ -64,7 +66,7 @@ final class SqlCommand implements Callable<Integer> {
     try (FlinkJars jars = job.flink().jars()) {
       jars.requirePlanner();
       ClusterBridge bridge = new ClusterBridge(job, spec, jars);
-      var unused = FlinkCode.call(jars, job.settings(), "sql", bridge, scripts);
+      bridge.whileChecking(() -> FlinkCode.call(jars, job.settings(), "sql", bridge, scripts));
     }
     return ExitCode.OK;
   }

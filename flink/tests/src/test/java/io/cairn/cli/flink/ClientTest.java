@@ -3,6 +3,7 @@ package io.cairn.cli.flink;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,14 +40,15 @@ class ClientTest {
     final List<byte[]> plans = new ArrayList<>();
     final List<String> savepoints = new ArrayList<>();
     final List<String> said = new ArrayList<>();
+    final List<String> warnings = new ArrayList<>();
 
     public long submit(
         String name,
-        String entryClass,
         Map<String, byte[]> resources,
         List<Path> jars,
         Map<String, Long> policy,
-        String savepoint) {
+        String savepoint,
+        boolean collects) {
       plans.add(resources.getOrDefault(PlanFile.RESOURCE, new byte[0]));
       savepoints.add(savepoint);
       return plans.size();
@@ -64,6 +66,10 @@ class ClientTest {
       said.add(line);
     }
 
+    public void warn(String line) {
+      warnings.add(line);
+    }
+
     boolean hasStored(String text) {
       return plans.stream().anyMatch(plan -> new String(plan, ISO_8859_1).contains(text));
     }
@@ -79,6 +85,10 @@ class ClientTest {
       numbers.sinkTo(new DiscardingSink<>());
       switch (arguments[0]) {
         case "login" -> numbers.map(new Counts.Login(arguments[1])).name("login").print();
+        case "count" -> {
+          long[] count = {0};
+          numbers.map(number -> ++count[0]).name("count").print();
+        }
         case "parameter" ->
             flink
                 .getConfig()
@@ -86,7 +96,8 @@ class ClientTest {
         case "throw" -> throw new IllegalStateException("no input", new NumberFormatException("x"));
         case "catch" -> {
           try {
-            numbers.executeAndCollect(3);
+            flink.registerCachedFile("file:///words", "words");
+            flink.execute();
           } catch (RuntimeException swallowed) {
             // The command must fail all the same.
           }
@@ -97,10 +108,7 @@ class ClientTest {
         }
         default -> {}
       }
-      var result = flink.execute();
-      if (arguments[0].equals("accumulators")) {
-        result.getAllAccumulatorResults();
-      }
+      flink.execute();
     }
   }
 
@@ -167,7 +175,7 @@ class ClientTest {
             sql(
                 "CREATE TABLE c (n INT) WITH ('connector' = 'nosuch');\n"
                     + "INSERT INTO b SELECT n FROM c;"));
-    assertSays("a.sql:1: operator .* plain SELECT .*", () -> sql("SELECT n FROM a;"));
+
     assertSays("a.sql:1: write a setting as SET 'key' = 'value';", () -> sql("SET 'a' = 1;"));
     assertEquals(List.of(), cluster.plans);
   }
@@ -190,6 +198,19 @@ class ClientTest {
         "a.sql:2: the statement has a secret written out in 'url'.*",
         () -> sql(insert + "ALTER TABLE a SET ('url' = 'jdbc:x://h/d?password=hunter2');"));
     assertEquals(List.of(), cluster.plans);
+  }
+
+  @Test
+  void whatCanChangeAResultIsAWarning() throws Exception {
+    run(Map.of("state.backend.type", "rocksdb", "taskmanager.numberOfTaskSlots", "4"), "plain");
+    assertEquals(List.of(), cluster.warnings);
+    run(Map.of("state.backend.type", "hashmap"), "plain");
+    run(Map.of(), "count");
+    assertLinesMatch(
+        List.of(
+            "state.backend.type has no effect: keyed state is stored as with RocksDB, .*",
+            "the job takes no checkpoints, .* operator 'count' may keep data outside of state. .*"),
+        cluster.warnings);
   }
 
   @Test
@@ -234,10 +255,8 @@ class ClientTest {
             + " with --stacktrace to see where",
         () -> run(Map.of(), "throw"));
     assertSays(".*Program has submitted no job; .*", () -> run(Map.of(), "nothing"));
-    assertSays("operator .* returns records to the client.*", () -> run(Map.of(), "catch"));
-    assertSays(
-        ".*Cairn does not return accumulators.*",
-        () -> run(Map.of("execution.attached", "true"), "accumulators"));
+    assertSays("job .* distributed cache.*", () -> run(Map.of(), "catch"));
+
     assertSays(
         "the jar holds no class Nope; .*",
         () -> new Commands("", Map.of()).run(cluster, "Nope", List.of()));

@@ -48,6 +48,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the examples that Flink publishes, unchanged and from their jars. */
 @Tag("full")
 class PublishedExamplesIT {
+  /** The rows of a printed table, and the verdict of an example that checks its own rows. */
+  private static final String ROWS = "\\| .*|SUCCESS!";
+
   private static URLClassLoader examples;
 
   @TempDir Path directory;
@@ -133,6 +136,21 @@ class PublishedExamplesIT {
   })
   void printedLinesAreThoseOfFlink(String commandLine, String pattern) throws Exception {
     assertSamePrinted(example(commandLine), pattern);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"java.basics.StreamWindowSQLExample", "java.basics.UpdatingTopCityExample"})
+  void rowsThatReturnToTheClientAreThoseOfFlink(String name) throws Exception {
+    FlinkProgram program = example(name).with("parallelism.default", "1");
+    try (PrintedLines printed = new PrintedLines()) {
+      withJars(program).runOnFlink();
+      List<String> onFlink = printed.matching(ROWS);
+      assertFalse(onFlink.isEmpty(), () -> "Flink has printed only " + printed.matching(".*"));
+      printed.clear();
+      withJars(program).runOnCairn();
+      assertEquals(onFlink, printed.matching(ROWS));
+    }
   }
 
   private static void assertSamePrinted(FlinkProgram program, String pattern) throws Exception {
@@ -224,9 +242,7 @@ class PublishedExamplesIT {
     "dsv2.windowing.CountProductSalesWindowing, the watermarks of the DataStream V2 API",
     "java.basics.GettingStartedExample, it is in batch mode",
     "java.basics.WordCountSQLExample, it is in batch mode",
-    "java.functions.AdvancedFunctionsExample, it is in batch mode",
-    "java.basics.StreamWindowSQLExample, it returns records to the client",
-    "java.basics.UpdatingTopCityExample, it returns records to the client"
+    "java.functions.AdvancedFunctionsExample, it is in batch mode"
   })
   void theOtherExamplesAreRefusedWithTheirReason(String name, String reason) throws Exception {
     Job job = example(name).job();

@@ -1,6 +1,8 @@
 package io.cairn.flink.adapter.client;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.plan.Consequences;
+import io.cairn.flink.adapter.plan.ExactRestore;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.PlanFile;
 import io.cairn.flink.adapter.plan.Planner;
@@ -27,12 +29,11 @@ import org.apache.flink.runtime.jobgraph.SavepointRestoreSettings;
 import org.apache.flink.streaming.api.graph.StreamGraph;
 
 /** Plans a job that a Flink program executes, and submits it. Any thread may use an instance. */
-final class CairnExecutor implements PipelineExecutor {
+public final class CairnExecutor implements PipelineExecutor {
   /**
    * The entry class of every Flink job. It is given by name, because this package must not depend
    * on its parent package.
    */
-  private static final String ENTRY_CLASS = "io.cairn.flink.FlinkJob";
 
   /** Matches {@code JOB/NAME}, and the path that {@code cairn savepoint list} shows. */
   private static final Pattern SAVEPOINT_OF_CAIRN =
@@ -40,7 +41,8 @@ final class CairnExecutor implements PipelineExecutor {
 
   private final Cluster cluster;
 
-  CairnExecutor(Cluster cluster) {
+  /** Creates an executor that submits to this cluster. */
+  public CairnExecutor(Cluster cluster) {
     this.cluster = cluster;
   }
 
@@ -57,6 +59,7 @@ final class CairnExecutor implements PipelineExecutor {
     List<Path> jars = new ArrayList<>(localFiles(settings, PipelineOptions.JARS));
     jars.addAll(localFiles(settings, PipelineOptions.CLASSPATHS));
     String savepoint = savepointOfCairn(settings);
+    boolean collects = ExactRestore.collects(graph);
     Plan plan;
     // The loader that Flink passes lacks the jars of ADD JAR and of CREATE FUNCTION USING JAR.
     try (URLClassLoader withJars = new URLClassLoader(urls(jars), loader)) {
@@ -73,15 +76,30 @@ final class CairnExecutor implements PipelineExecutor {
     Plan.Submission submission = plan.submission();
     cluster.ignored(submission.ignoredSettings());
     submission.droppedState().forEach(cluster::note);
+    Configuration all = new Configuration(settings);
+    all.addAll(graph.getJobConfiguration());
+    Consequences.of(submission.ignoredSettings(), all).forEach(cluster::warn);
+    if (!collects) {
+      plan.reasonAgainstCheckpoints()
+          .map(CairnExecutor::withoutCheckpoints)
+          .ifPresent(cluster::warn);
+    }
     long job =
         cluster.submit(
             submission.jobName(),
-            ENTRY_CLASS,
             Map.of(PlanFile.RESOURCE, PlanFile.write(plan)),
             jars,
             submission.policy(),
-            savepoint);
-    return CompletableFuture.completedFuture(new CairnJobClient(cluster, job));
+            savepoint,
+            collects);
+    return CompletableFuture.completedFuture(new CairnJobClient(cluster, job, loader));
+  }
+
+  private static String withoutCheckpoints(String why) {
+    return ("the job takes no checkpoints, as on Flink, because %s. A restart, a rescale or the"
+            + " drain of an agent makes it begin again; to avoid that, set"
+            + " execution.checkpointing.interval")
+        .formatted(why);
   }
 
   /**

@@ -1,9 +1,15 @@
 package io.cairn.flink.adapter.client;
 
+import io.cairn.flink.adapter.control.ClientRequest;
+import io.cairn.flink.adapter.control.Outcome;
+import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.JobExecutionResult;
 import org.apache.flink.api.common.JobID;
@@ -12,21 +18,28 @@ import org.apache.flink.core.execution.JobClient;
 import org.apache.flink.core.execution.SavepointFormatType;
 import org.apache.flink.runtime.client.JobCancellationException;
 import org.apache.flink.runtime.client.JobExecutionException;
+import org.apache.flink.runtime.messages.FlinkJobNotFoundException;
+import org.apache.flink.runtime.operators.coordination.CoordinationRequest;
+import org.apache.flink.runtime.operators.coordination.CoordinationRequestGateway;
+import org.apache.flink.runtime.operators.coordination.CoordinationResponse;
+import org.apache.flink.util.FlinkRuntimeException;
+import org.apache.flink.util.InstantiationUtil;
+import org.apache.flink.util.OptionalFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a Flink program watch and control its job on Cairn. Each call has a daemon thread of its
  * own, because a call may wait for as long as the job runs. Any thread may use an instance.
  */
-final class CairnJobClient implements JobClient {
-  private static final String NO_ACCUMULATORS =
-      "Cairn does not return accumulators to the program; use metrics, or write to a sink";
+final class CairnJobClient implements JobClient, CoordinationRequestGateway {
 
   private final Cluster cluster;
   private final long job;
+  private final ClassLoader loader;
   private final long startNanos = System.nanoTime();
 
-  CairnJobClient(Cluster cluster, long job) {
+  CairnJobClient(Cluster cluster, long job, ClassLoader loader) {
+    this.loader = loader;
     this.cluster = cluster;
     this.job = job;
   }
@@ -62,9 +75,33 @@ final class CairnJobClient implements JobClient {
     } catch (CancellationException e) {
       throw new JobCancellationException(getJobID(), e.getMessage(), null);
     } catch (RuntimeException e) {
-      throw new JobExecutionException(getJobID(), e.getMessage(), e);
+      throw failure(e);
     }
-    return new Result(getJobID(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+    return new Result(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+  }
+
+  /**
+   * Returns the exception for a job that has not finished. As on Flink, its cause is the exception
+   * that has failed the job. A job that has lost an agent has no such exception.
+   */
+  private JobExecutionException failure(RuntimeException reported) throws InterruptedException {
+    Throwable cause = reported;
+    try {
+      Optional<byte[]> result =
+          cluster.state(job).equals("FAILED") ? cluster.result(job) : Optional.empty();
+      if (result.isPresent()) {
+        var unused = Outcome.read(result.get(), loader);
+      }
+    } catch (ExecutionException original) {
+      cause = Objects.requireNonNull(original.getCause());
+    } catch (IOException | ClassNotFoundException | RuntimeException unreadable) {
+      reported.addSuppressed(unreadable);
+    }
+    var failure = new JobExecutionException(getJobID(), reported.getMessage(), cause);
+    if (!cause.equals(reported)) {
+      failure.addSuppressed(reported); // The command shows this one, which names the job and task.
+    }
+    return failure;
   }
 
   @Override
@@ -102,7 +139,62 @@ final class CairnJobClient implements JobClient {
 
   @Override
   public CompletableFuture<Map<String, Object>> getAccumulators() {
-    return unsupported(NO_ACCUMULATORS);
+    return inBackground(
+        () -> {
+          Optional<byte[]> running = ask(ClientRequest.ACCUMULATORS);
+          if (running.isPresent()) {
+            return accumulators(running.get()).getAllAccumulatorResults();
+          }
+          return cluster.state(job).equals("FINISHED")
+              ? finalAccumulators().getAllAccumulatorResults()
+              : Map.of();
+        });
+  }
+
+  @Override
+  public CompletableFuture<CoordinationResponse> sendCoordinationRequest(
+      String uid, CoordinationRequest request) {
+    return inBackground(
+        () -> {
+          // Flink's client knows this exception, and quietly asks again for collected rows.
+          byte[] answer =
+              ask(new ClientRequest(uid, request))
+                  .orElseThrow(() -> new FlinkJobNotFoundException(getJobID()));
+          try {
+            return (CoordinationResponse) Outcome.read(answer, loader);
+          } catch (ExecutionException e) {
+            throw e.getCause() instanceof Exception thrown ? thrown : e;
+          }
+        });
+  }
+
+  private Optional<byte[]> ask(ClientRequest request) throws IOException, InterruptedException {
+    return cluster.request(job, InstantiationUtil.serializeObject(request));
+  }
+
+  private JobExecutionResult finalAccumulators() {
+    try {
+      return accumulators(
+          cluster
+              .result(job)
+              .orElseThrow(
+                  () ->
+                      new IOException(
+                          "no agent has them; an agent keeps up to 64 MiB for 10 minutes, unless"
+                              + " it is restarted")));
+    } catch (IOException | ClassNotFoundException | ExecutionException e) {
+      throw new FlinkRuntimeException("the job's accumulators cannot be fetched", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new FlinkRuntimeException("interrupted while the accumulators were fetched", e);
+    }
+  }
+
+  @SuppressWarnings("unchecked") // the control task answers with this type
+  private JobExecutionResult accumulators(byte[] outcome)
+      throws IOException, ClassNotFoundException, ExecutionException {
+    return new JobExecutionResult(
+        getJobID(), 0, (Map<String, OptionalFailure<Object>>) Outcome.read(outcome, loader));
   }
 
   private static <T> CompletableFuture<T> unsupported(String message) {
@@ -125,24 +217,30 @@ final class CairnJobClient implements JobClient {
     return result;
   }
 
-  /**
-   * The result of a finished job. It throws when asked for accumulators, because Cairn does not
-   * collect them and an empty answer would be wrong.
-   */
-  private static final class Result extends JobExecutionResult {
-    Result(JobID id, long runtimeMillis) {
-      super(id, runtimeMillis, Map.of());
+  /** The result of a finished job. It fetches the accumulators only if the program wants them. */
+  private final class Result extends JobExecutionResult {
+    private @Nullable JobExecutionResult fetched;
+
+    Result(long runtimeMillis) {
+      super(CairnJobClient.this.getJobID(), runtimeMillis, Map.of());
+    }
+
+    private synchronized JobExecutionResult fetched() {
+      if (fetched == null) {
+        fetched = finalAccumulators();
+      }
+      return fetched;
     }
 
     @Override
     @SuppressWarnings("TypeParameterUnusedInFormals") // the signature is Flink's
     public <T> T getAccumulatorResult(String name) {
-      throw new UnsupportedOperationException(NO_ACCUMULATORS);
+      return fetched().getAccumulatorResult(name);
     }
 
     @Override
     public Map<String, Object> getAllAccumulatorResults() {
-      throw new UnsupportedOperationException(NO_ACCUMULATORS);
+      return fetched().getAllAccumulatorResults();
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.apache.flink.util.function.RunnableWithException;
  * whatever {@code execution.target} the configuration file of Flink names.
  */
 @SuppressWarnings("try") // the environment inherits its method close from Flink
-final class ClientEnvironment extends StreamExecutionEnvironment {
+public final class ClientEnvironment extends StreamExecutionEnvironment {
 
   private ClientEnvironment(PipelineExecutor executor, Configuration settings, ClassLoader loader) {
     super(
@@ -37,7 +37,7 @@ final class ClientEnvironment extends StreamExecutionEnvironment {
    * @throws Exception the reason why a job was not submitted, even if the program has caught it.
    *     Otherwise what the program has thrown.
    */
-  static int run(RunnableWithException program, Configuration settings, Cluster cluster)
+  public static int run(RunnableWithException program, Configuration settings, Cluster cluster)
       throws Exception {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     RecordingExecutor executor = new RecordingExecutor(new CairnExecutor(cluster));

@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The operations that a client can perform on a Cairn cluster.
@@ -17,14 +18,14 @@ import java.util.Map;
  * method reports a failure with an unchecked exception whose message is one line for the user. Any
  * thread may call them.
  */
-interface Cluster {
+public interface Cluster {
   long submit(
       String name,
-      String entryClass,
       Map<String, byte[]> resources,
       List<Path> jars,
       Map<String, Long> policy,
-      String savepoint)
+      String savepoint,
+      boolean collects)
       throws IOException, InterruptedException;
 
   String state(long job) throws InterruptedException;
@@ -35,9 +36,15 @@ interface Cluster {
 
   String savepoint(long job, boolean stop) throws InterruptedException;
 
+  Optional<byte[]> request(long job, byte[] request) throws InterruptedException;
+
+  Optional<byte[]> result(long job) throws InterruptedException;
+
   void ignored(List<String> settings);
 
   void note(String line);
+
+  void warn(String line);
 
   /** Returns a proxy that forwards each call to the bridge's method with the same signature. */
   static Cluster of(Object bridge) {

@@ -63,7 +63,7 @@ public final class Commands {
     Cluster cluster = Cluster.of(bridge);
     SqlSession session = new SqlSession(settings, Commands::initializeFileSystems);
     if (ClientEnvironment.run(() -> session.run(scripts), new Configuration(), cluster) == 0) {
-      cluster.note("no job was submitted, because there is no INSERT statement");
+      cluster.note("no job was submitted, because there is no INSERT or SELECT statement");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.client;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.plan.FlinkSettings;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
@@ -46,7 +47,9 @@ final class Connections {
     new TreeMap<>(settings.toMap())
         .forEach(
             (key, value) -> {
-              if (key.startsWith(PREFIX) && !key.equals(HOME)) {
+              if (key.startsWith(PREFIX)
+                  && !key.equals(HOME)
+                  && !key.equals(FlinkSettings.FLINK_DEFAULTS)) {
                 options.add("--" + key.substring(PREFIX.length()) + "=" + value);
               }
             });

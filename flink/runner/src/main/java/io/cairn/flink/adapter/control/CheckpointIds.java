@@ -17,19 +17,12 @@ final class CheckpointIds {
     this.offset = offset;
   }
 
-  /** Notes that a checkpoint begins, and returns whether it is this attempt's first one. */
-  boolean begin(long cairnId) {
-    if (first != Long.MAX_VALUE) {
-      return false;
+  /** Notes that a checkpoint begins. */
+  void begin(long cairnId) {
+    if (first == Long.MAX_VALUE) {
+      first = cairnId;
+      offset = Math.max(offset, restoredId + 1 - cairnId);
     }
-    first = cairnId;
-    offset = Math.max(offset, restoredId + 1 - cairnId);
-    return true;
-  }
-
-  /** Returns whether a checkpoint is the first one that this attempt has begun, or a later one. */
-  boolean isKnown(long cairnId) {
-    return cairnId >= first;
   }
 
   long flinkId(long cairnId) {

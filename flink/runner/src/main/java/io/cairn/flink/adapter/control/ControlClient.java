@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.control;
 import io.cairn.api.bare.BareContext;
 import io.cairn.flink.adapter.control.Message.Kind;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.flink.api.common.ExecutionConfig;
+import org.apache.flink.api.common.accumulators.Accumulator;
 import org.apache.flink.api.common.functions.AggregateFunction;
 import org.apache.flink.api.java.ClosureCleaner;
 import org.apache.flink.core.io.InputSplit;
@@ -40,11 +42,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>After {@link Listener#go}, a source may read. No barrier arrives before that. Records may
  *       arrive at any time, even before {@code open}, because operators can emit while they open.
  *   <li>A source calls {@link #endOfInput} when its input has ended.
- *   <li>After the job's last checkpoint, the subtask ends when {@link #finish} returns true.
+ *   <li>After the job's last checkpoint, the subtask calls {@link #finished}.
  * </ol>
  *
- * <p>Any thread may call Flink's methods, {@link #receiveReply} and {@link #close}, and may wait
- * for their results. Only the task's thread may call the other methods.
+ * <p>Events and the notices of checkpoints do not come through the subtask's input channel, where
+ * backpressure would hold them up. They come as replies, and reach the operators as mail.
+ *
+ * <p>Any thread may call Flink's methods, {@link #receiveReply}, {@link #report} and {@link
+ * #close}, and may wait for their results. Only the task's thread may call the other methods.
  */
 public final class ControlClient
     implements TaskOperatorEventGateway, GlobalAggregateManager, InputSplitProvider, AutoCloseable {
@@ -52,15 +57,19 @@ public final class ControlClient
   /** The number of the input edge on which every vertex receives the control task's messages. */
   public static final int EDGE = 0;
 
-  /** Handles the control task's messages. {@link #receive} calls it on the task's thread. */
+  /**
+   * Handles the control task's messages. Unless a method says otherwise, the task's thread calls
+   * it.
+   */
   public interface Listener {
     /**
      * Tells the subtask to open its operators. Their coordinators already accept events.
      *
      * @param share the operator state that the control task has assigned to this subtask
      * @param restoredCheckpointId Flink's id of the checkpoint or savepoint that is restored
+     * @param hasState whether the job continues from state of Cairn
      */
-    void open(byte[] share, OptionalLong restoredCheckpointId) throws Exception;
+    void open(byte[] share, OptionalLong restoredCheckpointId, boolean hasState) throws Exception;
 
     /** Tells the subtask that all subtasks of the job are ready. */
     void go() throws Exception;
@@ -70,6 +79,15 @@ public final class ControlClient
      * takes its next snapshot, because the coordinator's snapshot counts the event as sent.
      */
     void handleEvent(OperatorID operator, SerializedValue<OperatorEvent> event) throws Exception;
+
+    /** Says on any thread that {@link #deliverEvents} or {@link #awaitsBarrier} may have news. */
+    void eventsArrived();
+
+    /** Says on any thread that a checkpoint has completed. */
+    void completionArrived(long checkpointId);
+
+    /** Says on any thread that a checkpoint was aborted. */
+    void abortArrived(long checkpointId);
   }
 
   private final BareContext context;
@@ -80,11 +98,13 @@ public final class ControlClient
   private final Object sending = new Object();
   private final AtomicLong requestNumbers = new AtomicLong();
   private final Map<Long, CompletableFuture<Message>> requests = new ConcurrentHashMap<>();
+  private final EventQueue events = new EventQueue();
+  private final CollectedRows rows = new CollectedRows();
   private volatile boolean closed;
-  private long checkpointOffset;
+  private volatile long checkpointOffset;
+  private long lastBarrier;
   private boolean ended;
   private boolean finished;
-  private boolean released;
 
   /** Makes a client, which sends nothing yet. The loader must have the classes of the job. */
   public ControlClient(BareContext context, ClassLoader loader, Listener listener) {
@@ -114,19 +134,60 @@ public final class ControlClient
     }
   }
 
+  /** Sends the current values of the subtask's accumulators, if it has any. */
+  public void report(Map<String, Accumulator<?, ?>> accumulators) throws IOException {
+    if (!accumulators.isEmpty()) {
+      byte[] serialized = InstantiationUtil.serializeObject(new HashMap<>(accumulators));
+      send(Message.of(Kind.ACCUMULATORS, 0, serialized));
+    }
+  }
+
+  /** Reports that the operators have been closed, and with them each {@code OutputFormat}. */
+  public void operatorsClosed() {
+    send(Message.of(Kind.CLOSED));
+  }
+
   /**
-   * Reports that the subtask has done everything that follows the job's last checkpoint. An {@code
-   * OutputFormat} must be closed by now, because the control task finalizes it next. Call this
-   * method until it returns true.
-   *
-   * @return whether the control task has handled all messages of this subtask
+   * Reports that the subtask has done everything that follows its newest checkpoint. Further calls
+   * for the same checkpoint have no effect.
    */
-  public boolean finish() {
+  public void finished() {
     if (!finished) {
       finished = true;
-      send(Message.of(Kind.FINISHED));
+      send(Message.of(Kind.FINISHED, lastBarrier));
     }
-    return released;
+  }
+
+  /** Passes the events that are due to the listener. */
+  public void deliverEvents() throws Exception {
+    for (Message next = events.poll(); next != null; next = events.poll()) {
+      listener.handleEvent(next.operator(), SerializedValue.fromBytes(next.payload()));
+    }
+  }
+
+  /** Returns whether a checkpoint has begun whose barrier the subtask has not reached. */
+  public boolean awaitsBarrier() {
+    return events.hasAnnouncement();
+  }
+
+  /** Delivers all events that a checkpoint counts as sent. */
+  public void barrierArrived(long checkpointId) throws Exception {
+    lastBarrier = checkpointId;
+    finished = false;
+    events.awaitAnnouncement(checkpointId);
+    deliverEvents();
+  }
+
+  /** Describes the checkpoint whose barrier has arrived. Returns nothing if it has been aborted. */
+  public Optional<Announcement> announcement() {
+    return events.announcement(lastBarrier);
+  }
+
+  /** Reports that the operators have taken their snapshots, and releases the held events. */
+  public void barrierPassed() {
+    send(Message.of(Kind.SNAPSHOT_TAKEN, lastBarrier));
+    events.release(id -> id == lastBarrier);
+    listener.eventsArrived();
   }
 
   /**
@@ -145,17 +206,15 @@ public final class ControlClient
     }
     Message message = whole.get();
     switch (message.kind()) {
-      case OPEN ->
+      case OPEN, START ->
           listener.open(
               message.payload(),
               message.number() == Message.NO_CHECKPOINT
                   ? OptionalLong.empty()
-                  : OptionalLong.of(message.number()));
+                  : OptionalLong.of(message.number()),
+              message.kind() == Kind.OPEN);
       case GO -> listener.go();
-      case EVENT ->
-          listener.handleEvent(message.operator(), SerializedValue.fromBytes(message.payload()));
-      case CHECKPOINT_OFFSET -> checkpointOffset = message.number();
-      case RELEASED -> released = true;
+
       default -> throw new IllegalStateException("the control task has sent " + message.kind());
     }
   }
@@ -166,14 +225,38 @@ public final class ControlClient
     synchronized (replies) {
       whole = replies.add(bytes, 0, bytes.length);
     }
-    whole.ifPresent(
-        reply -> {
-          CompletableFuture<Message> waiting = requests.remove(reply.number());
-          if (waiting != null) {
-            // The job's callbacks must not run on a thread of the network.
-            waiting.completeAsync(() -> reply);
-          }
-        });
+    whole.ifPresent(this::arrived);
+  }
+
+  private void arrived(Message message) {
+    long number = message.number();
+    switch (message.kind()) {
+      case EVENT -> {
+        events.add(message);
+        listener.eventsArrived();
+      }
+      case CHECKPOINT -> {
+        checkpointOffset = Announcement.decode(message.payload()).flinkId() - number;
+        events.add(message);
+        listener.eventsArrived();
+      }
+      case COMPLETED -> listener.completionArrived(number);
+      case ABORTED, FORGOTTEN -> {
+        events.release(id -> id == number);
+        if (message.kind() == Kind.ABORTED) {
+          listener.abortArrived(number);
+        }
+        listener.eventsArrived();
+      }
+      case COLLECT_REQUEST -> rows.fetch(message, this::send);
+      default -> {
+        CompletableFuture<Message> waiting = requests.remove(number);
+        if (waiting != null) {
+          // The job's callbacks must not run on a thread of the network.
+          waiting.completeAsync(() -> message);
+        }
+      }
+    }
   }
 
   @Override
@@ -219,6 +302,7 @@ public final class ControlClient
   @Override
   public void close() {
     closed = true;
+    rows.close();
     requests.values().forEach(ControlClient::failAsClosed);
     requests.clear();
   }

@@ -78,6 +78,11 @@ public record ControlState(
    * @throws IOException if a later release has written them
    */
   public static ControlState decode(byte[] bytes) throws IOException {
+    if (bytes.length == 0) {
+      throw new IOException(
+          "the checkpoint has no state, because the job has not enabled checkpoints;"
+              + " use a savepoint");
+    }
     DataInput in = new DataInputDeserializer(bytes);
     int version = in.readInt();
     if (version != VERSION) {

@@ -1,12 +1,15 @@
 package io.cairn.flink.adapter.control;
 
 import io.cairn.api.bare.BareContext;
+import io.cairn.api.bare.BareFailure;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.secret.Secrets;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.apache.flink.util.TemporaryClassLoaderContext;
 import org.apache.flink.util.function.RunnableWithException;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,8 @@ public final class ControlTask implements BareOperator {
   private final Plan plan;
   private final ClassLoader loader;
   private final Secrets secrets;
-  private @Nullable JobControl control;
+  private volatile @Nullable JobControl control;
+  private boolean restartable = true;
 
   /** Makes the task. The loader must have the classes of the job. */
   public ControlTask(Plan plan, ClassLoader loader) {
@@ -47,6 +51,25 @@ public final class ControlTask implements BareOperator {
     return !call(control()::work);
   }
 
+  /** Does the same as {@link #work}, because most messages do not need the blocked channel. */
+  @Override
+  public void backpressured() throws Exception {
+    run(control()::work);
+  }
+
+  @Override
+  public CompletableFuture<byte[]> answer(byte[] request) {
+    JobControl open = control;
+    return open == null
+        ? CompletableFuture.failedFuture(new IllegalStateException("the job is starting"))
+        : open.answer(request);
+  }
+
+  @Override
+  public Optional<BareFailure> explain(Throwable thrown) {
+    return Optional.of(Outcome.explain(thrown, restartable));
+  }
+
   @Override
   public void draining() {
     control().draining();
@@ -59,7 +82,7 @@ public final class ControlTask implements BareOperator {
 
   @Override
   public void beforeBarrier(long checkpointId, BarrierKind kind) throws Exception {
-    control().beforeBarrier(checkpointId);
+    control().beforeBarrier(checkpointId, kind);
   }
 
   @Override
@@ -78,8 +101,8 @@ public final class ControlTask implements BareOperator {
   }
 
   @Override
-  public boolean isFinished() {
-    return control().isFinished();
+  public boolean isFinished() throws Exception {
+    return call(control()::isFinished);
   }
 
   @Override
@@ -106,6 +129,7 @@ public final class ControlTask implements BareOperator {
     try (context) {
       return question.call();
     } catch (Exception e) {
+      restartable &= Outcome.allowsRestart(e);
       throw secrets.hiddenIn(e);
     }
   }

@@ -6,14 +6,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.operators.coordination.CoordinationRequest;
 import org.apache.flink.runtime.operators.coordination.CoordinationRequestHandler;
 import org.apache.flink.runtime.operators.coordination.CoordinationResponse;
 import org.apache.flink.util.FlinkException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,11 @@ final class Coordinators {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final Map<OperatorID, HostedCoordinator> all = new LinkedHashMap<>();
+
+  /** The threads that close the coordinators, or null if that has not begun. */
+  private @Nullable List<Thread> closers;
+
+  private final AtomicInteger closed = new AtomicInteger();
 
   void add(HostedCoordinator coordinator) {
     all.put(coordinator.operator(), coordinator);
@@ -87,6 +95,11 @@ final class Coordinators {
     return true;
   }
 
+  /** Returns the coordinator whose snapshot has failed, if there is one. */
+  Optional<HostedCoordinator> withFailedSnapshot() {
+    return all.values().stream().filter(hosted -> hosted.snapshotFailure().isPresent()).findFirst();
+  }
+
   Map<OperatorID, byte[]> snapshots() {
     Map<OperatorID, byte[]> states = new LinkedHashMap<>();
     all.forEach(
@@ -106,20 +119,36 @@ final class Coordinators {
     all.values().forEach(hosted -> hosted.coordinator().notifyCheckpointAborted(checkpointId));
   }
 
-  /** Closes all coordinators at the same time, and interrupts those that take too long. */
+  /**
+   * Begins to close all coordinators at the same time, unless that has been done. A job that ends
+   * waits for them without a limit, as on Flink, because a coordinator may still be committing.
+   *
+   * @param wake is called whenever a coordinator has closed
+   * @return whether all have closed
+   */
+  boolean closeInBackground(Runnable wake) {
+    if (closers == null) {
+      closers = new ArrayList<>();
+      for (HostedCoordinator hosted : all.values()) {
+        Thread thread = new Thread(() -> close(hosted, wake), "close-coordinator-" + hosted.name());
+        thread.setDaemon(true);
+        thread.start();
+        closers.add(thread);
+      }
+    }
+    return closed.get() == all.size();
+  }
+
+  /** Closes the coordinators because the task stops, and interrupts those that take too long. */
   void close() {
-    List<Thread> threads = new ArrayList<>();
-    for (HostedCoordinator hosted : all.values()) {
-      Thread thread = new Thread(() -> close(hosted), "close-coordinator-" + hosted.name());
-      thread.setDaemon(true);
-      thread.start();
-      threads.add(thread);
+    if (closeInBackground(() -> {})) {
+      return;
     }
     // Wait even if a cancellation has interrupted this thread, because the coordinators need the
     // job's class loader until they have closed.
     boolean interrupted = Thread.interrupted();
     long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
-    for (Thread thread : threads) {
+    for (Thread thread : Objects.requireNonNull(closers)) {
       try {
         TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
       } catch (InterruptedException e) {
@@ -132,7 +161,7 @@ final class Coordinators {
     }
   }
 
-  private static void close(HostedCoordinator hosted) {
+  private void close(HostedCoordinator hosted, Runnable wake) {
     try {
       hosted.coordinator().close();
     } catch (Exception e) {
@@ -142,6 +171,9 @@ final class Coordinators {
           "the coordinator of operator '{}' threw {} when it was closed",
           hosted.name(),
           e.getClass().getName());
+    } finally {
+      closed.incrementAndGet();
+      wake.run();
     }
   }
 }

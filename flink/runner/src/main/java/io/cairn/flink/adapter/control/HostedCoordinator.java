@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.metrics.MetricGroup;
@@ -24,8 +25,10 @@ import org.apache.flink.runtime.metrics.groups.InternalOperatorCoordinatorMetric
 import org.apache.flink.runtime.operators.coordination.CoordinatorStore;
 import org.apache.flink.runtime.operators.coordination.OperatorCoordinator;
 import org.apache.flink.runtime.operators.coordination.OperatorEvent;
+import org.apache.flink.runtime.operators.coordination.TaskNotRunningException;
 import org.apache.flink.runtime.source.coordinator.SourceCoordinatorProvider;
 import org.apache.flink.runtime.source.event.AddSplitEvent;
+import org.apache.flink.runtime.source.event.IsProcessingBacklogEvent;
 import org.apache.flink.util.FlinkException;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.apache.flink.util.InstantiationUtil;
@@ -35,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  * Runs one of Flink's operator coordinators, and delivers its events exactly once.
  *
  * <p>A coordinator's snapshot is taken at the moment at which the coordinator completes the
- * snapshot's future. An event sent before that moment precedes the barrier in the channel, so the
- * event is part of the subtask's snapshot. A later event is held until the barrier has been sent.
- * Flink holds such an event until the subtask acknowledges the checkpoint. The aligned channel has
- * the same effect, so that acknowledgement is not needed here.
+ * snapshot's future. An event sent before that moment precedes the checkpoint's announcement, so
+ * the subtask handles it before its own snapshot. A later event is held until the announcement has
+ * been sent. The subtask's {@link EventQueue} then holds it until the subtask has taken its
+ * snapshot.
  *
  * <p>As on Flink, an event from a subtask has no such guarantee. It may be sent before the
  * subtask's snapshot and arrive after the coordinator's snapshot. A restore then loses the event.
@@ -80,6 +83,9 @@ final class HostedCoordinator {
 
   /** Whether the {@link #requested} snapshot has been taken. If so, new events are held back. */
   private boolean holding;
+
+  /** Why the {@link #requested} snapshot has failed, or null if it has not. */
+  private @Nullable Throwable snapshotFailure;
 
   /**
    * Creates the coordinator, but does not start it.
@@ -170,17 +176,20 @@ final class HostedCoordinator {
     if (result != requested) {
       return;
     }
-    if (failure != null) {
-      fail("could not take its snapshot", failure);
-    } else {
-      holding = true;
-    }
+    snapshotFailure = failure;
+    holding = failure == null;
+  }
+
+  /** Returns why the snapshot that was asked for has failed, if it has. */
+  Optional<Throwable> snapshotFailure() {
+    return Optional.ofNullable(snapshotFailure);
   }
 
   /** Sends the held events, after the barrier has been sent or its checkpoint was given up. */
   void releaseEvents() {
     requested = null;
     holding = false;
+    snapshotFailure = null;
     heldEvents.forEach(Runnable::run);
     heldEvents.clear();
   }
@@ -196,6 +205,12 @@ final class HostedCoordinator {
   private final class Gateway implements OperatorCoordinator.SubtaskGateway {
     private final ExecutionAttemptID attempt;
 
+    /**
+     * What the subtask was last told about a backlog. A source's coordinator repeats that when the
+     * reader registers, because on Flink the subtask starts too late to hear it the first time.
+     */
+    private final AtomicReference<@Nullable Boolean> backlog = new AtomicReference<>();
+
     Gateway(ExecutionAttemptID attempt) {
       this.attempt = attempt;
     }
@@ -208,6 +223,15 @@ final class HostedCoordinator {
      */
     @Override
     public CompletableFuture<Acknowledge> sendEvent(OperatorEvent event) {
+      if (services.mainThread().isClosed()) {
+        return CompletableFuture.failedFuture(
+            new TaskNotRunningException("the subtasks of operator '" + name + "' have ended"));
+      }
+      if (event instanceof IsProcessingBacklogEvent news
+          && Objects.equals(
+              backlog.getAndSet(news.isProcessingBacklog()), news.isProcessingBacklog())) {
+        return CompletableFuture.completedFuture(Acknowledge.get());
+      }
       Message message = new Message(Kind.EVENT, 0, operator, serialize(event));
       if (waitingBytes.addAndGet(message.payload().length) > MAX_WAITING_EVENT_BYTES) {
         throw new FlinkRuntimeException(
@@ -238,7 +262,7 @@ final class HostedCoordinator {
             new FlinkException("subtask " + getSubtask() + " got a split after its input ended"));
         return;
       }
-      services.outbox().add(vertex, getSubtask(), message);
+      services.outbox().post(vertex, getSubtask(), message);
       waitingBytes.addAndGet(-message.payload().length);
       result.complete(Acknowledge.get());
     }

@@ -19,15 +19,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.flink.metrics.groups.UnregisteredMetricsGroup;
 import org.apache.flink.runtime.OperatorIDPair;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.operators.coordination.AcknowledgeCheckpointEvent;
 import org.apache.flink.runtime.operators.coordination.CoordinatorStoreImpl;
 import org.apache.flink.runtime.operators.coordination.OperatorEvent;
+import org.apache.flink.streaming.api.operators.collect.CollectSinkAddressEvent;
 import org.apache.flink.util.FlinkException;
 import org.apache.flink.util.InstantiationUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Does for one attempt of a job what Flink's JobManager does for the job's operators. This class
@@ -44,7 +49,9 @@ import org.apache.flink.util.InstantiationUtil;
  * with its subtasks.
  */
 final class JobControl {
-  private static final long NONE = -1;
+
+  /** The most requests of the job's client that may wait for their answers. */
+  private static final int MAX_UNANSWERED = 64;
 
   private final Plan plan;
   private final BareContext context;
@@ -57,20 +64,19 @@ final class JobControl {
   private final List<Formats> formats = new ArrayList<>();
   private final List<Subtasks> sources = new ArrayList<>();
   private final SnapshotSlot slot;
+  private final Map<Object, CompletableFuture<byte[]>> unanswered = new ConcurrentHashMap<>();
 
-  private CheckpointIds ids = new CheckpointIds(0, 0);
+  private final ClientService client;
+  private @Nullable JobCheckpoints checkpoints;
+  private boolean hasState;
   private long restoredId = Message.NO_CHECKPOINT;
   private Optional<String> origin = Optional.empty();
 
-  /** Cairn's id of the checkpoint for which the coordinators take snapshots, or {@link #NONE}. */
-  private long preparing = NONE;
-
-  /** Whether a barrier has been sent since the coordinators' events were last released. */
-  private boolean barrierSent;
-
   private boolean going;
   private boolean stopping;
-  private boolean finished;
+
+  /** Whether the outputs have been finalized, so that the coordinators are being closed. */
+  private boolean ending;
 
   JobControl(Plan plan, BareContext context, ClassLoader loader) {
     this.plan = plan;
@@ -80,26 +86,22 @@ final class JobControl {
     outbox = new Outbox(context);
     requests = new Requests(coordinators, loader);
     slot = new SnapshotSlot(context.task());
+    client = new ClientService(plan, coordinators, outbox, loader);
   }
 
   /** Restores and starts the coordinators. */
   void open(Secrets secrets) throws Exception {
     checkForwardEdges();
     FileSystems.initializeOnce(secrets.resolveSettings(plan.jobConfiguration()), loader);
-    Optional<ControlState> restored = Optional.empty();
-    List<byte[]> stored = slot.restored();
-    if (!stored.isEmpty()) {
-      restored = Optional.of(ControlState.decode(stored.get(0)));
-      RestoreCheck.check(restored.get(), plan);
-    } else if (plan.savepoint().isPresent()) {
-      restored = Optional.of(importSavepoint(plan.savepoint().get().path()));
-    }
-    restored.ifPresent(
-        state -> {
-          restoredId = state.checkpointId();
-          ids = new CheckpointIds(restoredId, state.checkpointOffset());
-          origin = state.origin();
-        });
+    Optional<ControlState> restored = restore();
+    restoredId = restored.map(ControlState::checkpointId).orElse(Message.NO_CHECKPOINT);
+    origin = restored.flatMap(ControlState::origin);
+    checkpoints =
+        new JobCheckpoints(
+            new JobCheckpoints.Parts(plan, context, coordinators, outbox, subtasks, secrets),
+            new CheckpointIds(
+                Math.max(0, restoredId), restored.map(ControlState::checkpointOffset).orElse(0L)),
+            hasState || plan.takesCheckpoints());
     var services =
         new HostedCoordinator.Services(
             context.task(),
@@ -115,7 +117,7 @@ final class JobControl {
         sources.add(heard);
       }
       formats.add(new Formats(vertex, outbox.parallelism(vertex), secrets, loader));
-      if (stored.isEmpty()) {
+      if (!hasState && !context.isRestoredAfterEnd()) {
         formats.get(vertex.index()).initializeOutputs();
       }
       for (var provider : vertex.coordinators()) {
@@ -128,6 +130,23 @@ final class JobControl {
       }
     }
     coordinators.start(restored);
+  }
+
+  private Optional<ControlState> restore() throws IOException {
+    List<byte[]> stored = slot.restored();
+    hasState = !stored.isEmpty() && stored.get(0).length > 0;
+    if (hasState) {
+      ControlState state = ControlState.decode(stored.get(0));
+      RestoreCheck.check(state, plan);
+      return Optional.of(state);
+    }
+    return plan.savepoint().isPresent()
+        ? Optional.of(importSavepoint(plan.savepoint().get().path()))
+        : Optional.empty();
+  }
+
+  private JobCheckpoints checkpoints() {
+    return Objects.requireNonNull(checkpoints, "the control task is not open");
   }
 
   private void checkForwardEdges() {
@@ -163,12 +182,12 @@ final class JobControl {
   void receive(int vertexIndex, int subtask, byte[] piece) throws Exception {
     Subtasks heard = subtasks.get(vertexIndex);
     Optional<Message> whole = heard.decode(subtask, piece);
-    if (whole.isEmpty()) {
+    if (whole.isEmpty() || ending) {
       return;
     }
     // Pass on the coordinators' queued events first. If this message ends a subtask's input, a
     // split that was assigned earlier would otherwise count as assigned too late.
-    runCoordinatorActions();
+    mainThread.runQueued();
     Message message = whole.get();
     Vertex vertex = plan.vertices().get(vertexIndex);
     switch (message.kind()) {
@@ -179,25 +198,55 @@ final class JobControl {
           goIfReady();
         }
       }
-      case EVENT -> {
-        OperatorEvent event = InstantiationUtil.deserializeObject(message.payload(), loader);
-        if (!(event instanceof AcknowledgeCheckpointEvent)) {
-          coordinators.get(message.operator()).handleEvent(subtask, event);
-        }
-      }
+      case EVENT -> handleEvent(subtask, message);
+      case SNAPSHOT_TAKEN -> heard.snapshotTaken(subtask, message.number());
+      case RESULT -> client.rowsArrived(message);
+      case ACCUMULATORS -> client.accumulatorsArrived(vertexIndex, subtask, message.payload());
       case COORDINATION_REQUEST, AGGREGATE_REQUEST, SPLIT_REQUEST ->
           requests.answer(
               message, subtask, formats.get(vertexIndex), outbox.reply(vertex, subtask));
       case END_OF_INPUT -> heard.ended(subtask);
-      case FINISHED -> finish(vertex, subtask);
+      case CLOSED -> heard.closed(subtask);
+      case FINISHED -> heard.finished(subtask, message.number());
       default -> throw new IllegalStateException(vertex.id() + " has sent " + message.kind());
     }
     work();
   }
 
+  private void handleEvent(int subtask, Message message) throws Exception {
+    OperatorEvent event = InstantiationUtil.deserializeObject(message.payload(), loader);
+    if (event instanceof CollectSinkAddressEvent sink) {
+      // The sink names its host, but listens only on the loopback interface.
+      int port = sink.getAddress().getPort();
+      client.sinkListens(message.operator(), port);
+      event = CollectedRows.addressOf(port);
+    }
+    if (!(event instanceof AcknowledgeCheckpointEvent)) {
+      coordinators.get(message.operator()).handleEvent(subtask, event);
+    }
+  }
+
+  /**
+   * Answers a request of the job's client on the task's thread. Any thread may call this method.
+   */
+  CompletableFuture<byte[]> answer(byte[] request) {
+    CompletableFuture<CompletableFuture<byte[]>> begun = new CompletableFuture<>();
+    CompletableFuture<byte[]> answer = begun.thenCompose(later -> later);
+    Object key = new Object();
+    unanswered.put(key, answer);
+    var unused = answer.whenComplete((bytes, failure) -> unanswered.remove(key));
+    if (mainThread.isClosed() || unanswered.size() > MAX_UNANSWERED) {
+      answer.cancel(false);
+    } else {
+      mainThread.execute(() -> begun.complete(client.answer(request)));
+    }
+    return answer;
+  }
+
   private void share(Vertex vertex, List<byte[]> shares) {
+    Kind kind = hasState ? Kind.OPEN : Kind.START;
     for (int subtask = 0; subtask < shares.size(); subtask++) {
-      outbox.add(vertex, subtask, Message.of(Kind.OPEN, restoredId, shares.get(subtask)));
+      outbox.add(vertex, subtask, Message.of(kind, restoredId, shares.get(subtask)));
     }
     coordinators.subtasksAreReady(vertex);
   }
@@ -209,37 +258,13 @@ final class JobControl {
     }
   }
 
-  private void finish(Vertex vertex, int subtask) throws IOException {
-    subtasks.get(vertex.index()).finished(subtask);
-    outbox.add(vertex, subtask, Message.of(Kind.RELEASED));
-    if (subtasks.stream().allMatch(Subtasks::allFinished)) {
-      for (Formats each : formats) {
-        each.finalizeOutputs(FlinkIds.attemptNumber(context.task()));
-      }
-      finished = true;
-    }
-  }
-
   /**
    * Passes on what the coordinators have sent, and returns whether all of it is in the channels.
    */
   boolean work() throws FlinkException {
-    runCoordinatorActions();
-    boolean waited = !outbox.isEmpty();
-    boolean sent = outbox.send();
-    if (waited && sent && preparing != NONE) {
-      // The barrier may have waited only for these messages.
-      context.wake();
-    }
-    return sent;
-  }
-
-  private void runCoordinatorActions() throws FlinkException {
-    if (barrierSent) {
-      barrierSent = false;
-      coordinators.releaseEvents();
-    }
     mainThread.runQueued();
+    checkpoints().notifyCoordinators();
+    return outbox.send();
   }
 
   /** Keeps the sources from beginning to read, if they have not begun yet. */
@@ -251,51 +276,22 @@ final class JobControl {
     stopping |= kind == BarrierKind.END_OF_INPUT;
     goIfReady();
     work();
-    if (!going) {
-      return false;
-    }
-    if (preparing != checkpointId) {
-      coordinators.releaseEvents();
-      preparing = checkpointId;
-      if (ids.begin(checkpointId)) {
-        Message offset = Message.of(Kind.CHECKPOINT_OFFSET, ids.offset(), new byte[0]);
-        plan.vertices().forEach(vertex -> outbox.addForAll(vertex, offset));
-      }
-    }
-    boolean taken = coordinators.takeSnapshots(ids.flinkId(checkpointId));
-    return outbox.send() && taken;
+    return going && checkpoints().prepare(checkpointId, kind) && outbox.send();
   }
 
-  void beforeBarrier(long checkpointId) throws IOException {
-    slot.put(
-        new ControlState(
-                ids.flinkId(checkpointId),
-                ids.offset(),
-                origin,
-                Chain.allOf(plan),
-                coordinators.snapshots())
-            .encode());
-    preparing = NONE;
-    // The barrier follows when this method has returned, so the held events must wait a bit longer.
-    barrierSent = true;
-    context.wake();
+  void beforeBarrier(long checkpointId, BarrierKind kind) throws IOException {
+    Optional<ControlState> state = checkpoints().announce(checkpointId, kind, origin);
+    slot.put(state.isPresent() ? state.get().encode() : new byte[0]);
+    outbox.send();
   }
 
   void completed(long checkpointId) throws FlinkException {
-    if (ids.isKnown(checkpointId)) {
-      coordinators.completed(ids.flinkId(checkpointId));
-    }
+    checkpoints().completed(checkpointId);
     work();
   }
 
   void aborted(long checkpointId) throws FlinkException {
-    if (checkpointId == preparing) {
-      preparing = NONE;
-      coordinators.releaseEvents();
-    }
-    if (ids.isKnown(checkpointId)) {
-      coordinators.aborted(ids.flinkId(checkpointId));
-    }
+    checkpoints().aborted(checkpointId);
     work();
   }
 
@@ -303,12 +299,52 @@ final class JobControl {
     return going && sources.stream().allMatch(Subtasks::allEnded);
   }
 
-  boolean isFinished() {
-    return finished && outbox.isEmpty();
+  /**
+   * Returns whether the job has done all that follows its newest checkpoint. If the job ends with
+   * that checkpoint, this method does what Flink does after the last subtask has closed: it
+   * finalizes the outputs, closes the coordinators, and leaves the result.
+   */
+  boolean isFinished() throws IOException {
+    long last = checkpoints().lastBarrier();
+    if (!ending) {
+      if (!outbox.isEmpty() || !subtasks.stream().allMatch(vertex -> vertex.allFinished(last))) {
+        return false;
+      }
+      if (!checkpoints().endsJob() || !subtasks.stream().allMatch(Subtasks::allClosed)) {
+        finalizeIfRestoredToCommit();
+        return true;
+      }
+      ending = true;
+      finalizeOutputs();
+      context.leaveResult(client.result());
+      closeMainThread();
+    }
+    return coordinators.closeInBackground(context::wake);
+  }
+
+  /**
+   * Handles a job that has not seen its last barrier. Mostly it is about to be rescaled or moved.
+   * But if its sources have never read, it has restarted from the savepoint with which it stops.
+   */
+  private void finalizeIfRestoredToCommit() throws IOException {
+    if (!going) {
+      finalizeOutputs();
+    }
+  }
+
+  private void finalizeOutputs() throws IOException {
+    for (Formats each : formats) {
+      each.finalizeOutputs(FlinkIds.attemptNumber(context.task()));
+    }
+  }
+
+  private void closeMainThread() {
+    mainThread.close();
+    unanswered.values().forEach(answer -> answer.cancel(false));
   }
 
   void close() {
-    mainThread.close();
+    closeMainThread();
     coordinators.close();
   }
 }

@@ -53,6 +53,11 @@ final class MainThread {
     }
   }
 
+  /** Returns whether actions are dropped. Any thread may call this method. */
+  boolean isClosed() {
+    return closed;
+  }
+
   /** Drops all later actions and failures. */
   void close() {
     closed = true;

@@ -18,7 +18,7 @@ import org.apache.flink.runtime.jobgraph.OperatorID;
 record Message(Kind kind, long number, OperatorID operator, byte[] payload) {
   static final OperatorID NO_OPERATOR = new OperatorID(0, 0);
 
-  /** The number in {@link Kind#OPEN} if the job starts without state. */
+  /** The number in {@link Kind#START} if the job starts without a savepoint of Flink. */
   static final long NO_CHECKPOINT = -1;
 
   /**
@@ -38,37 +38,55 @@ record Message(Kind kind, long number, OperatorID operator, byte[] payload) {
      * To a subtask: the operator state assigned to it. The number is the restored checkpoint's id.
      */
     OPEN,
+    /**
+     * To a subtask: like {@link #OPEN}, but the job has no state of Cairn. The subtask drops what
+     * it has restored.
+     */
+    START,
     /** From a subtask: its operators are open. */
     READY,
     /** To a subtask: all subtasks of the job are ready. */
     GO,
     /** In both directions: a serialized {@code OperatorEvent}. */
     EVENT,
-    /** To a subtask: the number is what must be added to Cairn's checkpoint ids from now on. */
-    CHECKPOINT_OFFSET,
+    /** To a subtask: an {@link Announcement}. The number is Cairn's id of the checkpoint. */
+    CHECKPOINT,
+    /** From a subtask: it has sent all events that precede its snapshot with that number. */
+    SNAPSHOT_TAKEN,
+    /** To a subtask: the checkpoint with that number has completed. */
+    COMPLETED,
+    /** To a subtask: the checkpoint with that number was aborted. */
+    ABORTED,
+    /** To a subtask: the checkpoint with that number is over, and the operators are not told. */
+    FORGOTTEN,
     /** From a subtask: a serialized {@code CoordinationRequest}. The number identifies it. */
     COORDINATION_REQUEST,
     /** From a subtask: an update of a global aggregate. The number identifies it. */
     AGGREGATE_REQUEST,
     /** From a subtask: a request for an input split. The number identifies it. */
     SPLIT_REQUEST,
-    /** To a subtask: the serialized result of the request with that number. */
+    /** To a subtask: a request of the job's client for collected rows. The number identifies it. */
+    COLLECT_REQUEST,
+    /** In both directions: the serialized result of the request with that number. */
     RESULT,
     /** To a subtask: the serialized exception of the request with that number. */
     FAILURE,
     /** From a subtask of a source: its input has ended. */
     END_OF_INPUT,
-    /** From a subtask: it has done everything that follows the job's last checkpoint. */
-    FINISHED,
-    /**
-     * To a subtask: the control task has handled all of the subtask's messages, so the subtask may
-     * end.
-     */
-    RELEASED
+    /** From a subtask: the serialized accumulators of its operators. */
+    ACCUMULATORS,
+    /** From a subtask: its operators have been closed in the regular way. */
+    CLOSED,
+    /** From a subtask: it has done everything that follows the checkpoint with that number. */
+    FINISHED
   }
 
   static Message of(Kind kind) {
     return of(kind, 0, new byte[0]);
+  }
+
+  static Message of(Kind kind, long number) {
+    return of(kind, number, new byte[0]);
   }
 
   static Message of(Kind kind, long number, byte[] payload) {

@@ -74,7 +74,7 @@ final class Requests {
     return replyOf(Kind.FAILURE, request, cause);
   }
 
-  private static Message replyOf(Kind kind, Message request, @Nullable Object value) {
+  static Message replyOf(Kind kind, Message request, @Nullable Object value) {
     try {
       return Message.of(kind, request.number(), InstantiationUtil.serializeObject(value));
     } catch (IOException e) {

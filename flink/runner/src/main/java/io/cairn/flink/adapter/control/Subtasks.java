@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.control;
 import io.cairn.flink.adapter.operatorstate.OperatorStateExchange;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +20,19 @@ final class Subtasks {
   private final SortedMap<Integer, byte[]> offers = new TreeMap<>();
   private final BitSet ready = new BitSet();
   private final BitSet ended = new BitSet();
-  private final BitSet finished = new BitSet();
+  private final BitSet closed = new BitSet();
+
+  /** The newest checkpoint for which each subtask has taken its snapshot. */
+  private final long[] snapshots;
+
+  /** The newest checkpoint after which each subtask has had nothing left to do, or -1. */
+  private final long[] finished;
 
   Subtasks(int parallelism) {
     this.parallelism = parallelism;
+    snapshots = new long[parallelism];
+    finished = new long[parallelism];
+    Arrays.fill(finished, -1);
     for (int subtask = 0; subtask < parallelism; subtask++) {
       decoders.add(new Message.Decoder());
     }
@@ -55,8 +65,16 @@ final class Subtasks {
     ended.set(subtask);
   }
 
-  void finished(int subtask) {
-    finished.set(subtask);
+  void snapshotTaken(int subtask, long checkpointId) {
+    snapshots[subtask] = checkpointId;
+  }
+
+  void closed(int subtask) {
+    closed.set(subtask);
+  }
+
+  void finished(int subtask, long checkpointId) {
+    finished[subtask] = checkpointId;
   }
 
   boolean hasEnded(int subtask) {
@@ -71,7 +89,15 @@ final class Subtasks {
     return ended.cardinality() == parallelism;
   }
 
-  boolean allFinished() {
-    return finished.cardinality() == parallelism;
+  boolean allHaveTaken(long checkpointId) {
+    return Arrays.stream(snapshots).allMatch(newest -> newest >= checkpointId);
+  }
+
+  boolean allClosed() {
+    return closed.cardinality() == parallelism;
+  }
+
+  boolean allFinished(long checkpointId) {
+    return Arrays.stream(finished).allMatch(newest -> newest >= checkpointId);
   }
 }

@@ -7,8 +7,9 @@
  * of them restarts nothing. The control task is the only source in Cairn's graph of the job. It has
  * an edge to every vertex, and these edges carry messages in both directions.
  *
- * <p>This package knows nothing of how a subtask runs its operators. Begin reading at {@code
- * JobControl}. {@link io.cairn.flink.adapter.control.ControlClient} is the subtask's end.
+ * <p>This package knows nothing of how a subtask runs its operators. It also answers the program
+ * that has submitted the job. Begin reading at {@code JobControl}. {@link
+ * io.cairn.flink.adapter.control.ControlClient} is the subtask's end.
  */
 @NullMarked
 package io.cairn.flink.adapter.control;

@@ -71,6 +71,13 @@ final class StateStream {
     return wanted.size() == states.size() ? this : select(wanted);
   }
 
+  /** Returns a stream without the states whose elements a rescale divides among the subtasks. */
+  StateStream withoutSplitState() {
+    SortedMap<String, StateMetaInfo> wanted = new TreeMap<>(states);
+    wanted.values().removeIf(state -> state.getDistributionMode() == Mode.SPLIT_DISTRIBUTE);
+    return wanted.size() == states.size() ? this : select(wanted);
+  }
+
   /** Returns a stream with the header of this one, and with the elements at the given offsets. */
   StateStream select(Map<String, StateMetaInfo> wanted) {
     long[] bounds = bounds();

@@ -69,7 +69,10 @@ public final class SubtaskOperatorState {
       List<Part> parts = new ArrayList<>();
       for (Part part : snapshot.parts()) {
         if (operators.contains(part.operator())) {
-          parts.add(part);
+          // Flink drops the state of a closed subtask, whose results have all been emitted. Union
+          // and broadcast state belong to the other subtasks too.
+          boolean closed = snapshot.phase() == Phase.CLOSED;
+          parts.add(closed ? part.with(part.stream().withoutSplitState()) : part);
         } else if (!mayDrop) {
           throw UnclaimedState.refusal(task.operatorId(), part.operator());
         }
@@ -185,12 +188,17 @@ public final class SubtaskOperatorState {
 
   /**
    * Records that the operators have finished, have committed everything and are closed. All later
-   * snapshots of the task say so, without another call of {@link #save}. These snapshots keep the
-   * state that was saved last, because a restore reopens the subtask if other subtasks of its
-   * vertex were not closed.
+   * snapshots of the task say so, without another call of {@link #save}. A restore reopens the
+   * subtask if other subtasks of its vertex were not closed, and then gives it only union and
+   * broadcast state.
    */
   public void closed() throws IOException {
     put(Phase.CLOSED, finalParts);
+  }
+
+  /** Leaves the task's next snapshot without operator state. */
+  public void clear() throws IOException {
+    slot.put(SubtaskSnapshot.encode(List.of()));
   }
 
   private void put(Phase phase, List<Part> parts) throws IOException {

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.ConfigOption;
+import org.apache.flink.configuration.ConfigOptions;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.RestartStrategyOptions;
 import org.apache.flink.configuration.StateRecoveryOptions;
@@ -21,7 +23,13 @@ import org.apache.flink.core.execution.CheckpointingMode;
  * Flink's operators still read, and those that are ignored because they configure a part of Flink
  * that does not run.
  */
-final class FlinkSettings {
+public final class FlinkSettings {
+  /**
+   * The setting that switches off Cairn's own defaults: the checkpoints of a job that has not
+   * enabled any, and the tolerance of failed checkpoints.
+   */
+  public static final String FLINK_DEFAULTS = "cairn.flink-defaults";
+
   /** Cairn's checkpoint interval for a job that sets none. */
   private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
@@ -39,8 +47,8 @@ final class FlinkSettings {
           "cluster",
           "env",
           "execution.batch",
-          "execution.buffer-timeout",
           "execution.checkpointing",
+          "execution.job-status-changed-listeners",
           "execution.savepoint-restore-mode",
           "execution.state-recovery",
           "external-resources",
@@ -67,15 +75,34 @@ final class FlinkSettings {
           "yarn");
 
   private final Configuration given;
+  private final boolean enablesCheckpoints;
+  private final boolean takesCheckpoints;
+  private final Optional<String> doubt;
   private final Map<String, Long> policy = new TreeMap<>();
 
   /** The keys that have an effect although they begin like ignored ones. */
   private final Set<String> used = new HashSet<>();
 
-  FlinkSettings(Configuration given) {
+  /**
+   * Reads the settings.
+   *
+   * @param inexact returns why restoring a checkpoint may change the job's result, if it may
+   */
+  FlinkSettings(Configuration given, Supplier<Optional<String>> inexact) {
     this.given = given;
-    boolean checkpointing = translateCheckpoints();
-    translateRestarts(checkpointing);
+    boolean hasFlinksDefaults =
+        given.get(ConfigOptions.key(FLINK_DEFAULTS).booleanType().defaultValue(false));
+    if (hasFlinksDefaults) {
+      set("tolerableFailures", 0);
+    }
+    enablesCheckpoints = translateCheckpoints();
+    doubt = enablesCheckpoints || hasFlinksDefaults ? Optional.empty() : inexact.get();
+    takesCheckpoints = enablesCheckpoints || (!hasFlinksDefaults && doubt.isEmpty());
+    if (!takesCheckpoints) {
+      set("intervalMillis", 0);
+    }
+    translateRestarts(enablesCheckpoints);
+    use(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS);
     use(StateRecoveryOptions.SAVEPOINT_PATH);
     use(StateRecoveryOptions.SAVEPOINT_IGNORE_UNCLAIMED_STATE);
     // Flink's client writes this option even if the user has not set it.
@@ -177,6 +204,10 @@ final class FlinkSettings {
     return policy;
   }
 
+  boolean takesCheckpoints() {
+    return takesCheckpoints;
+  }
+
   boolean allowsNonRestoredState() {
     return given.get(StateRecoveryOptions.SAVEPOINT_IGNORE_UNCLAIMED_STATE);
   }
@@ -194,8 +225,14 @@ final class FlinkSettings {
   Configuration forOperators() {
     Configuration seen = new Configuration(given);
     ignored().forEach(seen::removeKey);
-    if (!policy.containsKey("intervalMillis")) {
+    if (!takesCheckpoints) {
+      seen.removeConfig(CheckpointingOptions.CHECKPOINTING_INTERVAL);
+    } else if (!enablesCheckpoints) {
       seen.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, DEFAULT_INTERVAL);
+    }
+    doubt.ifPresent(why -> seen.setString(Plan.NO_CHECKPOINTS, why));
+    if (CheckpointingOptions.isUnalignedCheckpointInterruptibleTimersEnabled(given)) {
+      seen.setString(Plan.INTERRUPTS_TIMERS, "true");
     }
     seen.set(CheckpointingOptions.CHECKPOINTING_CONSISTENCY_MODE, CheckpointingMode.EXACTLY_ONCE);
     seen.set(CheckpointingOptions.ENABLE_UNALIGNED, false);

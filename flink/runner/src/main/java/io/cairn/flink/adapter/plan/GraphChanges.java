@@ -14,7 +14,7 @@ import org.apache.flink.streaming.runtime.operators.sink.CommitterOperatorFactor
 final class GraphChanges {
   private GraphChanges() {}
 
-  static void apply(StreamGraph graph) {
+  static void apply(StreamGraph graph, boolean takesCheckpoints) {
     for (StreamNode node : graph.getStreamNodes()) {
       StreamOperatorFactory<?> factory = node.getOperatorFactory();
       // A task on Cairn is either a source or reads edges. Flink's ids disregard a source that is
@@ -23,17 +23,17 @@ final class GraphChanges {
           && node.getInEdges().size() > 1) {
         factory.setChainingStrategy(ChainingStrategy.HEAD);
       }
-      if (factory instanceof CommitterOperatorFactory<?> committer) {
+      if (takesCheckpoints && factory instanceof CommitterOperatorFactory<?> committer) {
         waitForCheckpoints(committer);
       }
     }
   }
 
   /**
-   * Tells a committer that checkpoints are enabled, as they always are on Cairn. Otherwise the
-   * committer would commit at the end of its input, before the last checkpoint, and a restart would
-   * commit the same records again. Flink copies the setting into a private field when it builds the
-   * graph.
+   * Tells a committer that checkpoints are enabled, even if they are only Cairn's default ones.
+   * Otherwise the committer would commit at the end of its input, before the last checkpoint, and a
+   * restart would commit the same records again. Flink copies the setting into a private field when
+   * it builds the graph.
    */
   private static void waitForCheckpoints(CommitterOperatorFactory<?> committer) {
     try {

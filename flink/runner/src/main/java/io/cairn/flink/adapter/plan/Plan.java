@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.flink.api.common.ExecutionConfig;
+import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.util.SerializedValue;
 
@@ -21,8 +22,8 @@ import org.apache.flink.util.SerializedValue;
  * @param flinkVersion the version of Flink that made the plan, such as {@code 2.3.0}
  * @param vertices the operator chains, each after all chains that feed it
  * @param edges the edges, ordered by their receiving vertex and then by their input gate
- * @param jobConfiguration the job's settings as Flink's operators must see them: checkpoints are
- *     enabled, exactly-once and aligned
+ * @param jobConfiguration the job's settings as Flink's operators must see them: if checkpoints are
+ *     enabled, they are exactly-once and aligned
  * @param savepoint the savepoint of Flink from which the job starts if it has no state of Cairn
  * @param allowsNonRestoredState whether state may be dropped if no operator claims it
  * @param submission what only the submitting client needs
@@ -43,6 +44,12 @@ public record Plan(
    * has this id.
    */
   public static final String CONTROL_ID = "flink-control";
+
+  /** The key in the job's settings that says that the job has enabled interruptible timers. */
+  static final String INTERRUPTS_TIMERS = "cairn-runner.interruptible-timers";
+
+  /** The key in the job's settings whose value says why the job gets no default checkpoints. */
+  static final String NO_CHECKPOINTS = "cairn-runner.no-checkpoints";
 
   /**
    * A savepoint that Flink has written.
@@ -83,6 +90,21 @@ public record Plan(
   @Override
   public Configuration jobConfiguration() {
     return new Configuration(jobConfiguration);
+  }
+
+  /** Returns whether checkpoints hold the job's state. If not, a restart begins without state. */
+  public boolean takesCheckpoints() {
+    return jobConfiguration.contains(CheckpointingOptions.CHECKPOINTING_INTERVAL);
+  }
+
+  /** Returns why a job that has not enabled checkpoints does not get Cairn's default ones. */
+  public Optional<String> reasonAgainstCheckpoints() {
+    return Optional.ofNullable(jobConfiguration.toMap().get(NO_CHECKPOINTS));
+  }
+
+  /** Returns whether a checkpoint may pass while timers fire. */
+  public boolean interruptsTimers() {
+    return jobConfiguration.containsKey(INTERRUPTS_TIMERS);
   }
 
   /** Returns a new instance of the job's execution config. */

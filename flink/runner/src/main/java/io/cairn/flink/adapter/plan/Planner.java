@@ -58,9 +58,9 @@ public final class Planner {
     String flinkVersion = FlinkVersions.current();
     Configuration given = new Configuration(configuration);
     given.addAll(graph.getJobConfiguration());
-    FlinkSettings settings = new FlinkSettings(given);
+    FlinkSettings settings = new FlinkSettings(given, () -> ExactRestore.doubt(graph));
     Refusals.check(graph, loader);
-    GraphChanges.apply(graph);
+    GraphChanges.apply(graph, settings.takesCheckpoints());
     JobGraph job = graph.getJobGraph(loader);
     Refusals.check(job, loader);
 

@@ -141,6 +141,11 @@ public final class ProgramRunner {
     @Override
     public JobClient executeAsync(StreamGraph graph) {
       try {
+        if (ExactRestore.collects(graph)) {
+          throw new JobDefinitionException(
+              "the Flink program waits for the records of its job, as collect() and a plain SELECT"
+                  + " do; run it with runOnCairn(), or write the records to a sink");
+        }
         Plan plan = Planner.plan(graph, configuration, loader);
         if (!plans.isEmpty()) {
           throw new JobDefinitionException(

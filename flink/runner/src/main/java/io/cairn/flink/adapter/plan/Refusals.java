@@ -1,11 +1,8 @@
 package io.cairn.flink.adapter.plan;
 
 import io.cairn.api.JobDefinitionException;
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,10 +20,7 @@ import org.apache.flink.streaming.api.operators.InputSelectable;
 import org.apache.flink.streaming.api.operators.SourceOperatorFactory;
 import org.apache.flink.streaming.api.operators.StreamOperatorFactory;
 import org.apache.flink.streaming.api.operators.UdfStreamOperatorFactory;
-import org.apache.flink.streaming.api.operators.collect.CollectSinkOperatorFactory;
 import org.apache.flink.streaming.runtime.operators.GenericWriteAheadSink;
-import org.apache.flink.streaming.runtime.operators.sink.CommitterOperatorFactory;
-import org.apache.flink.streaming.runtime.operators.sink.GlobalCommitterOperator;
 import org.apache.flink.streaming.runtime.operators.windowing.WindowOperator;
 import org.apache.flink.streaming.runtime.tasks.MultipleInputStreamTask;
 import org.apache.flink.streaming.runtime.tasks.OneInputStreamTask;
@@ -91,7 +85,7 @@ final class Refusals {
       Class<?> code = node.getOperatorFactory().getStreamOperatorClass(loader);
       checkInputs(node, code, operator);
       checkServices(node, code, operator);
-      checkCheckpoints(graph, node, code, operator);
+      checkCheckpoints(node, code, operator);
       checkWatermarks(graph, node, code, operator);
     }
   }
@@ -129,15 +123,9 @@ final class Refusals {
         operator,
         "it offers queryable state",
         "write the values to a sink instead");
-    refuseIf(
-        node.getOperatorFactory() instanceof CollectSinkOperatorFactory,
-        operator,
-        "it returns records to the client, as collect() and a plain SELECT do",
-        "write the records to a sink instead");
   }
 
-  private static void checkCheckpoints(
-      StreamGraph graph, StreamNode node, Class<?> code, String operator) {
+  private static void checkCheckpoints(StreamNode node, Class<?> code, String operator) {
     refuseIf(
         node.getOperatorFactory() instanceof UdfStreamOperatorFactory<?> factory
             && factory.getUserFunction() instanceof WithMasterCheckpointHook,
@@ -149,29 +137,6 @@ final class Refusals {
         operator,
         "it writes a log to Flink's checkpoint storage",
         "use the connector without its write-ahead log");
-    refuseIf(
-        code == GlobalCommitterOperator.class
-            && !graph.getCheckpointConfig().isCheckpointingEnabled()
-            && !followsCommitter(graph, node),
-        operator,
-        "it was built to commit without waiting for checkpoints",
-        "set execution.checkpointing.interval");
-  }
-
-  private static boolean followsCommitter(StreamGraph graph, StreamNode node) {
-    Set<StreamNode> seen = new HashSet<>();
-    Deque<StreamNode> unvisited = new ArrayDeque<>(List.of(node));
-    while (!unvisited.isEmpty()) {
-      StreamNode next = unvisited.remove();
-      if (next.getOperatorFactory() instanceof CommitterOperatorFactory) {
-        return true;
-      }
-      next.getInEdges().stream()
-          .map(graph::getSourceVertex)
-          .filter(seen::add)
-          .forEach(unvisited::add);
-    }
-    return false;
   }
 
   private static void checkWatermarks(

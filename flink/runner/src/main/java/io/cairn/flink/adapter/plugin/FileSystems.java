@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.flink.api.common.io.FileOutputFormat;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.CoreOptions;
 import org.apache.flink.core.fs.FileSystem;
@@ -39,6 +40,7 @@ public final class FileSystems {
    */
   public static synchronized void initializeOnce(Configuration settings, ClassLoader loader)
       throws IOException {
+    FileOutputFormat.initDefaultsFromConfiguration(settings);
     if (!initialized) {
       FileSystem.initialize(settings, plugins(settings, loader));
       initialized = true;

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  * A copy of a failure without the secrets in its messages. A JDBC driver, for example, quotes the
  * whole URL that it rejects. The copy's message begins with the class of the original.
  */
-final class HiddenFailure extends Exception {
+public final class HiddenFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
   private HiddenFailure(String message) {

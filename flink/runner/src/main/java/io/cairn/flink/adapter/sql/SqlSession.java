@@ -23,9 +23,9 @@ import org.apache.flink.util.function.ThrowingConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the statements of scripts in one table environment. Each {@code INSERT} and each
- * statement set is a job, which goes to the current execution environment. Only one thread may use
- * an instance.
+ * Executes the statements of scripts in one table environment. Each {@code INSERT}, each statement
+ * set and each query is a job, which goes to the current execution environment. Only one thread may
+ * use an instance.
  */
 public final class SqlSession {
   /** Matches the older form of SET and RESET, in which the key has no quotes. */
@@ -131,8 +131,9 @@ public final class SqlSession {
       openSet = tables().createStatementSet();
     } else if (openSet == null) {
       TableResult result = tables().executeSql(statement.inPlace());
-      if (result.getJobClient().isEmpty()
-          && result.getResultKind() == ResultKind.SUCCESS_WITH_CONTENT) {
+      if (statement.isQuery()
+          || (result.getJobClient().isEmpty()
+              && result.getResultKind() == ResultKind.SUCCESS_WITH_CONTENT)) {
         result.print();
       }
     } else if (statement.is("END")) {

@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.sql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One statement of a script.
@@ -42,6 +43,12 @@ record Statement(String text, int line, int column, List<Token> tokens) {
       }
     }
     return true;
+  }
+
+  /** Returns whether the statement is a query, whose rows go to the client. */
+  boolean isQuery() {
+    Token first = tokens.get(beginsWith("EXECUTE") && tokens.size() > 1 ? 1 : 0);
+    return Stream.of("SELECT", "WITH", "VALUES", "TABLE", "(").anyMatch(first::is);
   }
 
   /** Returns whether the statement consists of these words. */

@@ -132,7 +132,8 @@ final class RowKeyedBackend<K> extends AbstractKeyedStateBackend<K> {
     TtlSweep sweep = null;
     if (ttl.isEnabled()
         && (ttl.getCleanupStrategies().inRocksdbCompactFilter()
-            || ttl.getCleanupStrategies().inFullSnapshot())) {
+            || ttl.getCleanupStrategies().inFullSnapshot()
+            || ttl.getCleanupStrategies().getIncrementalCleanupStrategy() != null)) {
       long ttlMillis = ttl.getTimeToLive().toMillis();
       sweep = new TtlSweep(catalog, name, format.layout(), values, ttlMillis, ttlTimeProvider);
       sweeps.add(sweep);

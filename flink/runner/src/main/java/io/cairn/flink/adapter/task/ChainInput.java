@@ -1,5 +1,7 @@
 package io.cairn.flink.adapter.task;
 
+import java.util.function.BooleanSupplier;
+
 /** Feeds the first operator of a chain. Only the task's thread may use it. */
 interface ChainInput {
 
@@ -31,10 +33,22 @@ interface ChainInput {
   default void beforeBarrier() throws Exception {}
 
   /**
-   * Passes on the records that the next snapshot counts as read. The caller holds the checkpoint
-   * lock.
+   * Stops a source before the savepoint with which the job stops. Its input does not end.
+   *
+   * @param aborted says whether that savepoint has been given up
    */
-  default void beforeSnapshot() throws Exception {}
+  default void stop(BooleanSupplier aborted) throws Exception {}
+
+  /** Keeps the input's own thread from emitting. The caller holds the checkpoint lock. */
+  default void pause() {}
+
+  /** Lets the input go on after {@link #pause}. Throws if it has been stopped for good. */
+  default void resume() throws Exception {}
+
+  /** Returns the share of its time that the input's own thread spends in the chain, from 0 to 1. */
+  default double share() {
+    return 0;
+  }
 
   /** Is called after the operators have finished. */
   default void afterFinish() throws Exception {}

@@ -1,28 +1,23 @@
 package io.cairn.flink.adapter.task;
 
+import io.cairn.flink.adapter.plan.ExactRestore;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import org.apache.flink.api.common.typeutils.TypeSerializer;
-import org.apache.flink.runtime.event.WatermarkEvent;
+import java.util.function.BooleanSupplier;
+import org.apache.flink.api.common.ExecutionConfig;
 import org.apache.flink.streaming.api.functions.source.legacy.InputFormatSourceFunction;
-import org.apache.flink.streaming.api.operators.Output;
+import org.apache.flink.streaming.api.functions.source.legacy.SourceFunction;
 import org.apache.flink.streaming.api.operators.StreamSource;
+import org.apache.flink.streaming.api.operators.StreamSourceContexts;
 import org.apache.flink.streaming.api.watermark.Watermark;
-import org.apache.flink.streaming.runtime.streamrecord.LatencyMarker;
-import org.apache.flink.streaming.runtime.streamrecord.RecordAttributes;
-import org.apache.flink.streaming.runtime.streamrecord.StreamElement;
-import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.streaming.runtime.tasks.OperatorChain;
 import org.apache.flink.streaming.runtime.tasks.mailbox.Mail;
 import org.apache.flink.streaming.runtime.tasks.mailbox.TaskMailbox;
-import org.apache.flink.streaming.runtime.watermarkstatus.WatermarkStatus;
-import org.apache.flink.util.OutputTag;
+import org.apache.flink.util.FlinkException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a legacy {@code SourceFunction}, which has a loop of its own, on a separate thread. In
- * Flink, that thread also runs the chained operators. Here that thread only hands copies of the
- * records to the task's thread, because no other thread may use Cairn's channels and keyed state.
+ * Runs a legacy {@code SourceFunction}, which has a loop of its own, on a separate thread. As in
+ * Flink, that thread also runs the chained operators, under the {@link CheckpointLock}.
  */
 @SuppressWarnings("deprecation") // SourceFunction is deprecated, but jobs and SQL still use it
 final class FunctionInput implements ChainInput {
@@ -32,68 +27,46 @@ final class FunctionInput implements ChainInput {
   /** How often a cancelled function is interrupted, because it may swallow an interrupt. */
   private static final long INTERRUPT_INTERVAL_MILLIS = 200;
 
-  /** The format that reads the rows of SQL's {@code VALUES} from the plan. */
-  private static final String VALUES_FORMAT =
-      "org.apache.flink.table.runtime.operators.values.ValuesInputFormat";
+  /** The shortest time over which the load of the function's thread is measured. */
+  private static final Duration MEASUREMENT = Duration.ofMillis(500);
+
+  private static final long NO_IDLE_TIMEOUT = -1;
 
   private final StreamSource<Object, ?> source;
   private final OperatorChain<Object, ?> chain;
-  private final Output<StreamRecord<Object>> output;
-  private final Handover handover;
+  private final FunctionOutput output;
+  private final CheckpointLock lock;
   private final SubtaskEnvironment environment;
   private final Mailbox mailbox;
 
-  /** Copies the function's records. It is used only under the checkpoint lock. */
-  private final TypeSerializer<Object> serializer;
-
   private volatile boolean returned;
-
-  /** Whether the task's thread waits in the mailbox. If so, only a mail can wake the thread. */
-  private volatile boolean awaited;
-
   private @Nullable Thread thread;
-  private ArrayDeque<StreamElement> taken = new ArrayDeque<>();
-  private boolean emitted;
-  private boolean ended;
+
+  /** Whether the function was told to return although its input goes on. */
+  private boolean stopped;
+
+  private long measuredNanos = System.nanoTime();
+  private long measuredBusyNanos;
+  private double share;
 
   FunctionInput(
       StreamSource<Object, ?> source,
       OperatorChain<Object, ?> chain,
-      Handover handover,
+      CheckpointLock lock,
       SubtaskEnvironment environment) {
     this.source = source;
     this.chain = chain;
-    this.output = chain.getMainOperatorOutput();
-    this.handover = handover;
+    this.lock = lock;
     this.environment = environment;
     this.mailbox = environment.mailbox();
-    this.serializer =
-        source.getOperatorConfig().getTypeSerializerOut(source.getUserCodeClassloader());
+    this.output =
+        new FunctionOutput(chain.getMainOperatorOutput(), lock, environment.wiring().context());
   }
 
-  /**
-   * Passes one whole batch of queued elements to the chain, unless the output is blocked. The task
-   * thus takes the checkpoint lock to run mail only between batches. This matters because the
-   * function may overfill the queue whenever the task waits for that lock. Taking a whole batch in
-   * between keeps the extra elements from adding up.
-   */
   @Override
   public boolean read(int budget) {
     start();
-    if (taken.isEmpty()) {
-      takeBatch();
-    }
-    boolean any = !taken.isEmpty();
-    while (!taken.isEmpty() && !environment.wiring().context().isBlocked()) {
-      emit(taken.remove());
-    }
-    return any;
-  }
-
-  private void takeBatch() {
-    boolean last = returned;
-    taken = handover.exchange(taken);
-    ended = last && taken.isEmpty();
+    return false;
   }
 
   private void start() {
@@ -107,42 +80,40 @@ final class FunctionInput implements ChainInput {
 
   private void runFunction() {
     try {
-      source.run(handover.checkpointLock(), new Collector(), chain);
+      // The operator is bypassed to give the function a gated context, unless the operator does
+      // more
+      // than to create Flink's own context.
+      ExecutionConfig config = source.getExecutionConfig();
+      if (source.getClass() == StreamSource.class && config.getLatencyTrackingInterval() <= 0) {
+        SourceFunction.SourceContext<Object> flinks =
+            StreamSourceContexts.getSourceContext(
+                source.getProcessingTimeService(),
+                lock.monitor(),
+                output,
+                config.getAutoWatermarkInterval(),
+                NO_IDLE_TIMEOUT,
+                source.emitsProgressiveWatermarks());
+        source.getUserFunction().run(output.gated(flinks));
+      } else {
+        source.run(lock.monitor(), output, chain);
+      }
       returned = true;
-      notifyTask();
+      mailbox.putIfOpen(new Mail(() -> {}, TaskMailbox.MAX_PRIORITY, "the function has returned"));
     } catch (Throwable e) { // the job's code may throw anything
       mailbox.fail(e);
     }
   }
 
-  private void notifyTask() {
-    if (awaited) {
-      mailbox.putIfOpen(new Mail(() -> {}, TaskMailbox.MAX_PRIORITY, "source function"));
-    } else {
-      environment.wiring().context().wake();
+  @Override
+  public double share() {
+    long now = System.nanoTime();
+    if (now - measuredNanos >= MEASUREMENT.toNanos()) {
+      long busy = output.busyNanos();
+      share = Math.min(1, (double) (busy - measuredBusyNanos) / (now - measuredNanos));
+      measuredNanos = now;
+      measuredBusyNanos = busy;
     }
-  }
-
-  private void emit(StreamElement element) {
-    if (element.isRecord()) {
-      emitted = true;
-      environment.wiring().context().countRecords(1, 0);
-      output.collect(element.asRecord());
-    } else if (element.isWatermark()) {
-      output.emitWatermark(element.asWatermark());
-    } else if (element.isWatermarkStatus()) {
-      output.emitWatermarkStatus(element.asWatermarkStatus());
-    } else if (element.isLatencyMarker()) {
-      output.emitLatencyMarker(element.asLatencyMarker());
-    } else {
-      output.emitRecordAttributes(element.asRecordAttributes());
-    }
-  }
-
-  private void emitTaken() {
-    while (!taken.isEmpty()) {
-      emit(taken.remove());
-    }
+    return share;
   }
 
   /**
@@ -153,17 +124,10 @@ final class FunctionInput implements ChainInput {
   @Override
   public void beforeBarrier() throws Exception {
     if (source.getUserFunction() instanceof InputFormatSourceFunction<?> function
-        && function.getFormat().getClass().getName().equals(VALUES_FORMAT)) {
+        && function.getFormat().getClass().getName().equals(ExactRestore.VALUES_FORMAT)) {
       start();
-      readToEnd();
+      awaitReturn(() -> false);
     }
-  }
-
-  @Override
-  public void beforeSnapshot() {
-    emitTaken();
-    takeBatch();
-    emitTaken();
   }
 
   @Override
@@ -171,39 +135,58 @@ final class FunctionInput implements ChainInput {
     if (thread == null) {
       returned = true;
     } else if (!returned) {
-      handover.run(source::stop);
+      lock.run(source::stop);
     }
-    readToEnd();
+    awaitReturn(() -> false);
+  }
+
+  /** Lets the function return, so that it emits all that it has taken from its input. */
+  @Override
+  public void stop(BooleanSupplier aborted) throws Exception {
+    if (thread != null) {
+      stopped = true;
+      lock.run(source::stop);
+      awaitReturn(aborted);
+      if (!returned) {
+        resume();
+      }
+    }
   }
 
   /**
-   * Passes on elements until the function has returned. A failure of the attempt also ends the
-   * wait, because the task's thread is then interrupted.
+   * Runs mail until the function has returned. A failure of the attempt also ends the wait, because
+   * the task's thread is then interrupted.
    */
-  private void readToEnd() throws Exception {
-    awaited = true;
-    try {
-      while (!ended) {
-        emitTaken();
-        takeBatch();
-        if (taken.isEmpty() && !ended) {
-          mailbox.checkFailure();
-          mailbox.take(TaskMailbox.MIN_PRIORITY).run();
-        }
-      }
-    } finally {
-      awaited = false;
+  private void awaitReturn(BooleanSupplier givenUp) throws Exception {
+    while (!returned && !givenUp.getAsBoolean()) {
+      mailbox.checkFailure();
+      mailbox.take(TaskMailbox.MIN_PRIORITY).run();
     }
+  }
+
+  @Override
+  public void pause() {
+    lock.pause();
+  }
+
+  @Override
+  public void resume() throws Exception {
+    if (stopped) {
+      throw new FlinkException(
+          "the savepoint with which the job should stop has failed, and a source function that was"
+              + " stopped for it cannot go on");
+    }
+    lock.resume();
   }
 
   @Override
   public boolean hasEnded() {
-    return ended;
+    return returned && !stopped;
   }
 
   @Override
   public boolean hasEmitted() {
-    return emitted;
+    return output.hasEmitted();
   }
 
   @Override
@@ -213,27 +196,32 @@ final class FunctionInput implements ChainInput {
 
   @Override
   public void emitMaxWatermark() {
-    output.emitWatermark(Watermark.MAX_WATERMARK);
+    chain.getMainOperatorOutput().emitWatermark(Watermark.MAX_WATERMARK);
   }
 
   @Override
   public void cancel() {
-    handover.close();
+    output.close();
     try {
       if (!returned) {
         source.cancel();
       }
     } finally {
       if (thread != null) {
-        stop(thread);
+        join(thread);
       }
     }
   }
 
-  private void stop(Thread running) {
+  /**
+   * Waits for the function's thread. A thread that may use keyed state is awaited without a limit,
+   * because the task's key-value store is closed afterwards.
+   */
+  private void join(Thread running) {
+    boolean patient = environment.settings().hasKeyedState();
     long deadline = System.nanoTime() + CANCEL_TIMEOUT.toNanos();
     boolean interrupted = false;
-    while (running.isAlive() && deadline - System.nanoTime() > 0) {
+    while (running.isAlive() && (patient || deadline - System.nanoTime() > 0)) {
       running.interrupt();
       try {
         running.join(INTERRUPT_INTERVAL_MILLIS);
@@ -245,59 +233,10 @@ final class FunctionInput implements ChainInput {
       Thread.currentThread().interrupt();
     }
     if (running.isAlive()) {
-      handover.abandon();
+      lock.abandon();
       throw new IllegalStateException(
           "the source function of '%s' has not returned within %d s after it was cancelled"
               .formatted(environment.getTaskInfo().getTaskName(), CANCEL_TIMEOUT.toSeconds()));
     }
-  }
-
-  /** Receives what the function emits. Its callers hold the checkpoint lock. */
-  private final class Collector implements Output<StreamRecord<Object>> {
-    private void put(StreamElement element) {
-      if (handover.put(element)) {
-        notifyTask();
-      }
-    }
-
-    /** Copies the record, because the function may reuse the object. */
-    @Override
-    public void collect(StreamRecord<Object> record) {
-      Object value = record.getValue();
-      put(record.copy(value == null ? null : serializer.copy(value)));
-    }
-
-    @Override
-    public <X> void collect(OutputTag<X> tag, StreamRecord<X> record) {
-      throw SubtaskEnvironment.unavailable("a side output of a source function");
-    }
-
-    @Override
-    public void emitWatermark(Watermark watermark) {
-      put(watermark);
-    }
-
-    @Override
-    public void emitWatermark(WatermarkEvent watermark) {
-      throw SubtaskEnvironment.unavailable("a watermark of the DataStream V2 API");
-    }
-
-    @Override
-    public void emitWatermarkStatus(WatermarkStatus status) {
-      put(status);
-    }
-
-    @Override
-    public void emitLatencyMarker(LatencyMarker marker) {
-      put(marker);
-    }
-
-    @Override
-    public void emitRecordAttributes(RecordAttributes attributes) {
-      put(attributes);
-    }
-
-    @Override
-    public void close() {}
   }
 }

@@ -1,26 +1,20 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
-import io.cairn.api.bare.BareStatus;
-import io.cairn.api.bare.BareTap;
 import io.cairn.api.bare.BarrierKind;
+import io.cairn.flink.adapter.control.Announcement;
 import io.cairn.flink.adapter.control.ControlClient;
 import io.cairn.flink.adapter.operatorstate.SubtaskOperatorState;
-import io.cairn.flink.adapter.operatorstate.UnclaimedState;
-import io.cairn.flink.adapter.plan.ChainedOperator;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.Vertex;
 import io.cairn.flink.adapter.plugin.FileSystems;
-import io.cairn.flink.adapter.savepoint.SubtaskImport;
 import io.cairn.flink.adapter.secret.Secrets;
 import java.io.IOException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.apache.flink.configuration.Configuration;
-import org.apache.flink.runtime.OperatorIDPair;
 import org.apache.flink.runtime.checkpoint.JobManagerTaskRestore;
 import org.apache.flink.runtime.checkpoint.TaskStateSnapshot;
 import org.apache.flink.runtime.io.network.api.StopMode;
@@ -34,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one subtask from its restore to its end. Only the task's thread may use it, except for
- * {@link #receiveReply}, {@link #status} and {@link #callWaitNanos}.
+ * {@link #receiveReply} with the calls that it causes.
  *
  * <p>A subtask ends in three steps, as in Flink, and it may do so while the rest of its job runs
  * on. The Cairn task that runs the subtask stays alive, and keeps passing barriers.
@@ -48,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Its operators are <em>closed</em>. If the job goes on, closing waits for the next snapshot,
  *       so that the state which stays in later checkpoints has nothing left to commit.
  * </ol>
+ *
+ * <p>A job that takes no checkpoints skips the waits for them. A job that stops with a savepoint
+ * skips the first step.
  *
  * <p>A vertex whose subtasks were all closed is not opened after a restore. A vertex whose subtasks
  * had all finished is opened only to commit. In any other vertex, all subtasks run after a restore,
@@ -75,24 +72,30 @@ final class Lifecycle implements ControlClient.Listener {
   private final Secrets secrets;
   private final ClassLoader loader;
   private final Configuration jobSettings;
+  private final SubtaskRestore restore;
   private final SubtaskOperatorState state;
   private final EarlyMessages early = new EarlyMessages();
   private final boolean isSource;
+  private final Gauges gauges;
 
   private Phase phase = Phase.RESTORING;
-  private @Nullable SubtaskImport imported;
+  private @Nullable Mailbox mailbox;
+  private volatile @Nullable ControlMail mail;
   private @Nullable SubtaskEnvironment environment;
   private @Nullable SteppedStreamTask task;
   private @Nullable NetworkInputs inputs;
-  private volatile Supplier<BareStatus> status = () -> BareStatus.NONE;
-  private volatile @Nullable List<BareTap> taps;
-  private volatile OpenCalls calls = new OpenCalls();
 
   /** Whether the operators of this subtask had finished before the restored checkpoint. */
   private boolean hadFinished;
 
   /** Whether all subtasks of the vertex had finished before the restored checkpoint. */
   private boolean vertexHadFinished;
+
+  /** Whether checkpoints hold the job's state. Savepoints always do. */
+  private boolean checkpointed;
+
+  /** Whether a message has arrived since the last call of {@link #work}. */
+  private boolean received;
 
   /** Whether all subtasks of the job are open. */
   private boolean started;
@@ -104,34 +107,34 @@ final class Lifecycle implements ControlClient.Listener {
   /** The first checkpoint after the operators have finished. */
   private long firstFinalCheckpoint = NO_CHECKPOINT;
 
+  /** The savepoint with which the job stops. */
+  private long stopsWith = NO_CHECKPOINT;
+
   private boolean committed;
   private int openPartitions;
   private boolean partitionEnded;
   private long finalWatermarkMillis = Long.MIN_VALUE;
 
-  Lifecycle(Plan plan, Vertex vertex, BareContext context, Secrets secrets, ClassLoader loader)
+  Lifecycle(
+      Plan plan,
+      Vertex vertex,
+      BareContext context,
+      Secrets secrets,
+      ClassLoader loader,
+      Gauges gauges)
       throws IOException {
+    this.gauges = gauges;
     this.context = context;
     this.secrets = secrets;
     this.loader = loader;
     jobSettings = ChainSettings.ofJob(plan.jobConfiguration(), secrets);
     FileSystems.initializeOnce(jobSettings, loader);
-    List<OperatorID> ids = vertex.operators().stream().map(ChainedOperator::id).toList();
-    state = SubtaskOperatorState.open(context.task(), ids, plan.allowsNonRestoredState());
-    UnclaimedState.checkKeyed(context, ids, plan.allowsNonRestoredState(), loader);
-    if (!state.hasCheckpoint() && plan.savepoint().isPresent()) {
-      List<OperatorIDPair> chain = vertex.operators().stream().map(Lifecycle::idsOf).toList();
-      imported = new SubtaskImport(plan.savepoint().get().path(), chain, context, loader);
-    }
+    restore = new SubtaskRestore(plan, vertex, context, loader);
+    state = restore.state();
     control = new ControlClient(context, loader, this);
     wiring = Wiring.of(plan, vertex, context, control);
     isSource = plan.isSource(vertex);
     openPartitions = wiring.inputChannels();
-  }
-
-  /** Returns the outputs that can be tapped, once the operators are open. */
-  Optional<List<BareTap>> taps() {
-    return Optional.ofNullable(taps);
   }
 
   void offerState() throws IOException {
@@ -139,22 +142,19 @@ final class Lifecycle implements ControlClient.Listener {
   }
 
   @Override
-  public void open(byte[] share, OptionalLong restoredCheckpointId) throws Exception {
-    TaskStateSnapshot restored = state.restore(share);
-    if (imported != null) {
-      restored = imported.complete(restoredCheckpointId.orElseThrow());
-      imported = null;
-    }
+  public void open(byte[] share, OptionalLong restoredId, boolean hasState) throws Exception {
+    checkpointed = hasState || wiring.plan().takesCheckpoints();
+    TaskStateSnapshot restored = restore.complete(share, restoredId, hasState);
     if (restored != null && restored.isTaskDeployedAsFinished()) {
       vertexHadFinished = true;
-      state.closed();
       phase = Phase.CLOSED;
+      control.operatorsClosed();
     } else {
       hadFinished = restored != null && restored.isTaskFinished();
       vertexHadFinished = state.hadAllFinished() || context.isRestoredAfterEnd();
       openOperators(
           Optional.ofNullable(restored)
-              .map(all -> new JobManagerTaskRestore(restoredCheckpointId.orElseThrow(), all)));
+              .map(all -> new JobManagerTaskRestore(restoredId.orElseThrow(), all)));
       phase = Phase.RUNNING;
     }
     for (EarlyMessages.Message next = early.poll(); next != null; next = early.poll()) {
@@ -163,16 +163,12 @@ final class Lifecycle implements ControlClient.Listener {
     control.ready();
   }
 
-  private static OperatorIDPair idsOf(ChainedOperator operator) {
-    return OperatorIDPair.of(
-        operator.id(), operator.uidHash().orElse(null), null, operator.uid().orElse(null));
-  }
-
   private void openOperators(Optional<JobManagerTaskRestore> restored) throws Exception {
     Configuration operators = secrets.resolveVertex(wiring.vertex().configuration());
     ChainSettings settings = ChainSettings.of(jobSettings, operators, wiring.writers(), loader);
     environment = new SubtaskEnvironment(wiring, settings, new RestoredState(restored), loader);
-    calls = environment.mailbox().calls();
+    mailbox = environment.mailbox();
+    gauges.opening(mailbox.calls());
     task = SteppedStreamTask.create(environment);
     try {
       task.open(vertexHadFinished);
@@ -182,9 +178,13 @@ final class Lifecycle implements ControlClient.Listener {
           .map(Exception.class::cast)
           .orElse(e);
     }
-    taps = OutputTap.of(settings.task(), wiring.writers(), loader);
+    mail = new ControlMail(mailbox, task, control);
+    eventsArrived();
+
     inputs = task.input() instanceof NetworkInputs network ? network : null;
-    status = inputs != null ? inputs::status : environment.metricExport()::statusOfSource;
+    gauges.opened(
+        OutputTap.of(settings.task(), wiring.writers(), loader),
+        inputs != null ? inputs::status : environment.metricExport()::statusOfSource);
   }
 
   @Override
@@ -224,17 +224,49 @@ final class Lifecycle implements ControlClient.Listener {
     }
   }
 
+  @Override
+  public void eventsArrived() {
+    withMail(ControlMail::eventsArrived);
+    context.wake();
+  }
+
+  @Override
+  public void completionArrived(long checkpointId) {
+    withMail(open -> open.completionArrived(checkpointId));
+  }
+
+  @Override
+  public void abortArrived(long checkpointId) {
+    withMail(open -> open.abortArrived(checkpointId));
+  }
+
+  private void withMail(Consumer<ControlMail> action) {
+    Optional.ofNullable(mail).ifPresent(action);
+  }
+
   void receiveReply(byte[] message) {
     control.receiveReply(message);
   }
 
+  /** While timers are interrupted, input is read only to reach a checkpoint's barrier. */
   boolean acceptsInput() {
-    return task == null || !task.hasRemainingTimers();
+    return mailbox == null
+        || !mailbox.hasRemainingTimers()
+        || suspended
+        || (mailbox.timersYield() && control.awaitsBarrier());
+  }
+
+  private boolean runsMail() {
+    return started
+        && !suspended
+        && mailbox != null
+        && (mailbox.timersYield() || !mailbox.hasRemainingTimers());
   }
 
   void receive(int inputEdge, int sender, byte[] bytes, int offset, int length) throws Exception {
-    if (task != null) {
-      task.completeTimers();
+    received = true;
+    if (task != null && runsMail()) {
+      task.runMail();
     }
     if (inputEdge == ControlClient.EDGE) {
       control.receive(bytes, offset, length);
@@ -243,8 +275,9 @@ final class Lifecycle implements ControlClient.Listener {
     } else if (phase == Phase.RESTORING) {
       early.add(inputEdge, sender, bytes, offset, length);
     } else if (inputs == null) {
-      checkNoRecord(bytes[offset]);
+      wiring.checkNoRecord(bytes[offset]);
     } else if (bytes[offset] == EndMessage.END_OF_DATA) {
+      Objects.requireNonNull(mailbox).completeTimers();
       inputs.endChannel(Wiring.gateOf(inputEdge));
       finishIfEnded();
     } else {
@@ -253,32 +286,32 @@ final class Lifecycle implements ControlClient.Listener {
     }
   }
 
-  private void checkNoRecord(byte tag) {
-    if (EndMessage.isRecord(tag)) {
-      throw wiring.refusal(
-          "it had finished in the restored state, but a running operator sends it records",
-          "give it a new uid, so that it starts without that state");
-    }
-  }
-
   boolean work(int budget) throws Exception {
-    if (task == null) {
+    boolean reachesForBarrier = received && control.awaitsBarrier();
+    received = false;
+    if (!started || suspended || task == null) {
+      control.deliverEvents();
+    }
+    if (task == null || mailbox == null || suspended) {
       return false;
     }
-    if (task.continueTimers()) {
+    boolean more = runsMail() && task.work(budget, phase == Phase.RUNNING);
+    if (mailbox.hasRemainingTimers()) {
+      mailbox.checkFailure();
+      if (!reachesForBarrier) {
+        mailbox.continueTimers();
+      }
       return true;
     }
-    if (!started || suspended) {
-      return false;
+    if (started) {
+      finishIfEnded();
     }
-    boolean more = task.work(budget, phase == Phase.RUNNING);
-    finishIfEnded();
     return more;
   }
 
   void backpressured() throws Exception {
     if (task != null) {
-      task.backpressured();
+      task.backpressured(runsMail());
     }
   }
 
@@ -296,16 +329,37 @@ final class Lifecycle implements ControlClient.Listener {
     if (isSource) {
       control.endOfInput();
     }
+    committed = !wiring.plan().takesCheckpoints();
+    endPartitionIfDue();
   }
 
   void beforeBarrier(long checkpointId, BarrierKind kind) throws Exception {
+    resume();
     lastBarrier = checkpointId;
     lastKind = kind;
-    if (phase == Phase.CLOSED) {
-      return;
+    control.barrierArrived(checkpointId);
+    boolean stops =
+        kind == BarrierKind.SUSPEND
+            && control.announcement().filter(Announcement::savepoint).isPresent();
+    stopsWith = stops ? checkpointId : NO_CHECKPOINT;
+    if (task != null) {
+      prepareInput(task, kind);
     }
-    SteppedStreamTask running = Objects.requireNonNull(task, "a barrier has preceded the restore");
-    running.completeTimers();
+    if (phase == Phase.FINISHED) {
+      firstFinalCheckpoint = Math.min(firstFinalCheckpoint, checkpointId);
+    } else if (phase != Phase.CLOSED && kind == BarrierKind.END_OF_INPUT) {
+      throw new IllegalStateException("the job's last barrier has preceded the end of data");
+    }
+    SteppedStreamTask open = task;
+    if (open == null) {
+      cut(kind);
+    } else {
+      open.exclusively(() -> cut(kind));
+    }
+  }
+
+  private void prepareInput(SteppedStreamTask running, BarrierKind kind) throws Exception {
+    running.runMail();
     if (phase == Phase.RUNNING) {
       running.input().beforeBarrier();
       if (kind == BarrierKind.END_OF_INPUT) {
@@ -313,45 +367,61 @@ final class Lifecycle implements ControlClient.Listener {
       }
       finishIfEnded();
     }
-    if (phase == Phase.FINISHED) {
-      firstFinalCheckpoint = Math.min(firstFinalCheckpoint, checkpointId);
-    } else if (kind == BarrierKind.END_OF_INPUT) {
-      throw new IllegalStateException("the job's last barrier has preceded the end of data");
+    if (phase == Phase.RUNNING && stopsWith != NO_CHECKPOINT) {
+      running.input().stop(() -> control.announcement().isEmpty());
     }
-    // A new job may continue from the savepoint of a drained one, so the job's last snapshot does
-    // not say that the operators have finished. If the same job restores that snapshot,
-    // isRestoredAfterEnd() tells it that the operators have finished.
-    boolean finished = phase == Phase.FINISHED && kind != BarrierKind.END_OF_INPUT;
-    state.save(running.snapshot(control.checkpointId(checkpointId), finished));
-    if (partitionEnded) {
-      closeFinished();
-    }
-    setSuspended(kind == BarrierKind.SUSPEND);
   }
 
-  private void setSuspended(boolean now) {
-    suspended = now;
-    if (now && task != null) {
-      task.holdBack(true);
+  /** Takes the snapshot. As on Flink, the operators take none if the checkpoint is aborted. */
+  private void cut(BarrierKind kind) throws Exception {
+    Optional<Announcement> checkpoint = control.announcement();
+    if (checkpoint.isEmpty() || !(checkpointed || checkpoint.get().savepoint())) {
+      state.clear();
+    } else if (task == null) {
+      state.closed();
     } else {
-      context.wake();
+      // A new job may continue from the savepoint of a drained one, so the job's last snapshot does
+      // not say that the operators have finished. If the same job restores that snapshot,
+      // isRestoredAfterEnd() tells it that the operators have finished.
+      boolean finished = phase == Phase.FINISHED && kind != BarrierKind.END_OF_INPUT;
+      state.save(task.snapshot(checkpoint.get(), finished));
+      if (partitionEnded) {
+        closeOperators();
+        state.closed();
+      }
     }
+    control.barrierPassed();
+    context.takeSnapshot();
+    suspended = kind == BarrierKind.SUSPEND;
+    if (suspended && task != null) {
+      task.input().pause();
+      task.holdBack(true);
+    }
+  }
+
+  private void resume() throws Exception {
+    if (suspended && task != null) {
+      task.input().resume();
+    }
+    suspended = false;
+    context.wake();
   }
 
   void completed(long checkpointId) throws Exception {
     if (task != null) {
       task.completed(control.checkpointId(checkpointId));
-      committed = checkpointId >= firstFinalCheckpoint;
+      committed |= checkpointId >= firstFinalCheckpoint || checkpointId == stopsWith;
       endPartitionIfDue();
     }
   }
 
+  /** The operators hear of an aborted checkpoint from the control task. */
   void aborted(long checkpointId) throws Exception {
     if (task != null) {
-      task.aborted(control.checkpointId(checkpointId));
+      task.forget(control.checkpointId(checkpointId));
     }
-    if (suspended && checkpointId == lastBarrier) {
-      setSuspended(false);
+    if (checkpointId == lastBarrier) {
+      resume();
     }
   }
 
@@ -363,47 +433,46 @@ final class Lifecycle implements ControlClient.Listener {
       partitionEnded = true;
       wiring.writers().forEach(PartitionWriter::finish);
     }
-    if (lastKind != BarrierKind.CONTINUE) {
-      closeFinished();
+    if (lastKind != BarrierKind.CONTINUE || !wiring.plan().takesCheckpoints()) {
+      closeOperators();
     }
   }
 
   /**
-   * Closes the finished operators while an error can still fail the job, because some operators
-   * write their last output when they close.
+   * Closes the operators while an error can still fail the job, because some operators write their
+   * last output when they close.
    */
-  private void closeFinished() throws Exception {
+  private void closeOperators() throws Exception {
     SteppedStreamTask closing = Objects.requireNonNull(task);
     finalWatermarkMillis = closing.watermarkMillis();
-    closing.closeFinished();
+    closing.close(phase == Phase.FINISHED);
+    control.operatorsClosed();
     task = null;
+    mailbox = null;
+    mail = null;
     inputs = null;
-    status = () -> BareStatus.NONE;
+    gauges.closed();
     phase = Phase.CLOSED;
-    state.closed();
     closeEnvironment();
   }
 
   boolean isFinished() {
     boolean done = phase == Phase.CLOSED || (phase != Phase.RESTORING && !committed);
-    return done && control.finish();
+    if (done) {
+      control.finished();
+    }
+    return done;
   }
 
   long watermarkMillis() {
     return task == null || phase == Phase.RESTORING ? finalWatermarkMillis : task.watermarkMillis();
   }
 
-  BareStatus status() {
-    return status.get();
-  }
-
   /** A subtask that runs no mail does not take its answers, so its calls only seem to be open. */
   double callShare() {
-    return started && !suspended ? calls.share() : 0;
-  }
-
-  long callWaitNanos() {
-    return calls.waitNanos();
+    return started && !suspended && task != null
+        ? Math.max(gauges.calls().share(), task.input().share())
+        : 0;
   }
 
   void close() throws Exception {

@@ -37,6 +37,12 @@ final class MachineInfo implements TaskManagerRuntimeInfo {
     return false;
   }
 
+  /** Keeps the socket of a sink of {@code collect()} from being reached by other machines. */
+  @Override
+  public String getTaskManagerBindAddress() {
+    return InetAddress.getLoopbackAddress().getHostAddress();
+  }
+
   /** Returns the host's name. Enumerators use it to give a reader the splits that are near. */
   @Override
   public String getTaskManagerExternalAddress() {

@@ -1,8 +1,11 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.flink.api.common.operators.MailOptionsImpl;
 import org.apache.flink.streaming.runtime.tasks.mailbox.Mail;
@@ -16,16 +19,28 @@ import org.jspecify.annotations.Nullable;
  * Flink's mailbox, connected to Cairn's task. Timers and asynchronous calls put mail from their own
  * threads, which wakes the task. Only the task's thread takes mail.
  *
+ * <p>As on Flink, waiting mail runs before the next input, and also under backpressure.
+ *
  * <p>The mailbox also decides when Flink's operators interrupt the firing of event-time timers. The
  * operators call {@link #hasMail} after each timer. If the answer is yes, the operator stops and
- * puts a mail that fires the remaining timers. Flink's own task would process records before that
- * mail, which changes the order of the results. Here the answer is yes only if the output is
- * blocked, and the task reads no input until all timers have fired. So the order stays the same,
- * and the output of many timers does not pile up.
+ * puts a mail that fires the remaining timers. The answer is yes if the output is blocked, so that
+ * the output of many timers does not pile up. The task then does nothing else until all timers have
+ * fired, which keeps the order of the results. Only in a job that has enabled interruptible timers
+ * do mail, records and checkpoints get their turn in between.
  */
 final class Mailbox extends TaskMailboxImpl {
+  /**
+   * How much mail may emit while the output is blocked. Further mail waits for credit, as Flink's
+   * task does when it has used up its overdraft buffers.
+   */
+  static final int OVERDRAFT_BYTES = 32 << 10;
+
+  /** How long interruptible timers may fire before the task looks at its inbox. */
+  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private final BareContext context;
   private final List<PartitionWriter> writers;
+  private final boolean timersYield;
   private final OpenCalls calls = new OpenCalls();
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
@@ -34,20 +49,27 @@ final class Mailbox extends TaskMailboxImpl {
 
   private boolean mayInterruptTimers;
   private boolean timersInterrupted;
-  private @Nullable Mail remainingTimers;
+  private long sliceEndNanos;
+  private long overdraft;
+  private final Deque<Mail> remainingTimers = new ArrayDeque<>();
 
-  /** Creates a mailbox that belongs to the calling thread. */
-  Mailbox(BareContext context, List<PartitionWriter> writers) {
+  /**
+   * Creates a mailbox that belongs to the calling thread.
+   *
+   * @param timersYield whether the job has enabled interruptible timers
+   */
+  Mailbox(BareContext context, List<PartitionWriter> writers, boolean timersYield) {
     super(Thread.currentThread());
     this.context = context;
     this.writers = writers;
+    this.timersYield = timersYield;
   }
 
   @Override
   public void put(Mail mail) {
     boolean own = isMailboxThread();
-    if (own && timersInterrupted && remainingTimers == null && isDeferrable(mail)) {
-      remainingTimers = mail;
+    if (own && timersInterrupted && isDeferrable(mail)) {
+      remainingTimers.add(mail);
     } else {
       super.put(mail);
     }
@@ -62,8 +84,16 @@ final class Mailbox extends TaskMailboxImpl {
 
   @Override
   public boolean hasMail() {
-    timersInterrupted = mayInterruptTimers && context.isBlocked();
+    timersInterrupted =
+        mayInterruptTimers
+            && (context.isBlocked()
+                || (timersYield && (isPending() || System.nanoTime() - sliceEndNanos >= 0)));
     return timersInterrupted;
+  }
+
+  /** Returns whether other work may be done before all due timers have fired. */
+  boolean timersYield() {
+    return timersYield;
   }
 
   /** Returns whether mail is waiting to be run. */
@@ -78,7 +108,7 @@ final class Mailbox extends TaskMailboxImpl {
     if (ready.isPresent()) {
       return ready.get();
     }
-    // Flush first, because Cairn's task cannot send its buffers while its thread waits here.
+    // What the operator waits for may depend on its buffered output.
     flushOutput();
     calls.beginWait(priority);
     try {
@@ -93,30 +123,59 @@ final class Mailbox extends TaskMailboxImpl {
     return calls;
   }
 
-  /** Sends the buffered output, because the task's thread may be about to block. */
+  /** Sends the buffered output. Any thread may call this method. */
   void flushOutput() {
     writers.forEach(PartitionWriter::flushAll);
   }
 
-  /** Runs waiting mail until the budget is used up or the output is blocked. */
-  void run(int budget) throws Exception {
+  /**
+   * Runs the mail that waits now. Mail that is put meanwhile belongs to the next batch, so mail
+   * that puts itself again does not keep the task from its input.
+   *
+   * @param batches how many batches may be run
+   * @param limited whether to stop when the overdraft is used up
+   */
+  void run(int batches, boolean limited) throws Exception {
     running = true;
     try {
-      for (int left = budget; left > 0 && createBatch(); left--) {
-        tryTakeFromBatch().orElseThrow().run();
-        checkFailure();
-        if (context.isBlocked()) {
-          break;
-        }
+      for (int left = batches; left > 0 && createBatch(); left--) {
+        do {
+          if (limited && isOverdrawn()) {
+            return;
+          }
+        } while (runNextOfBatch());
       }
     } finally {
       running = false;
     }
   }
 
-  /** Processes a watermark, and lets its timers be interrupted while the output is blocked. */
+  private boolean runNextOfBatch() throws Exception {
+    Optional<Mail> next = tryTakeFromBatch();
+    if (next.isEmpty()) {
+      return false;
+    }
+    boolean blocked = context.isBlocked();
+    long before = blocked ? sentBytes() : 0;
+    next.get().run();
+    overdraft = blocked ? overdraft + sentBytes() - before : 0;
+    checkFailure();
+    return true;
+  }
+
+  private long sentBytes() {
+    return writers.stream().mapToLong(PartitionWriter::sentBytes).sum();
+  }
+
+  /** Returns whether mail must wait for credit. */
+  boolean isOverdrawn() {
+    return overdraft >= OVERDRAFT_BYTES && context.isBlocked();
+  }
+
+  /** Processes a watermark, and lets its timers be interrupted. */
   void interruptibly(RunnableWithException watermark) throws Exception {
     mayInterruptTimers = true;
+    sliceEndNanos = timersYield ? System.nanoTime() + SLICE_NANOS : 0;
     try {
       watermark.run();
     } finally {
@@ -126,15 +185,18 @@ final class Mailbox extends TaskMailboxImpl {
   }
 
   boolean hasRemainingTimers() {
-    return remainingTimers != null;
+    return !remainingTimers.isEmpty();
   }
 
-  /** Fires the remaining timers of the last watermark. */
+  /** Resumes firing the interrupted timers, until they are interrupted again. */
+  void continueTimers() throws Exception {
+    interruptibly(remainingTimers.remove()::run);
+  }
+
+  /** Fires all interrupted timers. */
   void completeTimers() throws Exception {
-    Mail mail = remainingTimers;
-    if (mail != null) {
-      remainingTimers = null;
-      mail.run();
+    while (hasRemainingTimers()) {
+      remainingTimers.remove().run();
     }
   }
 

@@ -1,6 +1,8 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareStatus;
+import java.io.EOFException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import org.apache.flink.streaming.api.operators.TwoInputStreamOperator;
 import org.apache.flink.streaming.runtime.streamrecord.StreamElement;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.streaming.runtime.tasks.OperatorChain;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the messages from upstream subtasks into calls of the chain's first operator. */
 final class NetworkInputs implements ChainInput {
@@ -70,11 +73,13 @@ final class NetworkInputs implements ChainInput {
     recordsIn = operator.getMetricGroup().getIOMetricGroup().getNumRecordsInCounter();
     metrics.reuseRecordsInputCounter(recordsIn);
     bytesIn = metrics.getNumBytesInCounter();
-    // Timers may be interrupted only if the chain has a single timer service. With two services,
+    // Unless the job allows it, timers are interrupted only if the chain has one timer service.
+    // With two services,
     // a later timer of one could fire before an earlier timer of the other.
     interruptsTimers =
-        environment.settings().onlyHeadIsKeyed()
-            && !(operator instanceof MultipleInputStreamOperator);
+        mailbox.timersYield()
+            || (environment.settings().onlyHeadIsKeyed()
+                && !(operator instanceof MultipleInputStreamOperator));
     hasSinkWriter = environment.settings().hasSinkWriter();
   }
 
@@ -121,7 +126,7 @@ final class NetworkInputs implements ChainInput {
   void receive(int gate, int sender, byte[] message, int offset, int length) throws Exception {
     InputPort port = portOfGate[gate];
     bytes.setBuffer(message, offset, length);
-    StreamElement element = port.deserialize(bytes);
+    StreamElement element = deserialize(port, length);
     bytesIn.inc(length);
     if (element instanceof StreamRecord<?>) {
       StreamRecord<Object> record = element.asRecord();
@@ -137,6 +142,32 @@ final class NetworkInputs implements ChainInput {
         port.merge(element, channel);
       }
     }
+  }
+
+  private StreamElement deserialize(InputPort port, int length) throws Exception {
+    StreamElement element;
+    try {
+      element = port.deserialize(bytes);
+    } catch (EOFException | IndexOutOfBoundsException e) {
+      throw brokenSerializer("more than the", length, e);
+    }
+    if (bytes.available() > 0) {
+      throw brokenSerializer("only " + (length - bytes.available()) + " of the", length, null);
+    }
+    return element;
+  }
+
+  /** As on Flink, the explanation is the cause of the exception that is thrown. */
+  private static IOException brokenSerializer(String part, int length, @Nullable Exception thrown) {
+    IOException why =
+        new IOException(
+            ("a serializer reads %s %d bytes that it has written for a record, which indicates"
+                    + " broken serialization. Make its read method match its write method")
+                .formatted(part, length));
+    if (thrown != null) {
+      why.addSuppressed(thrown); // As a cause, it would be shown in place of the explanation.
+    }
+    return new IOException("a record cannot be read", why);
   }
 
   /**

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes the stream elements of one output edge to Cairn's channels. Flink's record writer has
  * already chosen the receiver, and has serialized the element into a buffer that it reuses. Only
- * the task's thread may use this class.
+ * the thread that runs the chain may use this class, but any thread may flush.
  */
 final class PartitionWriter implements ResultPartitionWriter {
   /**
@@ -40,6 +40,7 @@ final class PartitionWriter implements ResultPartitionWriter {
   private final int receivers;
   private final int receiverKeyGroups;
   private Counter bytesOut = new SimpleCounter();
+  private long sentBytes;
   private boolean ended;
   private @Nullable Consumer<ByteBuffer> watcher;
 
@@ -81,6 +82,12 @@ final class PartitionWriter implements ResultPartitionWriter {
     int offset = record.arrayOffset() + record.position() + LENGTH_BYTES;
     output.sendTo(firstReceiver + subpartition, record.array(), offset, length);
     bytesOut.inc(length);
+    sentBytes += length;
+  }
+
+  /** Returns the total size of the elements that have been sent. */
+  long sentBytes() {
+    return sentBytes;
   }
 
   @Override

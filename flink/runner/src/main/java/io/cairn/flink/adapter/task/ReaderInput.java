@@ -25,13 +25,6 @@ final class ReaderInput implements ChainInput {
   private boolean emitted;
   private boolean ended;
 
-  /**
-   * Whether the reader has returned from a poll after emitting a record. Some readers never do, and
-   * wait for their input inside one poll. Flink sends their output from another thread. Cairn has
-   * no such thread, so this class flushes after each record while this field is false.
-   */
-  private boolean returns;
-
   ReaderInput(
       SourceOperator<Object, ?> source,
       OperatorChain<Object, ?> chain,
@@ -49,9 +42,6 @@ final class ReaderInput implements ChainInput {
             emitted = true;
             context.countRecords(1, 0);
             super.emitRecord(record);
-            if (!returns) {
-              mailbox.flushOutput();
-            }
           }
         };
   }
@@ -68,7 +58,7 @@ final class ReaderInput implements ChainInput {
     }
     pollsLeft = budget;
     DataInputStatus status = source.emitNext(output);
-    returns = emitted;
+
     ended = status == DataInputStatus.END_OF_DATA;
     if (status == DataInputStatus.NOTHING_AVAILABLE) {
       // Some readers fetch more only after they have been asked for this future.

@@ -1,10 +1,14 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
+import io.cairn.flink.adapter.control.Announcement;
 import io.cairn.flink.adapter.state.KeyedBackends;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.connector.source.ExternallyInducedSourceReader;
 import org.apache.flink.configuration.CheckpointingOptions;
@@ -22,6 +26,7 @@ import org.apache.flink.runtime.operators.coordination.OperatorEvent;
 import org.apache.flink.runtime.state.AbstractKeyedStateBackend;
 import org.apache.flink.runtime.state.OperatorStateBackend;
 import org.apache.flink.runtime.state.StateBackend;
+import org.apache.flink.runtime.state.StateBackend.KeyedStateBackendParameters;
 import org.apache.flink.runtime.state.hashmap.HashMapStateBackend;
 import org.apache.flink.runtime.state.memory.MemCheckpointStreamFactory;
 import org.apache.flink.runtime.state.ttl.TtlTimeProvider;
@@ -41,6 +46,7 @@ import org.apache.flink.streaming.runtime.tasks.StreamTaskActionExecutor;
 import org.apache.flink.streaming.runtime.tasks.mailbox.MailboxDefaultAction;
 import org.apache.flink.util.IOUtils;
 import org.apache.flink.util.SerializedValue;
+import org.apache.flink.util.function.RunnableWithException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +58,9 @@ import org.jspecify.annotations.Nullable;
 final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>> {
   /** The shortest time between two sweeps for expired state. */
   private static final long SWEEP_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** How long output may stay in a buffer while an operator blocks. This is Flink's default. */
+  private static final long FLUSH_MILLIS = 100;
 
   private final SubtaskEnvironment environment;
   private final BareContext context;
@@ -65,7 +74,11 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
    */
   private final TimerGauge heldBack;
 
-  private boolean isHeldBack;
+  private volatile boolean isHeldBack;
+
+  /** Flink's ids of the snapshots whose checkpoints may still complete. */
+  private final NavigableSet<Long> snapshots = new TreeSet<>();
+
   private long sweptNanos = System.nanoTime();
   private @Nullable ChainInput input;
 
@@ -91,7 +104,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     return new SteppedStreamTask(
         environment,
         kind.equals(SourceStreamTask.class.getName())
-            ? new Handover()
+            ? new CheckpointLock()
             : StreamTaskActionExecutor.IMMEDIATE);
   }
 
@@ -106,9 +119,15 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
       var unused = timerService.quiesce();
     }
     holdBack(true);
+    if (!environment.wiring().writers().isEmpty()) {
+      var unused =
+          systemTimerService.scheduleWithFixedDelay(now -> flush(), FLUSH_MILLIS, FLUSH_MILLIS);
+    }
     // Operators can interrupt their timers only if they find these options when they open.
     Configuration job = environment.getJobConfiguration();
-    job.set(CheckpointingOptions.ENABLE_UNALIGNED, environment.settings().onlyHeadIsKeyed());
+    job.set(
+        CheckpointingOptions.ENABLE_UNALIGNED,
+        mailbox.timersYield() || environment.settings().onlyHeadIsKeyed());
     job.set(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS, true);
     restore();
     job.set(CheckpointingOptions.ENABLE_UNALIGNED, false);
@@ -122,15 +141,32 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
             now -> tick(), MetricExport.INTERVAL_MILLIS, MetricExport.INTERVAL_MILLIS);
   }
 
+  /** Runs on Flink's timer thread, because the task's thread may be blocked in an operator. */
+  private void flush() {
+    mailbox.flushOutput();
+    if (context.isBlocked()) {
+      holdBack(true);
+    }
+  }
+
   /**
-   * Publishes the metrics, and wakes a task that has keyed state. This method runs on Flink's timer
-   * thread, so that the metrics stay current while the task is busy.
+   * Publishes the metrics and the accumulators, and wakes a task that has keyed state. This method
+   * runs on Flink's timer thread, so that the metrics stay current while the task is busy.
    */
   private void tick() {
     environment.metricExport().publish();
+    try {
+      reportAccumulators();
+    } catch (IOException | RuntimeException e) {
+      // An operator has changed an accumulator meanwhile. The final values are sent in any case.
+    }
     if (environment.settings().hasKeyedState()) {
       context.wake(); // state must expire even if no records arrive
     }
+  }
+
+  private void reportAccumulators() throws IOException {
+    environment.wiring().control().report(environment.getAccumulatorRegistry().getUserMap());
   }
 
   @Override
@@ -144,10 +180,9 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
       refuseIf(source.getSourceReader() instanceof ExternallyInducedSourceReader);
       input = new ReaderInput((SourceOperator<Object, ?>) source, operatorChain, context, mailbox);
     } else if (mainOperator instanceof StreamSource<?, ?> source
-        && checkpointLock instanceof Handover handover) {
+        && checkpointLock instanceof CheckpointLock lock) {
       refuseIf(source.getUserFunction() instanceof ExternallyInducedSource);
-      input =
-          new FunctionInput((StreamSource<Object, ?>) source, operatorChain, handover, environment);
+      input = new FunctionInput((StreamSource<Object, ?>) source, operatorChain, lock, environment);
     } else {
       NetworkInputs inputs = new NetworkInputs(operatorChain, configuration, environment);
       environment
@@ -215,62 +250,60 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     return () -> input instanceof ReaderInput reader && reader.mayPollAgain();
   }
 
-  boolean hasRemainingTimers() {
-    return mailbox.hasRemainingTimers();
-  }
-
-  /** Fires all timers that a blocked output has interrupted. */
-  void completeTimers() throws Exception {
-    mailbox.completeTimers();
-  }
-
-  /**
-   * Resumes firing the timers that a blocked output has interrupted, and stops when the output
-   * blocks. Returns whether there were any such timers.
-   */
-  boolean continueTimers() throws Exception {
-    mailbox.checkFailure();
-    boolean any = mailbox.hasRemainingTimers();
-    if (any) {
-      mailbox.interruptibly(mailbox::completeTimers);
+  /** Runs the mail that precedes the next input or barrier. */
+  void runMail() throws Exception {
+    if (mailbox.isPending()) {
+      mailbox.run(1, false);
     }
-    return any;
   }
 
   /**
-   * Reads from a source, and runs mail.
+   * Runs mail, and then reads from a source.
    *
    * @param reads whether a source may be read
    * @return whether there is more to do at once
    */
   boolean work(int budget, boolean reads) throws Exception {
     holdBack(false);
-    boolean more = reads && input().read(budget);
-    if (mailbox.isPending() && !context.isBlocked()) {
-      checkpointLock.run(() -> mailbox.run(budget));
+    if (mailbox.isPending()) {
+      // A source is polled after each batch of mail. Other input comes between the task's steps.
+      mailbox.run(reads && input instanceof ReaderInput ? 1 : budget, true);
     }
+    boolean more = reads && (context.isBlocked() || input().read(budget));
     if (environment.settings().hasKeyedState()
         && System.nanoTime() - sweptNanos >= SWEEP_INTERVAL_NANOS) {
-      keyedState.sweep();
+      checkpointLock.run(keyedState::sweep);
       sweptNanos = System.nanoTime();
     }
     holdBack(context.isBlocked());
     return more || mailbox.isPending();
   }
 
-  void backpressured() throws Exception {
+  /** Runs mail while the output is blocked, unless the mail has emitted too much. */
+  void backpressured(boolean runsMail) throws Exception {
     mailbox.checkFailure();
     holdBack(true);
+    if (runsMail && mailbox.isPending()) {
+      mailbox.run(1, true);
+      if (mailbox.isPending() && !mailbox.isOverdrawn()) {
+        context.wake();
+      }
+    }
   }
 
   /** Notes whether the subtask is kept from reading, by backpressure or by the job's state. */
   void holdBack(boolean held) {
-    if (held && !isHeldBack) {
-      heldBack.markStart();
-    } else if (!held && isHeldBack) {
-      heldBack.markEnd();
+    if (held == isHeldBack) {
+      return;
     }
-    isHeldBack = held;
+    synchronized (heldBack) {
+      if (held) {
+        heldBack.markStart();
+      } else {
+        heldBack.markEnd();
+      }
+      isHeldBack = held;
+    }
   }
 
   void handleEvent(OperatorID operator, SerializedValue<OperatorEvent> event) throws Exception {
@@ -301,27 +334,30 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     checkpointLock.run(() -> endData(StopMode.NO_DRAIN));
   }
 
+  /** Runs an action while the thread of a source function is kept from the chain. */
+  void exclusively(RunnableWithException action) throws Exception {
+    checkpointLock.run(action);
+  }
+
   /**
-   * Takes the snapshots of all operators. Their keyed state is in the task's key-value store
-   * afterwards.
+   * Sends the barrier, and takes the snapshots of all operators. What they emit in their snapshots
+   * follows the barrier, as on Flink. Their keyed state is in the task's key-value store
+   * afterwards. The caller must run this method {@link #exclusively}.
    *
    * @param finished whether the snapshot marks the operators as finished
    */
-  TaskStateSnapshot snapshot(long checkpointId, boolean finished) throws Exception {
+  TaskStateSnapshot snapshot(Announcement checkpoint, boolean finished) throws Exception {
     mailbox.checkFailure();
+    operatorChain.prepareSnapshotPreBarrier(checkpoint.flinkId());
+    context.sendBarrier();
     Map<OperatorID, OperatorSnapshotFutures> begun = new HashMap<>();
-    checkpointLock.run(
-        () -> {
-          input().beforeSnapshot();
-          operatorChain.prepareSnapshotPreBarrier(checkpointId);
-          operatorChain.snapshotState(
-              begun,
-              new CheckpointMetaData(checkpointId, System.currentTimeMillis()),
-              CheckpointOptions.forCheckpointWithDefaultLocation(),
-              this::isRunning,
-              ChannelStateWriteResult.EMPTY,
-              new MemCheckpointStreamFactory(Integer.MAX_VALUE));
-        });
+    operatorChain.snapshotState(
+        begun,
+        new CheckpointMetaData(checkpoint.flinkId(), checkpoint.timestampMillis()),
+        CheckpointOptions.forCheckpointWithDefaultLocation(),
+        this::isRunning,
+        ChannelStateWriteResult.EMPTY,
+        new MemCheckpointStreamFactory(Integer.MAX_VALUE));
     TaskStateSnapshot snapshot = new TaskStateSnapshot(begun.size(), finished);
     for (Map.Entry<OperatorID, OperatorSnapshotFutures> operator : begun.entrySet()) {
       snapshot.putSubtaskStateByOperatorID(
@@ -331,17 +367,26 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     keyedState.flush();
     // A timer that has failed meanwhile may have left its operator's state half changed.
     mailbox.checkFailure();
+    snapshots.add(checkpoint.flinkId());
     return snapshot;
   }
 
+  /** Tells the operators that a checkpoint has completed, unless they have been told. */
   void completed(long checkpointId) throws Exception {
-    checkpointLock.run(() -> operatorChain.notifyCheckpointComplete(checkpointId));
+    if (snapshots.contains(checkpointId)) {
+      snapshots.headSet(checkpointId, true).clear();
+      checkpointLock.run(() -> operatorChain.notifyCheckpointComplete(checkpointId));
+    }
     mailbox.checkFailure();
   }
 
   void aborted(long checkpointId) throws Exception {
     checkpointLock.run(() -> operatorChain.notifyCheckpointAborted(checkpointId));
-    mailbox.checkFailure();
+  }
+
+  /** Notes that a checkpoint will not complete. */
+  void forget(long checkpointId) {
+    snapshots.remove(checkpointId);
   }
 
   /**
@@ -360,13 +405,20 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     return watermark;
   }
 
-  /** Closes operators that have finished, after they have run the mail that was still waiting. */
-  void closeFinished() throws Exception {
+  /**
+   * Closes the operators in the regular way, and reports their accumulators.
+   *
+   * @param finished whether they have finished, and so run the mail that is still waiting. The mail
+   *     of stopped operators is dropped, because their savepoint still has its timers and calls.
+   */
+  void close(boolean finished) throws Exception {
     checkpointLock.run(
         () -> {
           var unused = timerService.quiesce();
           mailboxProcessor.prepareClose();
-          mailboxProcessor.drain();
+          if (finished) {
+            mailboxProcessor.drain();
+          }
         });
     mailbox.checkFailure();
     environment.metricExport().publish();
@@ -375,6 +427,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     }
     cleanUp(null);
     keyedState.flush();
+    reportAccumulators();
   }
 
   /** Closes the operators in whatever state they are. */

@@ -1,17 +1,18 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
+import io.cairn.api.bare.BareFailure;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareStatus;
 import io.cairn.api.bare.BareTap;
 import io.cairn.api.bare.BarrierKind;
+import io.cairn.flink.adapter.control.Outcome;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.Vertex;
 import io.cairn.flink.adapter.secret.Secrets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.flink.util.function.RunnableWithException;
 import org.jspecify.annotations.Nullable;
 
@@ -20,23 +21,14 @@ import org.jspecify.annotations.Nullable;
  * class keeps the values of secrets out of the errors that leave the subtask.
  */
 public final class Subtask implements BareOperator {
-  /**
-   * The exceptions that Flink uses only to wrap a cause. Their own messages say nothing useful.
-   * They are given by name, because one of them has moved to another package between versions of
-   * Flink.
-   */
-  private static final Set<String> WRAPPERS =
-      Set.of(
-          "ExceptionInChainedOperatorException",
-          "TimerException",
-          "AsynchronousException",
-          "CheckpointException");
 
   private final Plan plan;
   private final Vertex vertex;
   private final ClassLoader loader;
   private final Secrets secrets;
   private volatile @Nullable Lifecycle lifecycle;
+  private final Gauges gauges = new Gauges();
+  private boolean restartable = true;
 
   /**
    * Creates a subtask. The context class loader of the calling thread must have the job's classes.
@@ -58,16 +50,16 @@ public final class Subtask implements BareOperator {
   }
 
   /**
-   * Returns the exception to report, without Flink's wrappers and without secrets. The wrappers are
-   * removed because Cairn shows the outermost exception as the reason for a failure.
+   * Returns the exception without secrets. A copy has another class, so the class is read first.
    */
   private Exception reported(Exception failure) {
-    Exception real = failure;
-    while (WRAPPERS.contains(real.getClass().getSimpleName())
-        && real.getCause() instanceof Exception cause) {
-      real = cause;
-    }
-    return secrets.hiddenIn(real);
+    restartable &= Outcome.allowsRestart(failure);
+    return secrets.hiddenIn(failure);
+  }
+
+  @Override
+  public Optional<BareFailure> explain(Throwable thrown) {
+    return Optional.of(Outcome.explain(thrown, restartable));
   }
 
   private void guarded(RunnableWithException step) throws Exception {
@@ -80,12 +72,12 @@ public final class Subtask implements BareOperator {
 
   @Override
   public void open(BareContext context) throws Exception {
-    guarded(() -> lifecycle = new Lifecycle(plan, vertex, context, secrets, loader));
+    guarded(() -> lifecycle = new Lifecycle(plan, vertex, context, secrets, loader, gauges));
   }
 
   @Override
   public Optional<List<BareTap>> taps() {
-    return Optional.ofNullable(lifecycle).flatMap(Lifecycle::taps);
+    return gauges.taps();
   }
 
   @Override
@@ -155,8 +147,7 @@ public final class Subtask implements BareOperator {
 
   @Override
   public BareStatus status() {
-    Lifecycle known = lifecycle;
-    return known == null ? BareStatus.NONE : known.status();
+    return gauges.status();
   }
 
   @Override
@@ -166,8 +157,7 @@ public final class Subtask implements BareOperator {
 
   @Override
   public long callWaitNanos() {
-    Lifecycle known = lifecycle;
-    return known == null ? 0 : known.callWaitNanos();
+    return gauges.calls().waitNanos();
   }
 
   @Override

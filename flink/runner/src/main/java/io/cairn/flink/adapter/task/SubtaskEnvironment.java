@@ -63,12 +63,7 @@ final class SubtaskEnvironment implements Environment {
   private final TaskMetricGroup metrics;
   private final MemoryManager memory;
   private final SharedResources sharedResources = new SharedResources();
-  private final ClassLoaderLease loader;
-
-  /**
-   * The operators' accumulators. Nobody reads them, because Cairn does not return accumulators to
-   * the program.
-   */
+  private final JobClasses loader;
   private final AccumulatorRegistry accumulators;
 
   private @Nullable IOManager spillFiles;
@@ -82,7 +77,7 @@ final class SubtaskEnvironment implements Environment {
     this.wiring = wiring;
     this.settings = settings;
     this.state = state;
-    mailbox = new Mailbox(wiring.context(), wiring.writers());
+    mailbox = new Mailbox(wiring.context(), wiring.writers(), wiring.plan().interruptsTimers());
     executionConfig = wiring.plan().executionConfig(loader);
     job = new JobInfoImpl(FlinkIds.jobId(own), wiring.plan().jobName());
     task =
@@ -102,7 +97,7 @@ final class SubtaskEnvironment implements Environment {
             .addTask(attempt, task.getTaskName());
     accumulators = new AccumulatorRegistry(job.getJobId(), attempt);
     memory = MemoryManager.create(settings.managedMemoryBytes(), MemoryManager.DEFAULT_PAGE_SIZE);
-    this.loader = new ClassLoaderLease(loader);
+    this.loader = new JobClasses(loader, wiring.context());
   }
 
   static UnsupportedOperationException unavailable(String service) {
@@ -129,7 +124,7 @@ final class SubtaskEnvironment implements Environment {
 
   /** Releases the services, after the operators have been closed. */
   synchronized void close() throws Exception {
-    IOUtils.closeAll(metrics::close, memory::shutdown, spillFiles, state, loader);
+    IOUtils.closeAll(metrics::close, memory::shutdown, spillFiles, state);
   }
 
   @Override

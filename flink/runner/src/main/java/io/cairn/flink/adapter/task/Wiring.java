@@ -68,4 +68,13 @@ record Wiring(
     return new UnsupportedOperationException(
         "operator '%s' cannot run on Cairn: %s; %s".formatted(vertex.name(), cause, wayOut));
   }
+
+  /** Checks a message to a subtask that had finished before the restored checkpoint. */
+  void checkNoRecord(byte tag) {
+    if (EndMessage.isRecord(tag)) {
+      throw refusal(
+          "it had finished in the restored state, but a running operator sends it records",
+          "give it a new uid, so that it starts without that state");
+    }
+  }
 }

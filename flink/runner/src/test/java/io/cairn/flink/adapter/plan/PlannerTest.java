@@ -55,9 +55,7 @@ final class PlannerTest {
                     in.map(n -> n)
                         .getExecutionEnvironment()
                         .registerCachedFile("file:///words", "words")));
-    assertRefused(
-        "collect sink' cannot run on Cairn: it returns records to the client",
-        () -> plan(Map.of(), DataStream::collectAsync));
+
     assertRefused(
         "restart-strategy.type 'often' is unknown",
         () -> plan(Map.of("restart-strategy.type", "often")));

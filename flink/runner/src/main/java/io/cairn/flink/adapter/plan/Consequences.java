@@ -1,0 +1,69 @@
+package io.cairn.flink.adapter.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.apache.flink.configuration.Configuration;
+
+/**
+ * Says what follows from the ignored settings that can change a job's result. All other ignored
+ * settings tune a part of Flink that does not run.
+ */
+public final class Consequences {
+  private static final List<Rule> RULES =
+      List.of(
+          new Rule(
+              "state\\.backend(\\.type)?",
+              value -> !value.matches("(?i)rocksdb|forst"),
+              "keyed state is stored as with RocksDB, so a changed object counts only after"
+                  + " update(), and the keys of a map are compared by their bytes"),
+          new Rule(
+              "execution\\.checkpointing\\.checkpoints-after-tasks-finish(\\.enabled)?",
+              value -> true,
+              "the job takes a last checkpoint, so its sinks commit their remaining output"),
+          new Rule(
+              "classloader\\.(resolve-order|parent-first-patterns.*)",
+              value -> !value.equalsIgnoreCase("parent-first"),
+              "a class in Flink's jars always hides one of the same name in the job's jars"),
+          new Rule(
+              "env\\.java\\.opts.*",
+              value -> value.contains("-D"),
+              "the job sees the agents' system properties and time zone; set them in"
+                  + " CAIRN_JAVA_OPTS on the agents"),
+          new Rule(
+              "security\\.(kerberos|delegation)\\..*",
+              value -> true,
+              "nothing logs the job in to Kerberos, or obtains delegation tokens"),
+          new Rule(
+              "restart-strategy\\..*(failure-rate-interval|reset-backoff-threshold)",
+              value -> true,
+              "the limit of restarts applies to the failures since the last completed checkpoint"),
+          new Rule(
+              "pipeline\\.jobvertex-parallelism-overrides",
+              value -> true,
+              "the operators keep the program's parallelism; use 'cairn job rescale'"),
+          new Rule(
+              "execution\\.job-status-changed-listeners",
+              value -> true,
+              "the listeners hear of no change of the job's status; ask the HTTP API for it"),
+          new Rule("external-resources", value -> true, "the job gets no external resources"));
+
+  private record Rule(String keys, Predicate<String> values, String consequence) {}
+
+  private Consequences() {}
+
+  /** Returns one line for each consequence that these ignored settings have. */
+  public static List<String> of(List<String> ignored, Configuration settings) {
+    Map<String, String> values = settings.toMap();
+    List<String> lines = new ArrayList<>();
+    for (Rule rule : RULES) {
+      ignored.stream()
+          .filter(
+              key -> key.matches(rule.keys()) && rule.values().test(values.getOrDefault(key, "")))
+          .findFirst()
+          .ifPresent(key -> lines.add(key + " has no effect: " + rule.consequence()));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,42 @@
+package io.cairn.flink.adapter.task;
+
+import io.cairn.api.bare.BareStatus;
+import io.cairn.api.bare.BareTap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What a subtask shows of itself. The task's thread sets it, and any thread may read it. */
+final class Gauges {
+
+  private volatile Supplier<BareStatus> status = () -> BareStatus.NONE;
+  private volatile @Nullable List<BareTap> taps;
+  private volatile OpenCalls calls = new OpenCalls();
+
+  void opening(OpenCalls ofTheMailbox) {
+    calls = ofTheMailbox;
+  }
+
+  void opened(List<BareTap> outputs, Supplier<BareStatus> ofTheInput) {
+    taps = outputs;
+    status = ofTheInput;
+  }
+
+  void closed() {
+    status = () -> BareStatus.NONE;
+  }
+
+  /** Returns the outputs that can be tapped, once the operators are open. */
+  Optional<List<BareTap>> taps() {
+    return Optional.ofNullable(taps);
+  }
+
+  BareStatus status() {
+    return status.get();
+  }
+
+  OpenCalls calls() {
+    return calls;
+  }
+}

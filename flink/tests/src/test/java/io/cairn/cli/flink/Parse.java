@@ -1,0 +1,15 @@
+package io.cairn.cli.flink;
+
+import org.apache.flink.api.common.functions.RichMapFunction;
+
+/** Parses numbers, and adds them up in an accumulator. */
+final class Parse extends RichMapFunction<String, Long> {
+  private static final long serialVersionUID = 1L;
+
+  @Override
+  public Long map(String text) {
+    long number = Long.parseLong(text);
+    getRuntimeContext().getLongCounter("sum").add(number);
+    return number;
+  }
+}
