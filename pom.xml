@@ -1231,6 +1231,7 @@
       <modules>
         <module>benchmarks</module>
         <module>flink/planner-tests</module>
+        <module>flink/conformance</module>
         <module>flink/connector-tests</module>
       </modules>
       <properties>
