@@ -34,29 +34,29 @@ final class AgeingCluster implements Closeable {
   static final List<String> OLD_COORDINATORS = List.of(LEADER, FOLLOWER);
   static final List<String> OLD_AGENTS = List.of("a1", "a2");
 
-  /** The heap of each process, which is resident from the start. */
-  static final int HEAP_MIB = 256;
-
   private static final String MORTAL = "c3";
   private static final int SLOTS = 48;
 
   private final LocalCluster processes;
+  private final int heapMebibytes;
   private long leaderChanges;
   private int leaderKills;
   private int addedAgents;
 
-  private AgeingCluster(LocalCluster processes) {
+  private AgeingCluster(LocalCluster processes, int heapMebibytes) {
+    this.heapMebibytes = heapMebibytes;
     this.processes = processes;
   }
 
-  static AgeingCluster start(boolean keep) throws IOException, InterruptedException {
+  static AgeingCluster start(int heapMebibytes, boolean keep)
+      throws IOException, InterruptedException {
     ClusterPlan plan =
         ClusterPlan.small("cairn-ageing", ClusterPlan.Store.FILE, keep)
             .withAgents(OLD_AGENTS, SLOTS, List.of());
-    LocalCluster processes = LocalCluster.create(plan, new Accelerated(), step -> {});
+    LocalCluster processes = LocalCluster.create(plan, new Accelerated(heapMebibytes), step -> {});
     try {
       processes.start();
-      return new AgeingCluster(processes);
+      return new AgeingCluster(processes, heapMebibytes);
     } catch (Throwable e) {
       processes.close();
       throw e;
@@ -64,6 +64,12 @@ final class AgeingCluster implements Closeable {
   }
 
   private static final class Accelerated extends Loopback {
+    private final int heapMebibytes;
+
+    Accelerated(int heapMebibytes) {
+      this.heapMebibytes = heapMebibytes;
+    }
+
     /**
      * A heap of a fixed size can be subtracted from the resident memory. The last option keeps a
      * full collection from leaving garbage in place, which would count as live.
@@ -74,8 +80,8 @@ final class AgeingCluster implements Closeable {
       changed.addAll(
           changed.indexOf("-cp"),
           List.of(
-              "-Xms" + HEAP_MIB + "m",
-              "-Xmx" + HEAP_MIB + "m",
+              "-Xms" + heapMebibytes + "m",
+              "-Xmx" + heapMebibytes + "m",
               "-XX:+AlwaysPreTouch",
               "-XX:MarkSweepDeadRatio=0"));
       return changed;
@@ -102,6 +108,11 @@ final class AgeingCluster implements Closeable {
 
   LocalCluster processes() {
     return processes;
+  }
+
+  /** Returns the heap of each process, which is resident from the start. */
+  int heapMebibytes() {
+    return heapMebibytes;
   }
 
   /** Returns a client that repeats a request through a failover. Any thread may use it. */

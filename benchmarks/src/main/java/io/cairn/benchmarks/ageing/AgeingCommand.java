@@ -56,14 +56,15 @@ public final class AgeingCommand implements Callable<Integer> {
     BenchReport report = new BenchReport("ageing");
     long begun = System.nanoTime();
     try (OutputTable table = OutputTable.start();
-        AgeingCluster cluster = AgeingCluster.start(keep)) {
+        AgeingCluster cluster = AgeingCluster.start(plan.heapMebibytes(), keep)) {
       if (keep) {
         System.err.println("kept: " + cluster.processes().directory());
       }
       AgeingRun run = new AgeingRun(plan, cluster, table, flinkHome);
       Path log = cluster.processes().directory().resolve("samples.txt");
       List<Sample> samples = run.run(sample -> note(sample, begun, log));
-      List<Trend> trends = Trend.of(samples);
+      List<Trend> trends =
+          Trend.of(samples).stream().filter(trend -> plan.judges(trend.series())).toList();
       print(trends, plan);
       run.finish(report);
       long growing = trends.stream().filter(trend -> !trend.passes(plan.level())).count();

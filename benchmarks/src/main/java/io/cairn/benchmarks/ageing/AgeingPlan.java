@@ -70,4 +70,21 @@ record AgeingPlan(
   boolean isFull(int round) {
     return round == 10 || tenthOf(round) == 2 || tenthOf(round) == 10;
   }
+
+  /** Returns the heap of each process. Making it resident is much of the time of a start. */
+  int heapMebibytes() {
+    return startsMuch ? 256 : 128;
+  }
+
+  /**
+   * Returns whether the run can judge a value. The Raft snapshot, which is most of a coordinator's
+   * disk, levels off only when the cluster's list of jobs is full.
+   */
+  boolean judges(Sample.Series series) {
+    boolean followsSnapshot =
+        series.quantity() == Quantity.RAFT_SNAPSHOT
+            || (series.quantity() == Quantity.DISK_BYTES
+                && AgeingCluster.OLD_COORDINATORS.contains(series.owner()));
+    return firstJobs > 0 || !followsSnapshot;
+  }
 }

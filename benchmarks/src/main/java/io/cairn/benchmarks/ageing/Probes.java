@@ -111,7 +111,7 @@ final class Probes {
 
   /** Returns the resident memory that is neither the Java heap nor a mapped file. */
   private double nativeKib(String id) throws IOException {
-    return status(id, "RssAnon:") - AgeingCluster.HEAP_MIB * KIB;
+    return status(id, "RssAnon:") - cluster.heapMebibytes() * KIB;
   }
 
   private double status(String id, String field) throws IOException {
