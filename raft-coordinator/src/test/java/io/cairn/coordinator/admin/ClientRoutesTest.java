@@ -103,6 +103,7 @@ class ClientRoutesTest {
     String own = "127.0.0.1:" + admin.server.port();
     Map<Class<?>, Object> arguments = new HashMap<>();
     arguments.put(String.class, "skip"); // This is a valid name, and an action for bad records.
+    arguments.put(byte[].class, new byte[] {1});
     arguments.put(int.class, 1);
     arguments.put(long.class, 1L);
     arguments.put(boolean.class, true);

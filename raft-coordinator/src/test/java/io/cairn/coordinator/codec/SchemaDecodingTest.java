@@ -277,7 +277,7 @@ class SchemaDecodingTest {
         true,
         true,
         "trace",
-        false);
+        true);
   }
 
   @Test
