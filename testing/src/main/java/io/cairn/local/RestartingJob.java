@@ -1,8 +1,8 @@
 package io.cairn.local;
 
+import io.cairn.agent.runtime.ReleaseHooks;
 import io.cairn.agent.runtime.TaskLoad;
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.agent.task.ReleaseHooks;
 import io.cairn.api.Internal;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;

@@ -72,37 +72,56 @@ public interface BareContext {
    * Waits until the output is not {@linkplain #isBlocked blocked}. This method is for other threads
    * than the task's, and needs no help from that one.
    */
-  void awaitCredit() throws InterruptedException;
+  default void awaitCredit() throws InterruptedException {
+    throw writtenForAnEarlierRelease();
+  }
 
   /**
    * Sends the barrier during {@link BareOperator#beforeBarrier}. Later messages follow the barrier.
    */
-  void sendBarrier() throws Exception;
+  default void sendBarrier() throws Exception {
+    throw writtenForAnEarlierRelease();
+  }
 
   /**
    * Takes the task's snapshot during {@link BareOperator#beforeBarrier}, after it has sent the
    * barrier if that has not been done. An operator with threads of its own calls this method while
    * those are kept from the state.
    */
-  void takeSnapshot() throws Exception;
+  default void takeSnapshot() throws Exception {
+    throw writtenForAnEarlierRelease();
+  }
 
   /** Tells a source whether a checkpoint whose barrier it has yet to emit is a user's savepoint. */
-  boolean isSavepoint(long checkpointId);
+  default boolean isSavepoint(long checkpointId) {
+    throw writtenForAnEarlierRelease();
+  }
 
   /**
    * Lets a source give up a checkpoint whose barrier it has not accepted. The job keeps running.
    *
    * @param reason one line, which must not quote records
    */
-  void decline(long checkpointId, String reason);
+  default void decline(long checkpointId, String reason) {
+    throw writtenForAnEarlierRelease();
+  }
 
   /** Leaves bytes that the job's client can fetch for some time after the job has ended. */
-  void leaveResult(byte[] result);
+  default void leaveResult(byte[] result) {
+    throw writtenForAnEarlierRelease();
+  }
 
   /**
    * Registers an action that runs when this process will run no further task with the job's
    * classes. Of several actions with one name, only the first counts. Any thread may call this
    * method.
    */
-  void onRelease(String name, Runnable action);
+  default void onRelease(String name, Runnable action) {
+    throw writtenForAnEarlierRelease();
+  }
+
+  /** Cairn implements every method. The defaults let a context written for 0.4.0 compile. */
+  private static UnsupportedOperationException writtenForAnEarlierRelease() {
+    return new UnsupportedOperationException("this context was written for Cairn 0.4.0");
+  }
 }

@@ -133,7 +133,7 @@ public interface BareOperator {
    * {@link BarrierKind#CONTINUE}. The task also calls this method before it has seen a barrier, if
    * a restored job is {@linkplain #draining draining}.
    */
-  default boolean isFinished() throws Exception {
+  default boolean isFinished() {
     return true;
   }
 

@@ -1,6 +1,6 @@
 package io.cairn.agent.app;
 
-import io.cairn.agent.task.ReleaseHooks;
+import io.cairn.agent.runtime.ReleaseHooks;
 import io.cairn.protocol.v1.JobSpec;
 import java.io.IOException;
 import java.time.Duration;

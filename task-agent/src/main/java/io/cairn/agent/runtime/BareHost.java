@@ -16,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A bare operator is a low-level operator that exchanges raw bytes and handles keys, timers and
  * watermarks itself. Cairn runs Flink's operators inside bare operators.
  */
-record BareHost(int task, TaskSnapshots snapshots, ChainInbox inbox, ChainServices services)
+record BareHost(
+    int task, TaskSnapshots snapshots, ChainInbox inbox, ChainServices services, ClassLoader code)
     implements BareMachine.Host {
+
+  /** Creates the host on the task's thread, whose context class loader is that of the job. */
+  BareHost(int task, TaskSnapshots snapshots, ChainInbox inbox, ChainServices services) {
+    this(task, snapshots, inbox, services, Thread.currentThread().getContextClassLoader());
+  }
 
   @Override
   public void endOfInput() {
@@ -42,6 +48,11 @@ record BareHost(int task, TaskSnapshots snapshots, ChainInbox inbox, ChainServic
   @Override
   public void result(byte[] result) {
     services.listener().result(result);
+  }
+
+  @Override
+  public void onRelease(String name, Runnable action) {
+    ReleaseHooks.add(code, name, action);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.cairn.agent.task.ChainMachine;
 import io.cairn.agent.task.ChainOutputs;
 import io.cairn.agent.task.CheckpointView;
 import io.cairn.agent.task.Control;
-import io.cairn.agent.task.CreditSignal;
 import io.cairn.agent.task.Machine;
 import io.cairn.agent.task.TaskException;
 import java.util.ArrayList;

@@ -195,9 +195,8 @@ final class MachineFactory {
                 channels,
                 outputs,
                 inbox.replies(),
-                inbox.credits(),
                 inbox::wake,
-                caller(task)::isOwn),
+                new OperatorThreads(inbox.credits(), caller(task)::isOwn)),
             new BareHost(task.task(), snapshotter(task, context), inbox, services));
     emitting.add(machine::emitted);
     tapPoints.addBare(task, machine);

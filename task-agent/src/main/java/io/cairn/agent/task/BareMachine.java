@@ -76,18 +76,16 @@ public final class BareMachine implements Machine {
    * @param outputs the output channels; the forward channels come first
    * @param buffers collects the forward messages; it has no channel yet
    * @param replies receives the buffers of the reply channels, which bypass {@link #arrived}
-   * @param credits tells other threads than the task's that credit has arrived
    * @param wake makes the task take a step soon; any thread may call it
-   * @param isOwnThread returns whether the calling thread is the task's thread
+   * @param threads lets the operator's own threads send
    */
   public record Wiring(
       List<InputChannel> inputs,
       List<OutputChannel> outputs,
       ChainOutputs buffers,
       ReplyReceiver replies,
-      CreditSignal credits,
       Runnable wake,
-      BooleanSupplier isOwnThread) {}
+      SendingThreads threads) {}
 
   /** What the task needs from its agent, and reports to it. */
   public interface Host extends SourceReport {
@@ -105,6 +103,9 @@ public final class BareMachine implements Machine {
 
     /** Keeps bytes for the job's client. */
     void result(byte[] result);
+
+    /** Registers an action for the time when the job's classes are no longer used. */
+    void onRelease(String name, Runnable action);
 
     /** Returns the task's scratch directory, which exists from then on. */
     Path scratchDirectory();
@@ -383,7 +384,6 @@ public final class BareMachine implements Machine {
   }
 
   private final class Context implements BareContext {
-    private final ClassLoader code = Thread.currentThread().getContextClassLoader();
 
     @Override
     public TaskContext task() {
@@ -469,7 +469,7 @@ public final class BareMachine implements Machine {
 
     @Override
     public void onRelease(String name, Runnable action) {
-      ReleaseHooks.add(code, name, action);
+      host.onRelease(name, action);
     }
   }
 }

@@ -9,8 +9,6 @@ import io.cairn.storage.state.KeyGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 
 /**
  * All output channels of a bare operator's task. Forward messages are copied once, into the buffers
@@ -30,10 +28,8 @@ final class BareOutputs {
   private final int keyGroups;
   private final Chain chain;
   private final ChainOutputs forward;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final BooleanSupplier isOwnThread;
+  private final SendingThreads threads;
   private final Runnable wake;
-  private final CreditSignal credits;
   private final MessageSender.Backlog backlog;
   private final List<Edge> edges = new ArrayList<>();
 
@@ -55,9 +51,8 @@ final class BareOutputs {
     this.keyGroups = keyGroups;
     this.chain = chain;
     this.forward = wiring.buffers();
-    this.isOwnThread = wiring.isOwnThread();
+    this.threads = wiring.threads();
     this.wake = wiring.wake();
-    this.credits = wiring.credits();
     this.backlog = new MessageSender.Backlog(wiring.wake());
     for (int edge = 0; edge < numbers.outputEdges(); edge++) {
       edges.add(new Edge());
@@ -82,65 +77,65 @@ final class BareOutputs {
   }
 
   void close() {
-    lock.lock();
+    threads.lock();
     try {
       phase = Phase.CLOSED;
     } finally {
-      lock.unlock();
+      threads.unlock();
     }
-    credits.arrived();
+    threads.wakeAll();
   }
 
   /** Sets the time by which the rate of the channels is measured. */
   void now(long nanos) {
-    lock.lock();
+    threads.lock();
     try {
       forward.now(nanos);
     } finally {
-      lock.unlock();
+      threads.unlock();
     }
   }
 
   void credited(int port, long now) throws ChannelException {
-    lock.lock();
+    threads.lock();
     try {
       forward.credited(port, now);
     } finally {
-      lock.unlock();
+      threads.unlock();
     }
   }
 
   /** Flushes if that is due, and returns the nanoseconds until the next flush. */
   long flushIfDue(long now) throws ChannelException {
-    lock.lock();
+    threads.lock();
     try {
       forward.flushIfDue(now);
       return forward.flushInNanos(now);
     } finally {
-      lock.unlock();
+      threads.unlock();
     }
   }
 
   /** Lets another thread than the task's wait until no forward channel lacks credit. */
   void awaitCredit() throws InterruptedException {
     while (forward.isBlocked()) {
-      long seen = credits.arrivals();
-      lock.lockInterruptibly();
+      long seen = threads.arrivals();
+      threads.lockInterruptibly();
       try {
         if (phase == Phase.CLOSED) {
           return;
         }
-        forward.useCredit(System.nanoTime());
+        forward.useCredit(threads.nanos());
         if (!forward.isBlocked()) {
           return;
         }
       } catch (ChannelException e) {
         throw failed(e);
       } finally {
-        lock.unlock();
+        threads.unlock();
       }
       wake.run(); // The task then counts as backpressured.
-      credits.awaitMoreThan(seen);
+      threads.awaitMoreThan(seen);
     }
   }
 
@@ -189,7 +184,7 @@ final class BareOutputs {
    * finish marker says that this task has done all that the job's last checkpoint requires.
    */
   void mark(long checkpointId, byte type) throws ChannelException {
-    lock.lock();
+    threads.lock();
     try {
       for (Edge edge : edges) {
         for (OutputPort port : edge.ports) {
@@ -198,7 +193,7 @@ final class BareOutputs {
       }
       forward.flush();
     } finally {
-      lock.unlock();
+      threads.unlock();
     }
   }
 
@@ -231,11 +226,11 @@ final class BareOutputs {
     private void send(int first, int end, byte[] bytes, int offset, int length) {
       Objects.checkFromToIndex(first, end, ports.size());
       Objects.checkFromIndexSize(offset, length, bytes.length);
-      boolean own = isOwnThread.getAsBoolean();
+      boolean own = threads.isOwnThread();
       if (!own) {
         awaitTurn();
       }
-      lock.lock();
+      threads.lock();
       try {
         if (maySend()) {
           if (!own && !forward.hasUnsent()) {
@@ -247,7 +242,7 @@ final class BareOutputs {
           emitted++;
         }
       } finally {
-        lock.unlock();
+        threads.unlock();
       }
     }
 
@@ -258,10 +253,10 @@ final class BareOutputs {
 
     @Override
     public void flush() {
-      boolean own = isOwnThread.getAsBoolean();
+      boolean own = threads.isOwnThread();
       if (own) {
-        lock.lock();
-      } else if (!lock.tryLock()) {
+        threads.lock();
+      } else if (!threads.tryLock()) {
         return;
       }
       try {
@@ -274,7 +269,7 @@ final class BareOutputs {
       } catch (ChannelException e) {
         throw failed(e);
       } finally {
-        lock.unlock();
+        threads.unlock();
       }
     }
   }
@@ -283,7 +278,7 @@ final class BareOutputs {
     try {
       awaitCredit();
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      threads.keepInterrupt();
       throw failed(e);
     }
   }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import org.apache.flink.util.FlinkRuntimeException;
 import org.apache.flink.util.TemporaryClassLoaderContext;
 import org.apache.flink.util.function.RunnableWithException;
 import org.jspecify.annotations.Nullable;
@@ -101,8 +102,14 @@ public final class ControlTask implements BareOperator {
   }
 
   @Override
-  public boolean isFinished() throws Exception {
-    return call(control()::isFinished);
+  public boolean isFinished() {
+    try {
+      return call(control()::isFinished);
+    } catch (RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new FlinkRuntimeException(e);
+    }
   }
 
   @Override

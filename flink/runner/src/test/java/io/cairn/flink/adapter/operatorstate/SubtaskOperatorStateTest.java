@@ -150,7 +150,9 @@ class SubtaskOperatorStateTest {
     List<TaskStateSnapshot> partly = restart(2);
     assertThat(partly).noneMatch(TaskStateSnapshot::isTaskDeployedAsFinished);
     assertThat(partly).extracting(TaskStateSnapshot::isTaskFinished).containsExactly(true, false);
-    assertThat(contents(handlesOf(partly.get(0)))).contains("splits s0.0");
+    // As on Flink, a closed subtask loses the state that is split among the subtasks.
+    assertThat(contents(handlesOf(partly.get(0))))
+        .containsExactly("union u0", "union u1", "rules {r=v0}");
 
     for (SubtaskOperatorState subtask : subtasks) {
       subtask.save(snapshot(filled(0, false), true));

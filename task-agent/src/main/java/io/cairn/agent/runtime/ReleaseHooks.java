@@ -1,4 +1,4 @@
-package io.cairn.agent.task;
+package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
 import java.util.IdentityHashMap;

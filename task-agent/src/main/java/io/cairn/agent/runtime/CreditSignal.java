@@ -1,14 +1,11 @@
-package io.cairn.agent.task;
+package io.cairn.agent.runtime;
 
 /** Lets other threads than a chain's wait for credit on its channels. This class is thread-safe. */
-public final class CreditSignal {
+final class CreditSignal {
   private long arrivals;
 
-  /** Creates a signal for which no credit has arrived. */
-  public CreditSignal() {}
-
   /** Notes that a channel has got credit, or has failed. */
-  public synchronized void arrived() {
+  synchronized void arrived() {
     arrivals++;
     notifyAll();
   }
