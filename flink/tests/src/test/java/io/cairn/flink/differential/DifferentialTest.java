@@ -9,11 +9,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.flink.runtime.minicluster.MiniCluster;
 import org.apache.flink.util.FileUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -36,6 +38,7 @@ final class DifferentialTest {
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
   @Test
+  @Timeout(value = 90, unit = TimeUnit.MINUTES)
   void cairnCommitsFlinksOutputAndKeepsFlinksOrderOfCalls() throws Exception {
     MiniCluster flink = OnMiniCluster.startCluster();
     ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
