@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -46,6 +47,9 @@ public final class ClusterBridge {
    */
   private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(5);
 
+  /** How long an ending process tries to cancel its jobs. That is enough for an election. */
+  private static final Duration LONGEST_EXIT = Duration.ofSeconds(20);
+
   /**
    * The most characters of a job's name that are kept before a numeric suffix. The whole name may
    * have 64 characters.
@@ -63,6 +67,7 @@ public final class ClusterBridge {
   private final Set<String> reportedSettings = new HashSet<>();
   private final Set<Long> reportedEnds = new HashSet<>();
   private final Set<String> warnings = new HashSet<>();
+  private final Set<Long> ended = ConcurrentHashMap.newKeySet();
   private final List<Long> collecting = new CopyOnWriteArrayList<>();
   private final Map<Long, CliException> unreportedFailures = new ConcurrentHashMap<>();
   private volatile boolean commandChecksFailures;
@@ -257,14 +262,28 @@ public final class ClusterBridge {
     cancel(submitted);
   }
 
+  /** A cluster that does not answer must not keep the process from ending. */
   private void cancel(List<Long> jobs) {
-    for (long job : jobs) {
-      try {
-        cancel(job);
-      } catch (CliException | InterruptedException e) {
-        note("job-" + job + " may still run: " + e.getMessage());
-      }
+    Set<Long> open = new ConcurrentSkipListSet<>(jobs);
+    open.removeAll(ended);
+    Thread asking = new Thread(() -> open.forEach(job -> tryCancel(job, open)), "cancel-jobs");
+    asking.setDaemon(true);
+    asking.start();
+    try {
+      asking.join(LONGEST_EXIT.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
+    open.forEach(job -> note("job-" + job + " may still run: the cluster has not answered"));
+  }
+
+  private void tryCancel(long job, Set<Long> open) {
+    try {
+      cancel(job);
+    } catch (CliException | InterruptedException e) {
+      note("job-" + job + " may still run: " + e.getMessage());
+    }
+    open.remove(job);
   }
 
   /**
@@ -331,7 +350,11 @@ public final class ClusterBridge {
   }
 
   private JobInfo info(long job) throws InterruptedException {
-    return await(same -> same.job(job).info(), any -> true);
+    JobInfo info = await(same -> same.job(job).info(), any -> true);
+    if (info.hasEnded()) {
+      ended.add(job);
+    }
+    return info;
   }
 
   private JobInfo awaitEnd(long job) throws InterruptedException {
