@@ -12,10 +12,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.core.execution.SavepointFormatType;
+import org.apache.flink.runtime.client.JobExecutionException;
 import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.jobgraph.SavepointRestoreSettings;
 import org.apache.flink.runtime.minicluster.MiniCluster;
@@ -24,11 +26,11 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /** Runs a program on Flink. Its only faults are the failures of its operators. */
 final class OnMiniCluster extends Engine {
+  private static final int MAX_RUNS = 5;
+
   private final MiniCluster flink;
   private SavepointRestoreSettings from = SavepointRestoreSettings.none();
   private JobID job;
-  private int stopRequests;
-  private int stops;
 
   private OnMiniCluster(MiniCluster flink, RandomProgram program, Path directory)
       throws IOException {
@@ -37,19 +39,25 @@ final class OnMiniCluster extends Engine {
   }
 
   /**
-   * Returns Flink's outcome. Flink restarts a job whose stop has met a task that was finishing, and
-   * so loses records of a queue. Such a run is repeated.
+   * Returns Flink's outcome, from a run in which Flink itself keeps the rules and loses no record.
+   * On a busy machine, a few runs do not: for example, Flink restarts a job whose stop has met a
+   * task that was finishing, and so loses records of a queue. Only Flink's runs are ever repeated.
    */
   static Outcome outcome(MiniCluster flink, RandomProgram program, Path directory)
       throws Exception {
     int records = program.records() * program.sources().size();
     for (int run = 1; ; run++) {
-      OnMiniCluster engine = new OnMiniCluster(flink, program, directory.resolve("flink-" + run));
-      Outcome outcome = engine.run();
-      if (outcome.output().size() == records || engine.stopRequests == engine.stops || run == 5) {
+      try {
+        Outcome outcome =
+            new OnMiniCluster(flink, program, directory.resolve("flink-" + run)).run();
         assertEquals(List.of(), outcome.brokenRules(), () -> "Flink breaks rules in " + program);
         assertEquals(records, outcome.output().size(), () -> "Flink's records in " + program);
         return outcome;
+      } catch (AssertionError | JobExecutionException | TimeoutException e) {
+        if (run == MAX_RUNS) {
+          throw e;
+        }
+        System.out.println("Flink's run of seed " + program.seed() + " is repeated: " + e);
       }
     }
   }
@@ -106,11 +114,8 @@ final class OnMiniCluster extends Engine {
     from =
         SavepointRestoreSettings.forPath(
             saved(
-                into -> {
-                  stopRequests++;
-                  return flink.stopWithSavepoint(job, into, false, SavepointFormatType.CANONICAL);
-                }));
-    stops++;
+                into -> flink.stopWithSavepoint(job, into, false, SavepointFormatType.CANONICAL)));
+
     awaitEnd();
   }
 

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.Job;
-import io.cairn.api.JobArguments;
-import io.cairn.api.JobDefinition;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.flink.FlinkCluster;
 import io.cairn.flink.FlinkProgram;
@@ -36,6 +33,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.flink.util.ExceptionUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -48,8 +46,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the examples that Flink publishes, unchanged and from their jars. */
 @Tag("full")
 class PublishedExamplesIT {
-  /** The rows of a printed table, and the verdict of an example that checks its own rows. */
-  private static final String ROWS = "\\| .*|SUCCESS!";
+  /** The rows of a printed table, and rows that a program prints itself. */
+  private static final String ROWS = "\\| .*|\\+I\\[.*";
 
   private static URLClassLoader examples;
 
@@ -245,11 +243,11 @@ class PublishedExamplesIT {
     "java.functions.AdvancedFunctionsExample, it is in batch mode"
   })
   void theOtherExamplesAreRefusedWithTheirReason(String name, String reason) throws Exception {
-    Job job = example(name).job();
+    FlinkProgram program = withJars(example(name));
+    Exception thrown = assertThrows(Exception.class, program::runOnCairn);
     String message =
-        assertThrows(
-                JobDefinitionException.class,
-                () -> JobDefinition.of(job, JobArguments.of(Map.of())))
+        ExceptionUtils.findThrowable(thrown, JobDefinitionException.class)
+            .orElseThrow()
             .getMessage();
     assertTrue(message.contains(reason), message);
   }
