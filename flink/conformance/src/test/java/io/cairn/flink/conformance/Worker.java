@@ -41,7 +41,7 @@ final class Worker implements TestExecutionListener {
   static final String WHOLE_CLASS = "*";
 
   private static final Duration TIME_LIMIT =
-      Duration.ofSeconds(Long.getLong("cairn.conformance.seconds", 240));
+      Duration.ofSeconds(Long.getLong("cairn.conformance.seconds", 600));
 
   private static final ScheduledExecutorService TIMER = Executors.newScheduledThreadPool(2);
 

@@ -257,20 +257,19 @@ final class Lifecycle implements ControlClient.Listener {
   }
 
   private boolean runsMail() {
-    return started
-        && !suspended
-        && mailbox != null
-        && (mailbox.timersYield() || !mailbox.hasRemainingTimers());
+    return started && !suspended && mailbox != null && mailbox.mayRun();
   }
 
   void receive(int inputEdge, int sender, byte[] bytes, int offset, int length) throws Exception {
     received = true;
-    if (task != null && runsMail()) {
+    // A record may overtake the news that the job has started, or goes on.
+    boolean isRecord = inputEdge != ControlClient.EDGE && bytes[offset] >= 0;
+    if (task != null && (runsMail() || (isRecord && mailbox != null && mailbox.mayRun()))) {
       task.runMail();
     }
     if (inputEdge == ControlClient.EDGE) {
       control.receive(bytes, offset, length);
-    } else if (inputs != null && bytes[offset] >= 0) {
+    } else if (inputs != null && isRecord) {
       inputs.receive(Wiring.gateOf(inputEdge), sender, bytes, offset, length);
     } else if (phase == Phase.RESTORING) {
       early.add(inputEdge, sender, bytes, offset, length);

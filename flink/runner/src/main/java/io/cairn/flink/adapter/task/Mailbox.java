@@ -184,6 +184,13 @@ final class Mailbox extends TaskMailboxImpl {
     }
   }
 
+  /**
+   * Returns whether mail may run. It follows interrupted timers, unless the job lets them yield.
+   */
+  boolean mayRun() {
+    return timersYield() || !hasRemainingTimers();
+  }
+
   boolean hasRemainingTimers() {
     return !remainingTimers.isEmpty();
   }
