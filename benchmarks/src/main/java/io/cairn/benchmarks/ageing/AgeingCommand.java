@@ -33,7 +33,7 @@ public final class AgeingCommand implements Callable<Integer> {
 
   @Option(
       names = "--short",
-      description = "A run of less than two minutes, which finds only fast growth.")
+      description = "A run of about two minutes, which finds only fast growth.")
   private boolean brief;
 
   @Option(
