@@ -262,7 +262,7 @@ final class Lifecycle implements ControlClient.Listener {
 
   void receive(int inputEdge, int sender, byte[] bytes, int offset, int length) throws Exception {
     received = true;
-    // A record may overtake the news that the job has started, or goes on.
+    // A record may arrive before the message that the job has started or resumed.
     boolean isRecord = inputEdge != ControlClient.EDGE && bytes[offset] >= 0;
     if (task != null && (runsMail() || (isRecord && mailbox != null && mailbox.mayRun()))) {
       task.runMail();
