@@ -28,81 +28,64 @@ import org.apache.flink.util.Collector;
 @SuppressWarnings("serial")
 enum Stage {
   /** A function in the chain of the operator before it. */
-  CHAINED_MAP {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return in.map(number -> (number * 31 + 7) % 1_000_003);
-    }
-  },
-  SHUFFLE {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return in.rebalance().transform("order", Types.LONG, new CallOrder(evidence, true));
-    }
-  },
-  KEYED_COUNT {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return counted(in, in.filter(number -> false).uid(uid + "-none"));
-    }
-  },
-  TIMERS {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return in.keyBy(number -> number, Types.LONG).process(new UntilWatermark());
-    }
-  },
-  ORDERED_CALLS {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return AsyncDataStream.orderedWait(in, new SlowCall(), 5, TimeUnit.MINUTES, 5);
-    }
-  },
-  UNORDERED_CALLS {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return AsyncDataStream.unorderedWait(in, new SlowCall(), 5, TimeUnit.MINUTES, 20);
-    }
-  },
-  COORDINATED {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return in.transform("coordinated", Types.LONG, new Coordinated(evidence));
-    }
-  },
+  CHAINED_MAP,
+  SHUFFLE,
+  KEYED_COUNT,
+  TIMERS,
+  ORDERED_CALLS,
+  UNORDERED_CALLS,
+  COORDINATED,
   /** Large records go to a slow receiver. */
-  BACKPRESSURE {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return in.map(number -> number + " ".repeat(4_000))
-          .uid(uid + "-padded")
-          .rebalance()
-          .map(
-              text -> {
-                Thread.sleep(2);
-                return Long.parseLong(text.strip());
-              });
-    }
-  },
+  BACKPRESSURE,
   /** An operator emits a marker, and blocks until the next chain has got it. */
-  BLOCKING {
-    @Override
-    SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
-      return in.flatMap(new AwaitsMarker(evidence))
-          .uid(uid + "-sender")
-          .rebalance()
-          .filter(
-              number -> {
-                if (number < 0) {
-                  evidence.note("marker" + number, "");
-                }
-                return number >= 0;
-              });
-    }
-  };
+  BLOCKING;
 
-  /** Adds the operators. The caller gives the last one its uid. */
-  abstract SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence);
+  /**
+   * Adds the operators. The caller gives the last one its uid.
+   *
+   * <p>The constants must have no bodies with lambdas. Tasks that deserialize such lambdas at the
+   * same time initialize the enum and a constant's class in opposite orders, and deadlock.
+   */
+  SingleOutputStreamOperator<Long> add(DataStream<Long> in, String uid, Evidence evidence) {
+    return switch (this) {
+      case CHAINED_MAP -> in.map(number -> (number * 31 + 7) % 1_000_003);
+      case SHUFFLE -> in.rebalance().transform("order", Types.LONG, new CallOrder(evidence, true));
+      case KEYED_COUNT -> counted(in, in.filter(number -> false).uid(uid + "-none"));
+      case TIMERS -> in.keyBy(number -> number, Types.LONG).process(new UntilWatermark());
+      case ORDERED_CALLS -> AsyncDataStream.orderedWait(in, new SlowCall(), 5, TimeUnit.MINUTES, 5);
+      case UNORDERED_CALLS ->
+          AsyncDataStream.unorderedWait(in, new SlowCall(), 5, TimeUnit.MINUTES, 20);
+      case COORDINATED -> in.transform("coordinated", Types.LONG, new Coordinated(evidence));
+      case BACKPRESSURE -> withBackpressure(in, uid);
+      case BLOCKING -> blocking(in, uid, evidence);
+    };
+  }
+
+  private static SingleOutputStreamOperator<Long> withBackpressure(
+      DataStream<Long> in, String uid) {
+    return in.map(number -> number + " ".repeat(4_000))
+        .uid(uid + "-padded")
+        .rebalance()
+        .map(
+            text -> {
+              Thread.sleep(2);
+              return Long.parseLong(text.strip());
+            });
+  }
+
+  private static SingleOutputStreamOperator<Long> blocking(
+      DataStream<Long> in, String uid, Evidence evidence) {
+    return in.flatMap(new AwaitsMarker(evidence))
+        .uid(uid + "-sender")
+        .rebalance()
+        .filter(
+            number -> {
+              if (number < 0) {
+                evidence.note("marker" + number, "");
+              }
+              return number >= 0;
+            });
+  }
 
   /** Counts the records of each key in two inputs. */
   static SingleOutputStreamOperator<Long> counted(DataStream<Long> one, DataStream<Long> other) {
