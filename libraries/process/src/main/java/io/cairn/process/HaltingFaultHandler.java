@@ -16,7 +16,7 @@ public final class HaltingFaultHandler implements FaultHandler {
 
   /** Creates a handler that prints to standard error and names {@code node} in its message. */
   public HaltingFaultHandler(String node) {
-    this(node, System.err, code -> Runtime.getRuntime().halt(code));
+    this(node, LastLine.stream(), code -> Runtime.getRuntime().halt(code));
   }
 
   HaltingFaultHandler(String node, PrintStream out, IntConsumer halt) {

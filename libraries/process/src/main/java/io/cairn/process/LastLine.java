@@ -2,6 +2,7 @@ package io.cairn.process;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,21 @@ public final class LastLine {
    */
   private static volatile @Nullable String jsonNode;
 
+  /** The real standard error, if {@code System.err} has been replaced. */
+  private static volatile @Nullable PrintStream realError;
+
   private LastLine() {}
+
+  /** Keeps printing to this stream after {@code System.err} has been replaced. */
+  public static void keepStream(PrintStream standardError) {
+    realError = standardError;
+  }
+
+  /** Returns standard error, without any filter for stray lines. */
+  public static PrintStream stream() {
+    PrintStream real = realError;
+    return real == null ? System.err : real;
+  }
 
   /** Switches the output to JSON objects with the same fields as the log. */
   public static void asJson(String node) {
@@ -31,8 +46,8 @@ public final class LastLine {
 
   /** Prints a message on standard error. */
   public static void print(String line) {
-    System.err.print(text(line, null));
-    System.err.flush();
+    stream().print(text(line, null));
+    stream().flush();
   }
 
   /** Returns the text to print, including the cause's stack trace and a final line break. */
@@ -48,12 +63,18 @@ public final class LastLine {
   }
 
   static String json(String node, String line, @Nullable Throwable cause) {
+    return json(node, "cairn", "ERROR", line, cause);
+  }
+
+  /** Returns a line of a JSON log, including its line break. */
+  public static String json(
+      String node, String logger, String level, String line, @Nullable Throwable cause) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("at", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
     json.put("message", line);
-    json.put("logger", "cairn");
+    json.put("logger", logger);
     json.put("thread", Thread.currentThread().getName());
-    json.put("level", "ERROR");
+    json.put("level", level);
     if (cause != null) {
       json.put("stack_trace", VisibleText.trace(cause));
     }

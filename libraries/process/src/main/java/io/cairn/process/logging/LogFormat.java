@@ -4,12 +4,17 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import io.cairn.process.LastLine;
+import io.cairn.process.Supervisor;
 import io.cairn.process.VisibleText;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.config.ConfigFile;
 import io.cairn.process.config.ConfigSection;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -84,6 +89,40 @@ public enum LogFormat {
       appender.stop();
       appender.setEncoder(encoder);
       appender.start();
+      if (appender instanceof ConsoleAppender<?> console) {
+        appender.setOutputStream(
+            new Unclosed(console.getTarget().equals("System.err") ? System.err : System.out));
+      }
+    }
+    catchStrayLines(node);
+  }
+
+  /**
+   * Makes JSON of what is printed past the logger. Standard output is included only under a
+   * supervisor, which merges it into the log. Elsewhere a script may wait for the line "ready".
+   */
+  private static void catchStrayLines(String node) {
+    LastLine.keepStream(System.err);
+    System.setErr(StrayLines.asJson(System.err, node, "stderr"));
+    if (Supervisor.ofThisProcess() != Supervisor.NONE) {
+      System.setOut(StrayLines.asJson(System.out, node, "stdout"));
+    }
+  }
+
+  /** A stream that stays open when its appender stops. */
+  private static final class Unclosed extends FilterOutputStream {
+    Unclosed(OutputStream target) {
+      super(target);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      out.write(bytes, offset, length);
+    }
+
+    @Override
+    public void close() throws IOException {
+      flush();
     }
   }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.LastLine;
+import io.cairn.process.Supervisor;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.config.ConfigFile;
 import io.cairn.process.config.ConfigSection;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -106,6 +108,34 @@ class LogFormatTest {
       log.warn("two\nlines", new IllegalStateException("no"));
       LastLine.print("c1.yaml:3: \"slots\" is wrong");
       new HaltingFaultHandler("a1").diskFailed("full", new IllegalStateException("io"));
+    }
+  }
+
+  @Test
+  void whatIsPrintedPastTheLoggerIsJsonToo() throws Exception {
+    Finished printer =
+        Jvm.plain()
+            .launch(Printer.class)
+            .with(Map.of(Supervisor.VARIABLE, "kubernetes"))
+            .runWithErrorsApart(Duration.ofMinutes(1));
+    List<String> said = new ArrayList<>();
+    for (String line : (printer.output() + printer.errors()).lines().toList()) {
+      JsonNode json = new ObjectMapper().readTree(line);
+      said.add(json.path("logger").asText() + " " + json.path("message").asText().length());
+    }
+    assertEquals(
+        List.of("stdout 11", "io.cairn.Printer 6", "stderr 9", "stderr 16384", "stderr 16"), said);
+  }
+
+  static final class Printer {
+    private Printer() {}
+
+    public static void main(String[] args) {
+      LogFormat.JSON.use("a1");
+      System.out.println("ready id=a1");
+      System.err.print("\"half");
+      LoggerFactory.getLogger("io.cairn.Printer").info("logged");
+      System.err.println("done\n" + "x".repeat(16_400));
     }
   }
 }
