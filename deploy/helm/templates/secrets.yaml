@@ -62,5 +62,11 @@ data:
   {{- $lines = append $lines (printf "%s %s sha256:%s" $who $role (sha256sum $token)) }}
   {{ $who }}: {{ b64enc $token }}
   {{- end }}
-  tokens: {{ printf "%s\n" (concat $lines .Values.tokens.extra | join "\n") | b64enc }}
+  {{- /* The coordinators remember these revocations, so that no rollback can undo them. */}}
+  {{- $lines = concat $lines .Values.tokens.extra }}
+  {{- $valid := join " " $lines }}
+  {{- range regexFindAll "sha256:[0-9a-f]{64}" (get $old "tokens" | b64dec) -1 | uniq }}
+  {{- if not (contains . $valid) }}{{ $lines = append $lines (printf "# revoked %s" .) }}{{ end }}
+  {{- end }}
+  tokens: {{ printf "%s\n" (join "\n" $lines) | b64enc }}
 {{- end }}

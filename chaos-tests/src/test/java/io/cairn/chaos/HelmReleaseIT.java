@@ -12,6 +12,7 @@ import io.cairn.process.tls.CertificateAuthority.Validity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,7 +108,11 @@ class HelmReleaseIT {
     assertFalse(node.attempt(inNamespace("helm rollback cairn 1 --no-hooks")).succeeded());
     assertFalse(node.attempt(inNamespace("helm rollback cairn --no-hooks")).succeeded());
     String tokens = secret("cairn-tokens", "tokens");
-    assertFalse(tokens.contains(old));
+    assertEquals(
+        List.of("# revoked sha256:" + old),
+        tokens.lines().filter(line -> line.contains(old)).toList());
+    assertFalse(type(UPGRADE + " --no-hooks").contains("has revoked a token"));
+    assertEquals(tokens, secret("cairn-tokens", "tokens"));
     assertTrue(tokens.contains(Token.hash(secret("cairn-tokens", "admin").strip())));
   }
 

@@ -99,6 +99,9 @@ final class Coordinator implements AutoCloseable {
       throws ReplicaStartException, IOException, InterruptedException {
     DirectoryLock unused = opened(lock(config));
     Optional<Tls> tls = openTls(config);
+    if (config.security().tokens().isPresent()) {
+      components.push(config.security().tokens().get().keepRevocationsIn(config.dataDir()));
+    }
     BlobStore blobs = opened(openStore(config));
     JraftReplicatedState replica = opened(replica(config, tls, faults));
     CoordinatorHistory history =

@@ -1,5 +1,6 @@
 package io.cairn.process.security;
 
+import io.cairn.process.Repeated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -11,10 +12,35 @@ import java.util.function.LongSupplier;
  * reloaded} when it changes. This class is thread-safe.
  */
 public final class TokenFile {
+  private static final long LOOK_MILLIS = 2_000;
+
+  private final Revocations revocations = new Revocations();
   private final WatchedFile<TokenList> tokens;
 
-  private TokenFile(WatchedFile<TokenList> tokens) {
-    this.tokens = tokens;
+  private TokenFile(Path file, LongSupplier nanoClock) throws IOException {
+    this.tokens = new WatchedFile<>(file, this::read, nanoClock);
+  }
+
+  private TokenList read(Path file) throws IOException {
+    TokenList list = TokenList.read(file);
+    revocations.addFrom(file);
+    return list;
+  }
+
+  /**
+   * Keeps the {@link Revocations} in a file in this directory, so that they outlive the process.
+   */
+  public Repeated.Running keepRevocationsIn(Path directory) throws IOException {
+    Path file = directory.resolve("revoked-tokens");
+    revocations.load(file);
+    revocations.store(file);
+    Runnable look =
+        () -> {
+          TokenList unused = tokens.current();
+          revocations.store(file);
+        };
+    return new Repeated("store revoked tokens", look)
+        .start("revocations", LOOK_MILLIS, LOOK_MILLIS);
   }
 
   /**
@@ -27,11 +53,14 @@ public final class TokenFile {
   }
 
   static TokenFile open(Path file, LongSupplier nanoClock) throws IOException {
-    return new TokenFile(new WatchedFile<>(file, TokenList::read, nanoClock));
+    return new TokenFile(file, nanoClock);
   }
 
   /** Returns the owner of a valid token. Changes to the file take effect within a second. */
   public Optional<Principal> find(String presented) {
-    return tokens.current().find(presented, Instant.now());
+    return tokens
+        .current()
+        .find(presented, Instant.now())
+        .filter(owner -> !revocations.includes(presented));
   }
 }

@@ -131,4 +131,20 @@ final class TokenFileTest {
         assertThrows(IOException.class, () -> TokenFile.open(directory.resolve("none")));
     assertTrue(e.getMessage().contains("cairn token create"), e.getMessage());
   }
+
+  @Test
+  void aRevokedTokenStaysInvalidWhenTheOldFileComesBack() throws Exception {
+    Path file = directory.resolve("tokens");
+    String old = stored("ada", Role.ADMIN, "leaked").line() + "\n";
+    String other = stored("ci", Role.VIEWER, "kept").line() + "\n";
+    Files.writeString(file, other + "# revoked sha256:" + Token.hash("leaked") + "\n");
+    TokenFile.open(file).keepRevocationsIn(directory).close();
+
+    Files.writeString(file, old + other);
+    TokenFile restarted = TokenFile.open(file);
+    assertTrue(restarted.find("leaked").isPresent(), "the file alone would accept it");
+    restarted.keepRevocationsIn(directory).close();
+    assertEquals(Optional.empty(), restarted.find("leaked"));
+    assertTrue(restarted.find("kept").isPresent());
+  }
 }
