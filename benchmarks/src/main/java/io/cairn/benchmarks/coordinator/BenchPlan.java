@@ -10,6 +10,7 @@ import java.util.List;
  *
  * @param directory the directory for all data, on the disk that is to be measured
  * @param options additional options for the coordinators' JVMs
+ * @param launcher the words before the command of each coordinator, such as {@code nice}
  * @param warmup the warm-up before each measurement of throughput or latency
  * @param measure the duration of each such measurement
  * @param failovers how often the leader is killed
@@ -18,13 +19,15 @@ import java.util.List;
 record BenchPlan(
     Path directory,
     List<String> options,
+    List<String> launcher,
     Duration warmup,
     Duration measure,
     int failovers,
     Duration elections) {
   /** Returns a copy with other durations for the warm-up and the measurement. */
   BenchPlan lasting(Duration otherWarmup, Duration otherMeasure) {
-    return new BenchPlan(directory, options, otherWarmup, otherMeasure, failovers, elections);
+    return new BenchPlan(
+        directory, options, launcher, otherWarmup, otherMeasure, failovers, elections);
   }
 
   /** Starts a new cluster in the subdirectory with this name. */
@@ -36,7 +39,7 @@ record BenchPlan(
    * Starts a new cluster whose configuration has additional settings in its {@code raft} section.
    */
   Coordinators cluster(String name, String raft) throws IOException, InterruptedException {
-    return Coordinators.start(directory.resolve(name), options, raft);
+    return Coordinators.start(directory.resolve(name), this, raft, "");
   }
 
   /**
@@ -44,6 +47,6 @@ record BenchPlan(
    * the prefix {@code network}.
    */
   Coordinators clusterAt(String name, String network) throws IOException, InterruptedException {
-    return Coordinators.start(directory.resolve(name), options, "", network);
+    return Coordinators.start(directory.resolve(name), this, "", network);
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.benchmarks.coordinator;
 
 import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.BusyLoops;
 import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.WorkOptions;
 import java.io.IOException;
@@ -58,6 +59,9 @@ public final class CoordinatorBench implements Callable<Integer> {
     }
   }
 
+  /** The busy processes end by themselves after this time, even if the benchmark is killed. */
+  private static final Duration LONGEST_RUN = Duration.ofHours(2);
+
   @Mixin private final ReportOptions output = new ReportOptions();
   @Mixin private final WorkOptions place = new WorkOptions();
 
@@ -97,6 +101,15 @@ public final class CoordinatorBench implements Callable<Integer> {
   private int agentRounds;
 
   @Option(
+      names = "--busy",
+      paramLabel = "N",
+      defaultValue = "0",
+      description =
+          "Run N busy processes too. They and the coordinators get a lower priority than"
+              + " the simulated agents.")
+  private int busy;
+
+  @Option(
       names = "--election-seconds",
       defaultValue = "180",
       description = "How long to watch for elections under load.")
@@ -116,7 +129,19 @@ public final class CoordinatorBench implements Callable<Integer> {
     if (!options.isEmpty()) {
       report.setting("coordinator options", options);
     }
-    place.run(root -> measureAll(root, report));
+    if (busy > 0) {
+      report.setting("busy processes", busy);
+    }
+    place.run(
+        root -> {
+          BusyLoops loops =
+              BusyLoops.beside(busy, launcher(), LONGEST_RUN, root.resolve("busy.log"));
+          try {
+            measureAll(root, report);
+          } finally {
+            loops.close();
+          }
+        });
     output.publish(report);
     return 0;
   }
@@ -135,10 +160,15 @@ public final class CoordinatorBench implements Callable<Integer> {
     }
   }
 
+  private List<String> launcher() {
+    return busy == 0 ? List.of() : List.of("nice", "-n", "10");
+  }
+
   private BenchPlan plan(Path root, int warmupSeconds) {
     return new BenchPlan(
         root,
         options,
+        launcher(),
         Duration.ofSeconds(warmupSeconds),
         Duration.ofSeconds(seconds),
         failovers,

@@ -28,7 +28,7 @@ final class Coordinators implements AutoCloseable {
   private static final int PORTS_EACH = 3;
 
   private final Path directory;
-  private final List<String> options;
+  private final BenchPlan plan;
   private final List<Integer> ports;
 
   /**
@@ -39,36 +39,26 @@ final class Coordinators implements AutoCloseable {
 
   private final List<ChildProcess> processes = new ArrayList<>();
 
-  private Coordinators(Path directory, List<String> options, List<Integer> ports, String network) {
+  private Coordinators(Path directory, BenchPlan plan, List<Integer> ports, String network) {
     this.network = network;
     this.directory = directory;
-    this.options = options;
+    this.plan = plan;
     this.ports = ports;
   }
 
   /**
-   * Starts the coordinators on the loopback address, and waits until all of them are ready for
-   * requests.
+   * Starts the coordinators, and waits until all of them are ready for requests.
    *
    * @param directory the data directory, which must be empty or missing
-   * @param options additional JVM options
    * @param raft additional settings for the {@code raft} section of the configuration, in YAML flow
    *     style; empty for the defaults
+   * @param network the prefix of the coordinators' IP addresses; empty for the loopback address
    */
-  static Coordinators start(Path directory, List<String> options, String raft)
-      throws IOException, InterruptedException {
-    return start(directory, options, raft, "");
-  }
-
-  /**
-   * Starts the coordinators, each on its own IP address. An address is the prefix {@code network}
-   * followed by the coordinator's number.
-   */
-  static Coordinators start(Path directory, List<String> options, String raft, String network)
+  static Coordinators start(Path directory, BenchPlan plan, String raft, String network)
       throws IOException, InterruptedException {
     Files.createDirectories(directory.resolve("store"));
     Coordinators all =
-        new Coordinators(directory, options, FreePorts.find(REPLICAS * PORTS_EACH), network);
+        new Coordinators(directory, plan, FreePorts.find(REPLICAS * PORTS_EACH), network);
     boolean done = false;
     try {
       for (int i = 0; i < REPLICAS; i++) {
@@ -110,10 +100,12 @@ final class Coordinators implements AutoCloseable {
 
   private ChildProcess launch(int index) throws IOException {
     List<String> own = new ArrayList<>();
-    options.forEach(option -> own.add(option.replace("%i", "c" + (index + 1))));
+    plan.options().forEach(option -> own.add(option.replace("%i", "c" + (index + 1))));
     own.add(0, "-D" + ParentWatch.PROPERTY + "=" + ParentWatch.STDIN);
     String cairn = Path.of(System.getProperty("cairn.home"), "bin", "cairn").toString();
-    return Launch.of(cairn, "coordinator", "--config", config(index).toString())
+    List<String> command = new ArrayList<>(plan.launcher());
+    command.addAll(List.of(cairn, "coordinator", "--config", config(index).toString()));
+    return Launch.of(command.toArray(String[]::new))
         .with(
             Map.of(
                 "JAVA_HOME",
@@ -171,7 +163,7 @@ final class Coordinators implements AutoCloseable {
 
   /** Returns the current leader, determined by a linearizable read. */
   Leader leader() throws InterruptedException {
-    ClusterInfo.Leader leader = client().cluster().leader();
+    ClusterInfo.Leader leader = client().within(READY_BOUND).cluster().leader();
     if (leader == null) {
       throw new IllegalStateException("the cluster names no leader");
     }

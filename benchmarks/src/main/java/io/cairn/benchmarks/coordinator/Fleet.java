@@ -35,7 +35,7 @@ final class Fleet implements AutoCloseable {
   /** The data address of the agents, on which nothing listens. */
   private static final HostPort NO_PORT = new HostPort("127.0.0.1", 1);
 
-  private static final long BOUND_MILLIS = 60_000;
+  private static final long BOUND_MILLIS = 180_000;
 
   private final AdminClient admin;
   private final LoadWatch watch = new LoadWatch();

@@ -77,6 +77,11 @@ final class LoadAgent implements SessionListener, AutoCloseable {
     session.start("");
   }
 
+  /** Repeats an overdue heartbeat, as a thread of a real agent does. */
+  void keepAlive() {
+    session.keepAlive();
+  }
+
   @Override
   public void deploy(Deploy deploy) {
     LoadedJob known = jobs.get(deploy.getJobId());

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -22,6 +23,7 @@ final class LoadWatch {
 
   private long newestTerm;
   private String broken = "";
+  private final Map<String, Integer> reasons = new TreeMap<>();
   private int lost;
 
   synchronized void viewed(long job, long completedCheckpoint) {
@@ -44,6 +46,12 @@ final class LoadWatch {
   synchronized void lost(String agent, String reason) {
     connected.remove(agent);
     lost++;
+    reasons.merge(reason.replaceAll("[0-9][0-9.:]*", "N"), 1, Integer::sum);
+  }
+
+  /** Returns how many sessions have been lost for each reason. */
+  synchronized Map<String, Integer> reasons() {
+    return new TreeMap<>(reasons);
   }
 
   synchronized void broken(String what) {

@@ -38,7 +38,7 @@ final class ManyAgentsBenchmark implements Closeable {
 
   private static final int IDLE_SECONDS = 3;
   private static final long POLL_MILLIS = 50;
-  private static final Duration BOUND = Duration.ofMinutes(1);
+  private static final Duration BOUND = Duration.ofMinutes(3);
 
   /**
    * The agents have this many times the slots that the job needs, so that the job survives the loss
@@ -85,6 +85,7 @@ final class ManyAgentsBenchmark implements Closeable {
           System.err.println("    gave up: " + e.getMessage());
           report.setting("gave up with " + agents + " agents", String.valueOf(e.getMessage()));
         }
+        System.err.println("    ended sessions: " + benchmark.fleet.watch().reasons());
         benchmark.values.forEach(
             (name, all) -> {
               report.metric("agents" + agents + name, Contender.median(all), null);
@@ -113,6 +114,7 @@ final class ManyAgentsBenchmark implements Closeable {
     Stopwatch idle = new Stopwatch();
     TimeUnit.SECONDS.sleep(IDLE_SECONDS);
     idle.record("IdleSecond", IDLE_SECONDS);
+    count("SessionsLostWithoutFault", fleet.watch().lostSessions());
     for (int round = 0; round < rounds; round++) {
       // The zone is lost first, so that each new leader finds a job that has restarted before.
       loseZone(round % ZONES);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Simulated agents that share a loopback address, and so a zone. Each listens on its own data port,
@@ -25,9 +26,13 @@ final class Zone implements Closeable {
    */
   private static final int BACKLOG = 1_024;
 
+  private static final long KEEP_ALIVE_MILLIS = 50;
+
   private final LoadWatch watch;
   private final FramedClient frames = new FramedClient(FramedPreamble.SESSION);
   private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(Fleet::daemon);
+  private final ScheduledExecutorService heartbeats =
       Executors.newSingleThreadScheduledExecutor(Fleet::daemon);
   private final List<ServerSocket> ports = new ArrayList<>();
   private final List<LoadAgent> agents = new ArrayList<>();
@@ -59,6 +64,13 @@ final class Zone implements Closeable {
       agents.add(agent);
       agent.start();
     }
+    List<LoadAgent> all = List.copyOf(agents);
+    var unused =
+        heartbeats.scheduleWithFixedDelay(
+            () -> all.forEach(LoadAgent::keepAlive),
+            KEEP_ALIVE_MILLIS,
+            KEEP_ALIVE_MILLIS,
+            TimeUnit.MILLISECONDS);
   }
 
   /** Ends all agents without telling the leader, as if their processes were killed. */
@@ -70,6 +82,7 @@ final class Zone implements Closeable {
     agents.forEach(LoadAgent::close);
     frames.close();
     thread.shutdownNow();
+    heartbeats.shutdownNow();
     agents.forEach(agent -> watch.lost(agent.id(), "its zone is lost"));
     agents.clear();
   }

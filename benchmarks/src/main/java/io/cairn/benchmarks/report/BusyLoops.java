@@ -28,12 +28,30 @@ public final class BusyLoops implements AutoCloseable {
    * @param log the file for their output
    */
   public static BusyLoops start(Duration bound, Path log) throws IOException {
+    return start(LOOPS, loop(List.of(), bound).inOwnSession(), log);
+  }
+
+  /**
+   * Starts some loops in this process's session, where their priority counts against that of other
+   * threads.
+   *
+   * @param launcher the words before the command of each loop, such as {@code nice}
+   */
+  public static BusyLoops beside(int count, List<String> launcher, Duration bound, Path log)
+      throws IOException {
+    return start(count, loop(launcher, bound), log);
+  }
+
+  private static Launch loop(List<String> launcher, Duration bound) {
+    List<String> command = new ArrayList<>(launcher);
+    command.addAll(List.of("timeout", "" + bound.toSeconds(), "sh", "-c", "while :; do :; done"));
+    return Launch.of(command.toArray(String[]::new));
+  }
+
+  private static BusyLoops start(int count, Launch loop, Path log) throws IOException {
     BusyLoops busy = new BusyLoops();
-    Launch loop =
-        Launch.of("timeout", "" + bound.toSeconds(), "sh", "-c", "while :; do :; done")
-            .inOwnSession();
     try {
-      for (int i = 0; i < LOOPS; i++) {
+      for (int i = 0; i < count; i++) {
         busy.loops.add(loop.startUnread("busy", log));
       }
     } catch (IOException | RuntimeException e) {

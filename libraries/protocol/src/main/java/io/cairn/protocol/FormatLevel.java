@@ -52,6 +52,9 @@ public final class FormatLevel {
   /** The level from which a keyed task stores a fingerprint of its key function. */
   public static final int KEY_FINGERPRINTS = 13;
 
+  /** The level from which all agents understand {@link PackedPlaces}. */
+  public static final int PACKED_PLACES = 13;
+
   private FormatLevel() {}
 
   /**

@@ -66,7 +66,7 @@ final class AppliedEvents {
     ClusterState before = change.before();
     ClusterState after = change.after();
     if (before.agents().sum() != after.agents().sum()) {
-      for (AgentState agent : after.agents().values()) {
+      for (AgentState agent : candidates(change)) {
         AgentState old = before.agent(agent.id());
         if (old == null
             || old.shownStatus() != agent.shownStatus()
@@ -97,6 +97,17 @@ final class AppliedEvents {
         compare(before.job(job.id()), job);
       }
     }
+  }
+
+  /** Returns the agents that may have changed. Agents register or are lost by the hundred. */
+  private static Iterable<AgentState> candidates(Change change) {
+    AgentState one = null;
+    if (change.event() instanceof Event.RegisterAgent registered) {
+      one = change.after().agent(registered.agent());
+    } else if (change.event() instanceof Event.AgentLost lost) {
+      one = change.after().agent(lost.agent());
+    }
+    return one == null ? change.after().agents().values() : List.of(one);
   }
 
   private void compare(@Nullable JobState before, JobState after) {

@@ -205,6 +205,7 @@ final class Coordinator implements AutoCloseable {
                 components.progress(),
                 new SessionSettings(leaseMillis)
                     .shortestLease(shortestMillis)
+                    .adaptedLease(loop::leaseMillis)
                     .claimed(components.claim()::isSettled)
                     .provenBy(config.security().agentSecret().map(file -> file::keys)),
                 faults));

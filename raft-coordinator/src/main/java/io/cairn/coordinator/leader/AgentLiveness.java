@@ -72,6 +72,9 @@ public final class AgentLiveness {
     }
   }
 
+  /** What a new session costs a leader that is short of processor time. */
+  private static final long NANOS_PER_WAITING_AGENT = TimeUnit.MILLISECONDS.toNanos(15);
+
   /** The newest format level that an incarnation of an agent can read. */
   private record Known(Incarnation incarnation, int format) {}
 
@@ -85,6 +88,13 @@ public final class AgentLiveness {
   private final Patience pauses = new Patience(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   private volatile Runnable deathListener = () -> {};
+  private volatile LongSupplier ownDelayNanos = () -> 0;
+
+  /** Records how long the waiting agents may need to get their sessions. */
+  private final Patience crowds = new Patience(Duration.ZERO, Duration.ZERO);
+
+  /** Records the values of {@link #ownDelayNanos}. */
+  private final Patience ownDelays = new Patience(Duration.ZERO, Duration.ZERO);
 
   /** When an agent that had been declared lost last turned out to be alive. */
   private volatile OptionalLong falseAlarmNanos = OptionalLong.empty();
@@ -112,11 +122,48 @@ public final class AgentLiveness {
    */
   public void heard(AgentId agent, Incarnation incarnation) {
     long now = nanoClock.getAsLong();
+    long unused = ownDelayNanos();
     Contact last = rows.get(agent);
     if (last != null && last.connected() && last.incarnation().equals(incarnation)) {
       pauses.waited(now - last.nanos(), now);
     }
     put(agent, new Contact(incarnation, now, true, false));
+  }
+
+  /** Records that this incarnation has asked for a session. That renews its lease once. */
+  public void returns(AgentId agent, Incarnation incarnation) {
+    boolean connected = of(agent, incarnation).filter(Contact::connected).isPresent();
+    put(agent, new Contact(incarnation, nanoClock.getAsLong(), connected, false));
+  }
+
+  /** Records how many connections wait for a session. */
+  public void awaitSessions(int connections) {
+    crowds.waited(connections * NANOS_PER_WAITING_AGENT, nanoClock.getAsLong());
+  }
+
+  /** Returns the time to allow for the most agents that have waited at once in the last minute. */
+  long crowdMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(crowds.latestNanos(nanoClock.getAsLong()));
+  }
+
+  /** Sets the source of {@link #ownDelayNanos}, which must not block. */
+  public void measureOwnDelayWith(LongSupplier nanos) {
+    ownDelayNanos = nanos;
+  }
+
+  /**
+   * Returns for how long messages of agents may have been waiting in this busy process, and records
+   * that.
+   */
+  long ownDelayNanos() {
+    long nanos = ownDelayNanos.getAsLong();
+    ownDelays.waited(nanos, nanoClock.getAsLong());
+    return nanos;
+  }
+
+  /** Returns the longest such delay of the last minute. */
+  long longestOwnDelayMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(ownDelays.latestNanos(nanoClock.getAsLong()));
   }
 
   /**
@@ -201,6 +248,11 @@ public final class AgentLiveness {
   public Optional<Contact> of(AgentId agent, Incarnation incarnation) {
     return Optional.ofNullable(rows.get(agent))
         .filter(row -> row.incarnation().equals(incarnation));
+  }
+
+  /** Returns the number of agents that have a session. */
+  int sessions() {
+    return (int) rows.values().stream().filter(Contact::connected).count();
   }
 
   /** Forgets all other agents. Without this, each id that was ever used would keep its entry. */

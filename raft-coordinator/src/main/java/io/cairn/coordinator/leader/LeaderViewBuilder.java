@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.leader.LeaderView.Seen;
@@ -24,7 +25,8 @@ import java.util.function.Supplier;
  * <p>An agent is declared lost if it stays silent for longer than its lease. Silence counts only
  * while this leader could have received the agent's messages. So the time before the leader was
  * ready does not count, and neither does the time before the agent registered. The count also
- * restarts after this process has been paused. Only the leader's thread may use this class.
+ * restarts after this process has been paused, and leaves out the time for which messages may have
+ * been waiting in this process. Only the leader's thread may use this class.
  */
 final class LeaderViewBuilder {
   /** After a living agent was declared lost, the lease does not shrink for this long. */
@@ -37,6 +39,18 @@ final class LeaderViewBuilder {
    */
   private static final int WAITS_PER_SESSION = 3;
 
+  /**
+   * An overloaded leader makes the lease this many times its own delay at once. Agents wait half a
+   * lease for an answer, which is then three times the delay.
+   */
+  private static final int DELAYS_PER_LEASE = 6;
+
+  /** Only many agents can overload a leader. With few, a long delay is a single pause. */
+  private static final long MOST_MILLIS_PER_AGENT = 60;
+
+  /** More agents than this cannot all get their sessions at once. */
+  private static final int MANY_AGENTS = 50;
+
   private final AgentLiveness liveness;
   private final Supplier<Lateness> lateness;
   private final AgentTroubles troubles;
@@ -46,6 +60,11 @@ final class LeaderViewBuilder {
 
   /** When this leader first saw each agent as REGISTERED. */
   private final Map<AgentId, Registered> registered = new HashMap<>();
+
+  /** The most sessions that this leader has had at once, and when it reached that number. */
+  private int mostSessions;
+
+  private long lastArrivalNanos;
 
   private boolean hasLooked;
   private boolean hasHandedOver;
@@ -72,6 +91,7 @@ final class LeaderViewBuilder {
     this.readyNanos = nanoClock.getAsLong();
     this.lastLookNanos = readyNanos;
     this.attentiveNanos = readyNanos;
+    this.lastArrivalNanos = readyNanos;
   }
 
   /** Returns the milliseconds since this leader became ready. */
@@ -98,7 +118,9 @@ final class LeaderViewBuilder {
       attentiveNanos = nanoClock.getAsLong();
     }
     lastLookNanos = nanoClock.getAsLong();
+    long heardUpToNanos = lastLookNanos - liveness.ownDelayNanos();
     long lease = leaseMillis();
+    noteArrivals(latest.state());
     Map<AgentId, Seen> agents = new HashMap<>();
     Set<AgentId> dead = new HashSet<>();
     for (AgentState agent : latest.state().agents().values()) {
@@ -106,7 +128,7 @@ final class LeaderViewBuilder {
         dead.add(agent.id());
       }
       if (agent.status() == AgentStatus.REGISTERED) {
-        agents.put(agent.id(), seen(agent, lease));
+        agents.put(agent.id(), seen(agent, lease, heardUpToNanos));
       }
     }
     registered.keySet().retainAll(agents.keySet());
@@ -166,13 +188,38 @@ final class LeaderViewBuilder {
         millisSince(attentiveNanos) >= 2 * settings.leaseMillis()
             && !liveness.hadFalseAlarmWithin(AFTER_FALSE_ALARM);
     long least = stable ? settings.shortestLeaseMillis() : settings.leaseMillis();
-    long measured = Math.max(least + extraMillis, liveness.silenceMillis());
+    long overloadMillis =
+        Math.max(
+            liveness.crowdMillis(),
+            Math.min(
+                DELAYS_PER_LEASE * liveness.longestOwnDelayMillis(),
+                MOST_MILLIS_PER_AGENT * registered.size()));
+    long measured =
+        Math.max(Math.max(least + extraMillis, overloadMillis), liveness.silenceMillis());
     return Math.max(least, Math.min(settings.longestLeaseMillis(), measured));
   }
 
-  private Seen seen(AgentState agent, long leaseMillis) {
+  /**
+   * Restarts the leases of the agents without a session while others are still getting theirs. In a
+   * large cluster, an agent may only be waiting for its turn. The number of sessions is bounded, so
+   * this ends.
+   */
+  private void noteArrivals(ClusterState state) {
+    if (state.agents().size() > MANY_AGENTS) {
+      int sessions = liveness.sessions();
+      if (sessions > mostSessions) {
+        mostSessions = sessions;
+        lastArrivalNanos = lastLookNanos;
+      }
+    }
+  }
+
+  private Seen seen(AgentState agent, long leaseMillis, long heardUpToNanos) {
     Optional<AgentLiveness.Contact> heard = liveness.of(agent.id(), agent.incarnation());
     long since = later(heard.map(row -> row.nanos()).orElse(attentiveNanos), attentiveNanos);
+    if (heard.filter(AgentLiveness.Contact::connected).isEmpty()) {
+      since = later(since, lastArrivalNanos);
+    }
     // A new process loads classes when its first session begins, which can take as long as a short
     // lease. An agent therefore has at least the normal lease from its registration on.
     long shortenedMillis = Math.max(0, settings.leaseMillis() - leaseMillis);
@@ -182,7 +229,7 @@ final class LeaderViewBuilder {
     }
     return new Seen(
         heard.isPresent() && heard.get().connected(),
-        millisSince(since),
+        Math.max(0, TimeUnit.NANOSECONDS.toMillis(heardUpToNanos - since)),
         liveness.reported(agent.id(), agent.incarnation()));
   }
 

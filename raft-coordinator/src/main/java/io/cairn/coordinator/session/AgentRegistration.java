@@ -14,7 +14,6 @@ import io.cairn.coordinator.replication.Term;
 import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AgentHello;
-import io.cairn.protocol.v1.CoordinatorMessage;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.Welcome;
@@ -150,7 +149,8 @@ final class AgentRegistration {
     agent
         .connection()
         .send(
-            CoordinatorMessage.newBuilder()
+            settings
+                .answer()
                 .setWelcome(
                     Welcome.newBuilder()
                         .setTerm(term.value())
@@ -165,7 +165,8 @@ final class AgentRegistration {
     int format = FormatLevel.told(hello == null ? 0 : hello.getFormatLevel());
     sessions.knows(event.agent(), incarnation, format);
     sessions.admit(
-        agent, new AgentSession(agent.connection(), term, self, members, sessions.copies()));
+        agent,
+        new AgentSession(agent.connection(), term, self, members, sessions.copies(), settings));
   }
 
   private static Refused.Code codeOf(Outcome.Code code) {

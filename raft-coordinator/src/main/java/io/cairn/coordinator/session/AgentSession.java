@@ -52,6 +52,7 @@ import java.util.TreeMap;
  */
 final class AgentSession {
   private final FramedConnection<CoordinatorMessage> connection;
+  private final SessionSettings settings;
   private final Term term;
   private final Placement self;
   private final JobPush push;
@@ -85,7 +86,9 @@ final class AgentSession {
       Term term,
       Placement self,
       List<Member> sentMembers,
-      CopyBoard copies) {
+      CopyBoard copies,
+      SessionSettings settings) {
+    this.settings = settings;
     this.sentMembers = sentMembers;
     this.connection = connection;
     this.term = term;
@@ -274,6 +277,17 @@ final class AgentSession {
     }
     for (PlanAnswer plan : heartbeat.getPlansList()) {
       progress.plans().answered(plan.getNumber(), RecordCodec.decode(JobPlans.Answer.class, plan));
+    }
+  }
+
+  /**
+   * Sends a confirmation of no report, which agents of all releases take as a sign of life. Any
+   * thread may call this method.
+   */
+  void showAlive() {
+    if (connection.isWritable()) {
+      connection.send(
+          settings.answer().setConfirmed(Confirmed.newBuilder().setTerm(term.value())).build());
     }
   }
 

@@ -99,9 +99,7 @@ final class JobPush {
       return;
     }
     Optional<Deploy> deploy =
-        cache
-            .deployment(term, state, job)
-            .flatMap(common -> JobViews.deploy(common, state, job, self));
+        cache.deployment(term, state, job).flatMap(all -> all.to(self, state, job));
     if (deploy.isPresent()) {
       deployed.put(job.id(), job.attemptNumber());
       connection.send(CoordinatorMessage.newBuilder().setDeploy(deploy.get()).build());

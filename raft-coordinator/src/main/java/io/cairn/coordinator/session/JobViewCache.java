@@ -7,7 +7,6 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.replication.Term;
-import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobView;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * attempt and the progress of its checkpoints. An attempt is one deployment of a job, and each
  * restart begins a new one.
  *
- * <p>The cache saves time, because every session needs both values whenever the job changes, and
- * computing the set means scanning all tasks. Only the single thread that runs all sessions may use
- * this class.
+ * <p>Each term has its own cache. It saves time, because every session needs both values whenever
+ * the job changes, and computing the set means scanning all tasks. Only the single thread that runs
+ * all sessions may use this class.
  */
 final class JobViewCache {
   private record Places(Attempt attempt, Set<Placement> agents) {}
@@ -35,9 +34,7 @@ final class JobViewCache {
   private final Map<JobId, Viewed> views = new HashMap<>();
 
   /** The deployment that was needed last. Sessions are served job by job, so one is enough. */
-  private @Nullable Deployed deployed;
-
-  private record Deployed(Term term, ClusterState state, JobId job, Optional<Deploy> common) {}
+  private @Nullable Deployment deployed;
 
   /**
    * Returns whether a task of the job's newest attempt is placed on this incarnation of the agent.
@@ -57,17 +54,12 @@ final class JobViewCache {
 
   /** Returns the part of the job's deployment that is the same for all agents. */
   // compares by identity, because equals would scan all tasks
-  @SuppressWarnings("ReferenceEquality")
-  Optional<Deploy> deployment(Term term, ClusterState state, JobState job) {
-    Deployed known = deployed;
-    if (known == null
-        || known.state() != state
-        || !known.job().equals(job.id())
-        || !known.term().equals(term)) {
-      known = new Deployed(term, state, job.id(), JobViews.common(term, state, job));
-      deployed = known;
+  /** Returns the deployment of the job's newest attempt, if there is one. */
+  Optional<Deployment> deployment(Term term, ClusterState state, JobState job) {
+    if (deployed == null || !deployed.isOf(job)) {
+      deployed = Deployment.of(term, state, job).orElse(null);
     }
-    return known.common();
+    return Optional.ofNullable(deployed);
   }
 
   /** Returns the job's view, which is the same for all agents. */
@@ -89,5 +81,8 @@ final class JobViewCache {
   void retain(Predicate<JobId> running) {
     places.keySet().removeIf(running.negate());
     views.keySet().removeIf(running.negate());
+    if (deployed != null && !running.test(deployed.job())) {
+      deployed = null;
+    }
   }
 }

@@ -23,6 +23,8 @@ public final class SessionServer implements AutoCloseable {
   private static final long SWEEP_MILLIS = 500;
 
   private final OwnerThread owner;
+  private final Backlog backlog;
+  private final AgentLiveness liveness;
   private final SocketProbes probes = new SocketProbes();
   private final SessionService service;
   private final FramedPreamble preamble;
@@ -42,6 +44,8 @@ public final class SessionServer implements AutoCloseable {
       SessionSettings settings,
       FaultHandler faults) {
     this.owner = new OwnerThread(faults);
+    this.backlog = new Backlog(owner, System::nanoTime);
+    this.liveness = liveness;
     this.preamble = FramedPreamble.SESSION.provenBy(settings.agentSecrets());
     this.service =
         new SessionService(
@@ -50,7 +54,7 @@ public final class SessionServer implements AutoCloseable {
             liveness,
             progress,
             settings,
-            new SessionService.Owner(owner, System::nanoTime, probes));
+            new SessionService.Owner(backlog, System::nanoTime, probes, backlog::nanos));
   }
 
   /** Binds the address and starts serving without TLS. It may be called only once. */
@@ -68,7 +72,11 @@ public final class SessionServer implements AutoCloseable {
    */
   public synchronized void start(InetSocketAddress address, Optional<TlsEngines> tls)
       throws IOException {
-    server = FramedServer.bind(address, preamble, AgentMessage.parser(), service::connection, tls);
+    FramedServer bound =
+        FramedServer.bind(address, preamble, AgentMessage.parser(), service::connection, tls);
+    server = bound;
+    // A hello, and the renewal of a lease under backpressure, also wait for the sessions' thread.
+    liveness.measureOwnDelayWith(() -> bound.readDelayNanos() + backlog.nanos());
     service.listen();
     owner.every(SWEEP_MILLIS, service::sweep);
   }

@@ -13,11 +13,13 @@ import io.cairn.coordinator.replication.Term;
 import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.channel.ConnectionHandler;
 import io.cairn.protocol.channel.FramedConnection;
+import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.CoordinatorMessage;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +31,19 @@ import org.jspecify.annotations.Nullable;
 public final class SessionService {
   private static final long HELLO_SECONDS = 5;
 
+  /**
+   * A thread that is further behind than this is stuck. Agents should then look for another leader.
+   */
+  private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   private final ReplicatedState replicated;
   private final Owner owner;
   private final Sessions sessions;
   private final long fullNanos;
+
+  /** From this backlog on, a heartbeat does not wait for the sessions' thread. */
+  private final long busyNanos;
+
   private final PendingChanges changes = new PendingChanges();
   private final Backpressure backpressure;
   private volatile boolean leads;
@@ -43,8 +54,15 @@ public final class SessionService {
    * @param thread runs one task at a time, in order
    * @param nanoClock a monotonic clock
    * @param probes finds out whether an agent that has disconnected is dead
+   * @param backlogNanos gives the age of the oldest task that the thread has not finished
    */
-  public record Owner(Executor thread, LongSupplier nanoClock, PortProbes probes) {
+  public record Owner(
+      Executor thread, LongSupplier nanoClock, PortProbes probes, LongSupplier backlogNanos) {
+    /** Creates an owner whose thread is never behind. */
+    public Owner(Executor thread, LongSupplier nanoClock, PortProbes probes) {
+      this(thread, nanoClock, probes, () -> 0);
+    }
+
     /** Creates an owner that probes no ports. */
     public Owner(Executor thread, LongSupplier nanoClock) {
       this(thread, nanoClock, PortProbes.NONE);
@@ -69,6 +87,7 @@ public final class SessionService {
     this.owner = owner;
     this.backpressure = new Backpressure(settings.backpressure());
     this.fullNanos = TimeUnit.MILLISECONDS.toNanos(settings.leaseMillis());
+    this.busyNanos = TimeUnit.MILLISECONDS.toNanos(settings.heartbeatMillis()) / 4;
     this.sessions =
         new Sessions(
             replicated,
@@ -161,6 +180,9 @@ public final class SessionService {
   private final class Connection implements ConnectionHandler<AgentMessage, CoordinatorMessage> {
     private Backpressure.@Nullable Share share;
 
+    /** The newest heartbeat that waits for the sessions' thread. */
+    private final AtomicReference<@Nullable AgentHeartbeat> waiting = new AtomicReference<>();
+
     @Override
     public void onOpen(FramedConnection<CoordinatorMessage> connection) {
       Backpressure.Share opened = backpressure.open(connection::reading);
@@ -177,16 +199,41 @@ public final class SessionService {
         return; // no message arrives before onOpen
       }
       sessions.heard(connection);
+      AgentHeartbeat heartbeat = message.hasHeartbeat() ? message.getHeartbeat() : null;
+      if (heartbeat != null) {
+        showAliveIfBusy(connection);
+        if (repeatsWaiting(heartbeat)) {
+          return;
+        }
+        waiting.set(heartbeat);
+      }
       long size = message.getSerializedSize();
       counted.came(size);
       owner
           .thread()
           .execute(
               () -> {
+                waiting.compareAndSet(heartbeat, null);
                 if (!sessions.received(connection, message)) {
                   counted.settled(size);
                 }
               });
+    }
+
+    /** Keeps the agent from giving up its session while the answer to its heartbeat is late. */
+    private void showAliveIfBusy(FramedConnection<CoordinatorMessage> connection) {
+      long backlog = owner.backlogNanos().getAsLong();
+      if (leads && backlog > busyNanos && backlog < STUCK_NANOS) {
+        sessions.showAlive(connection);
+      }
+    }
+
+    /** Returns whether a heartbeat would only add to the backlog, because it says nothing new. */
+    private boolean repeatsWaiting(AgentHeartbeat heartbeat) {
+      AgentHeartbeat earlier = waiting.get();
+      return earlier != null
+          && owner.backlogNanos().getAsLong() > busyNanos
+          && earlier.toBuilder().setSequence(heartbeat.getSequence()).build().equals(heartbeat);
     }
 
     @Override

@@ -111,6 +111,7 @@ final class Sessions {
       return;
     }
     connected.put(connection, new ConnectedAgent(connection, share, nowNanos));
+    liveness.awaitSessions(connected.size() - active.size());
   }
 
   void closed(FramedConnection<CoordinatorMessage> connection, String reason) {
@@ -133,6 +134,14 @@ final class Sessions {
     AgentSession session = admitted.get(connection);
     if (session != null) {
       liveness.heard(session.agent(), session.incarnation());
+    }
+  }
+
+  /** Tells an agent that its session is alive. It is called on the connection's event loop. */
+  void showAlive(FramedConnection<CoordinatorMessage> connection) {
+    AgentSession session = admitted.get(connection);
+    if (session != null) {
+      session.showAlive();
     }
   }
 

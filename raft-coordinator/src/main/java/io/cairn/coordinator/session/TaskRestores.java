@@ -1,6 +1,5 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -11,19 +10,16 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.FormerVersion;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
-import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.StorePaths;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.OperatorRestore;
 import io.cairn.protocol.v1.TaskRestore;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskRestores {
   private final JobGraph graph;
-  private final List<Placement> placement;
   private final JobGraph graphThen;
 
   /**
@@ -48,28 +43,33 @@ final class TaskRestores {
   private final IntFunction<@Nullable SnapshotHandle> handles;
 
   private TaskRestores(
-      JobState job,
-      AttemptState attempt,
-      JobGraph graphThen,
-      IntFunction<@Nullable SnapshotHandle> handles) {
+      JobState job, JobGraph graphThen, IntFunction<@Nullable SnapshotHandle> handles) {
     this.graph = job.spec().graph();
-    this.placement = begun(job, attempt);
+
     this.graphThen = graphThen;
     this.handles = handles;
   }
 
-  /** Adds the snapshots for one agent's tasks. Returns false if the checkpoint no longer exists. */
+  /**
+   * Adds the snapshots for one agent's tasks. Returns false if the checkpoint no longer exists.
+   *
+   * @param tasks the tasks that begin on that agent, in ascending order
+   */
   static boolean add(
-      Deploy.Builder deploy, ClusterState state, JobState job, AttemptState attempt, Placement to) {
+      Deploy.Builder deploy,
+      ClusterState state,
+      JobState job,
+      AttemptState attempt,
+      List<Integer> tasks) {
     CheckpointId from = attempt.restoreFrom();
     deploy.setNewCode(job.versions().starting() != null);
     RestoreOrigin origin = job.savepoints().origin();
     if (from.isNone() && origin != null) {
-      return addOrigin(deploy, state, job, attempt, origin, to);
+      return addOrigin(deploy, state, job, origin, tasks);
     }
     ForeignCheckpoint foreign = job.savepoints().foreign();
     if (from.isNone() && foreign != null) {
-      return addForeign(deploy, job, attempt, foreign, to);
+      return addForeign(deploy, job, foreign, tasks);
     }
     deploy.setRestoreCheckpoint(from.value());
     if (from.isNone()) {
@@ -84,8 +84,8 @@ final class TaskRestores {
     if (info != null) {
       deploy.setRestoreRoot(StorePaths.checkpoint(job.id(), cut));
     }
-    return new TaskRestores(job, attempt, job.graphOf(cut), task -> handle(cut, task))
-        .addShare(deploy, to, addDropped(deploy, job, cut));
+    return new TaskRestores(job, job.graphOf(cut), task -> handle(cut, task))
+        .addShare(deploy, tasks, addDropped(deploy, job, cut));
   }
 
   /**
@@ -117,31 +117,12 @@ final class TaskRestores {
     return dropped;
   }
 
-  /**
-   * Returns the placement of the tasks that start with this attempt, which is the job's newest
-   * deployment. After a partial restart, some tasks keep running and restore nothing. Their entry
-   * is {@link Placement#NOWHERE}.
-   */
-  private static List<Placement> begun(JobState job, AttemptState attempt) {
-    if (attempt.regions().isWhole()) {
-      return attempt.placement();
-    }
-    FailoverRegions regions = new FailoverRegions(job.spec().graph());
-    List<Placement> begun = new ArrayList<>();
-    for (Placement place : attempt.placement()) {
-      Attempt began = attempt.regions().attempt(regions.of(begun.size()));
-      begun.add(began.equals(attempt.number()) ? place : Placement.NOWHERE);
-    }
-    return begun;
-  }
-
   private static boolean addOrigin(
       Deploy.Builder deploy,
       ClusterState state,
       JobState job,
-      AttemptState attempt,
       RestoreOrigin origin,
-      Placement to) {
+      List<Integer> tasks) {
     JobState source = state.job(origin.job());
     CheckpointState cut = source == null ? null : source.checkpoint(origin.savepoint());
     if (source == null || cut == null) {
@@ -157,8 +138,8 @@ final class TaskRestores {
         .addAllDroppedStates(origin.droppedStates())
         .setRestoreRoot(
             info == null ? StorePaths.job(source.id()) : StorePaths.checkpoint(source.id(), cut));
-    return new TaskRestores(job, attempt, source.graphOf(cut), task -> handle(cut, task))
-        .addShare(deploy, to, origin.dropped());
+    return new TaskRestores(job, source.graphOf(cut), task -> handle(cut, task))
+        .addShare(deploy, tasks, origin.dropped());
   }
 
   /**
@@ -166,14 +147,19 @@ final class TaskRestores {
    * their operator and their index within it, because the checkpoint's graph and the current graph
    * may number their tasks differently.
    */
-  private boolean addShare(Deploy.Builder deploy, Placement to, SortedSet<String> dropped) {
+  private boolean addShare(Deploy.Builder deploy, List<Integer> tasks, SortedSet<String> dropped) {
     int first = 0;
+    int next = 0;
     for (OperatorNode operator : graph.operators()) {
-      OperatorNode then = graphThen.operator(operator.id());
       int end = first + operator.parallelism();
+      int from = next;
+      while (next < tasks.size() && tasks.get(next) < end) {
+        next++;
+      }
+      OperatorNode then = from == next ? null : graphThen.operator(operator.id());
       if (then != null
           && !dropped.contains(operator.id())
-          && !addOperator(deploy, to, operator, then, first)) {
+          && !addOperator(deploy, tasks.subList(from, next), operator, then, first)) {
         return false;
       }
       first = end;
@@ -182,23 +168,20 @@ final class TaskRestores {
   }
 
   private boolean addOperator(
-      Deploy.Builder deploy, Placement to, OperatorNode now, OperatorNode then, int first) {
+      Deploy.Builder deploy, List<Integer> tasks, OperatorNode now, OperatorNode then, int first) {
     int firstThen = graphThen.firstTask(then.id());
-    List<Placement> places = placement.subList(first, first + now.parallelism());
     if (now.parallelism() != then.parallelism()) {
-      return !places.contains(to) || addAll(deploy, then, firstThen);
+      return addAll(deploy, then, firstThen);
     }
-    for (int instance = 0; instance < places.size(); instance++) {
-      if (places.get(instance).equals(to)) {
-        SnapshotHandle handle = handles.apply(firstThen + instance);
-        if (handle == null) {
-          return false;
-        }
-        TaskRestore.Builder restore =
-            TaskRestore.newBuilder().setTask(first + instance).setHandle(message(handle));
-        deploy.addRestores(
-            first == firstThen ? restore : restore.setFormerTask(firstThen + instance));
+    for (int task : tasks) {
+      int former = firstThen + task - first;
+      SnapshotHandle handle = handles.apply(former);
+      if (handle == null) {
+        return false;
       }
+      TaskRestore.Builder restore =
+          TaskRestore.newBuilder().setTask(task).setHandle(message(handle));
+      deploy.addRestores(former == task ? restore : restore.setFormerTask(former));
     }
     return true;
   }
@@ -208,11 +191,7 @@ final class TaskRestores {
    * checkpoint, but may have been made smaller.
    */
   private static boolean addForeign(
-      Deploy.Builder deploy,
-      JobState job,
-      AttemptState attempt,
-      ForeignCheckpoint foreign,
-      Placement to) {
+      Deploy.Builder deploy, JobState job, ForeignCheckpoint foreign, List<Integer> tasks) {
     List<Integer> parallelism = job.savepoints().foreignParallelism();
     JobGraph now = job.spec().graph();
     JobGraph then = parallelism.isEmpty() ? now : now.withParallelism(parallelism);
@@ -224,8 +203,8 @@ final class TaskRestores {
         .setRestoreOtherJob(true)
         .setRestoreStore(foreign.store())
         .setRestoreRoot(foreign.directory());
-    return new TaskRestores(job, attempt, then, foreign.handles()::get)
-        .addShare(deploy, to, new TreeSet<>());
+    return new TaskRestores(job, then, foreign.handles()::get)
+        .addShare(deploy, tasks, new TreeSet<>());
   }
 
   /**

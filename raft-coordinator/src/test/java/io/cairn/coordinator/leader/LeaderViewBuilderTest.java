@@ -200,4 +200,39 @@ final class LeaderViewBuilderTest {
     }
     assertFalse(isHeardAfter(500), "now it is the agent's silence");
   }
+
+  @Test
+  void theTimeForWhichMessagesWaitInTheLeaderDoesNotCountAgainstAnAgent() {
+    liveness.heard(AGENT, new Incarnation(1));
+    long readUpTo = nanos();
+    liveness.measureOwnDelayWith(() -> nanos() - readUpTo);
+    for (int look = 0; look < 20; look++) {
+      assertTrue(isHeardAfter(500));
+    }
+    liveness.measureOwnDelayWith(() -> 0);
+    assertFalse(isHeardAfter(500), "the leader has caught up, and there was no message");
+  }
+
+  @Test
+  void aCrowdOfWaitingAgentsLengthensTheLease() {
+    liveness.awaitSessions(1_000);
+    assertEquals(15_000, measuredLeaseMillis());
+  }
+
+  @Test
+  void noAgentIsLostWhileOthersAreStillGettingTheirSessions() {
+    ClusterState large = state;
+    for (int number = 2; number <= 60; number++) {
+      Event registration =
+          new Event.RegisterAgent(
+              new AgentId("a" + number), "nonce", "host", number, 4, SalvageWait.NONE, "");
+      large = StateMachine.apply(large, new Batch(0, 1, List.of(registration))).next();
+    }
+    for (int number = 2; number <= 60; number++) {
+      liveness.heard(new AgentId("a" + number), new Incarnation(number));
+      assertTrue(isHeardAfter(1_000, large, AGENT));
+    }
+    assertTrue(isHeardAfter(1_500, large, AGENT));
+    assertFalse(isHeardAfter(1_500, large, AGENT), "a lease has passed since the last arrival");
+  }
 }

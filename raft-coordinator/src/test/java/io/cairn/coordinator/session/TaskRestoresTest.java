@@ -20,6 +20,7 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.v1.Deploy;
 import java.util.List;
 import java.util.Objects;
@@ -50,13 +51,13 @@ class TaskRestoresTest {
   }
 
   private static Deploy told(Scenario scenario) {
-    Deploy.Builder deploy = Deploy.newBuilder();
     JobState job = second(scenario);
-    assertTrue(
-        TaskRestores.add(
-            deploy, scenario.state(), job, Objects.requireNonNull(job.attempt()), Scenario.PLACE));
+    Deploy deploy =
+        Deployment.of(new Term(1), scenario.state(), job)
+            .flatMap(all -> all.to(Scenario.PLACE, scenario.state(), job))
+            .orElseThrow();
     assertEquals(TASKS, deploy.getRestoresCount());
-    return deploy.build();
+    return deploy;
   }
 
   private static Event failed(long attempt) {

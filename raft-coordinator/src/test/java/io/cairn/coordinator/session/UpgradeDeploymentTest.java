@@ -44,7 +44,8 @@ class UpgradeDeploymentTest {
             job.newestCompleted().value(),
             job.spec().graph().taskCount(),
             Scenario.PLACE));
-    return JobViews.deploy(new Term(1), scenario.state(), scenario.job(), Scenario.PLACE)
+    return Deployment.of(new Term(1), scenario.state(), scenario.job())
+        .flatMap(all -> all.to(Scenario.PLACE, scenario.state(), scenario.job()))
         .orElseThrow();
   }
 

@@ -77,6 +77,9 @@ final class ConnectionAttempts {
     if (links.remove(link.address, link)) {
       log.debug("{}: {}", link.address, reason);
       search.failed(link.address, millis.getAsLong());
+      if (links.values().stream().anyMatch(CoordinatorLink::hasOpened)) {
+        search.slowDown(link.address, millis.getAsLong()); // The other one will name the leader.
+      }
       warn(link.address, reason);
     }
   }

@@ -1,10 +1,12 @@
 package io.cairn.agent.session;
 
+import io.cairn.protocol.PackedPlaces;
 import io.cairn.protocol.channel.ConnectionHandler;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.CoordinatorMessage;
+import java.io.IOException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,19 @@ final class CoordinatorLink implements ConnectionHandler<CoordinatorMessage, Age
 
   @Override
   public void onMessage(FramedConnection<AgentMessage> from, CoordinatorMessage message) {
-    toSession(() -> events.received(this, message));
+    toSession(() -> deliver(message));
+  }
+
+  private void deliver(CoordinatorMessage message) {
+    try {
+      events.received(
+          this,
+          message.hasDeploy()
+              ? message.toBuilder().setDeploy(PackedPlaces.unpacked(message.getDeploy())).build()
+              : message);
+    } catch (IOException e) {
+      events.closed(this, "received a malformed deployment: " + e.getMessage());
+    }
   }
 
   @Override
@@ -101,5 +115,10 @@ final class CoordinatorLink implements ConnectionHandler<CoordinatorMessage, Age
             event.run();
           }
         });
+  }
+
+  /** Returns whether the coordinator has accepted the connection, and has been sent the hello. */
+  boolean hasOpened() {
+    return connection != null;
   }
 }

@@ -61,6 +61,9 @@ public final class LeaderSearch {
 
   static final long MAX_ANSWER_MILLIS = 16_000;
 
+  /** A search in a healthy cluster ends within this time. */
+  static final long QUICK_MILLIS = 500;
+
   /** The interval at which a warning is logged while no leader is found. */
   static final long WARNING_MILLIS = 10_000;
 
@@ -179,6 +182,27 @@ public final class LeaderSearch {
     Candidate candidate = candidate(address);
     candidate.pending = false;
     candidate.notBefore = nowMillis + REFUSED_PAUSE_MILLIS;
+  }
+
+  /** Notes that a coordinator has named the leader, or has said that it knows none. */
+  public void redirected(String address, String leader, long nowMillis) {
+    if (!leader.isEmpty()) {
+      slowDown(address, nowMillis);
+    }
+    hinted(leader, nowMillis);
+  }
+
+  /**
+   * Postpones the next attempt at this address, because another one promises more. The longer the
+   * search has lasted, the longer is the pause. A slow search means that the coordinators are busy,
+   * and the connections of many agents would keep them from their work.
+   */
+  void slowDown(String address, long nowMillis) {
+    Candidate candidate = candidates.get(address);
+    long lasts = nowMillis - searchingSince;
+    if (candidate != null && !candidate.pending && lasts > QUICK_MILLIS) {
+      candidate.notBefore = nowMillis + Math.min(ANSWER_MILLIS, lasts / 2);
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.cairn.agent.session;
 
 import io.cairn.process.Patience;
+import io.cairn.protocol.v1.CoordinatorMessage;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -28,6 +29,9 @@ final class LeaderSilence {
   private long receivedMillis;
   private long tickedMillis;
 
+  /** The least timeout that the leader has asked for. */
+  private long askedMillis;
+
   /**
    * Creates an instance that has seen no message yet.
    *
@@ -51,6 +55,13 @@ final class LeaderSilence {
       patience.waited(nanos(nowMillis - receivedMillis), nanos(nowMillis));
     }
     receivedMillis = nowMillis;
+  }
+
+  /** Notes for how long the leader wants to be waited for, if the message says so. */
+  void notePatience(CoordinatorMessage message) {
+    if (message.hasWelcome() || message.hasHeartbeatReply() || message.getPatienceMillis() > 0) {
+      askedMillis = message.getPatienceMillis();
+    }
   }
 
   /** Lengthens the timeout, because a leader whose session timed out has turned out to be alive. */
@@ -78,6 +89,7 @@ final class LeaderSilence {
   /** Returns whether the session has timed out, even allowing for the leader's recent delays. */
   boolean isTooLong(long silenceMillis, long heartbeatMillis) {
     return isUnusual(silenceMillis, heartbeatMillis)
+        && silenceMillis > askedMillis
         && nanos(silenceMillis) > patience.nanos(nanos(tickedMillis));
   }
 }

@@ -279,6 +279,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   @Override
   public void received(CoordinatorLink link, CoordinatorMessage message) {
+    silence.notePatience(message);
     switch (message.getMessageCase()) {
       case NOT_LEADER -> notLeader(link, message.getNotLeader());
       case REFUSED -> refused(link, message.getRefused());
@@ -375,7 +376,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private void notLeader(CoordinatorLink link, NotLeader message) {
     members(message.getMembersList());
     endLink(link, "the coordinator is not the leader any more");
-    search.hinted(message.getLeaderSessionAddress(), now());
+    search.redirected(link.address, message.getLeaderSessionAddress(), now());
     tick();
   }
 

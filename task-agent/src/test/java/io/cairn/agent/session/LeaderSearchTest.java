@@ -91,4 +91,18 @@ class LeaderSearchTest {
     assertEquals(List.of(), search.dial(31_300));
     assertEquals(List.of("a:1"), search.dial(31_350));
   }
+
+  @Test
+  void whileTheNamedLeaderIsSlowTheOthersAreAskedLessAndLessOften() {
+    search.begin(0);
+    int asked = 0;
+    for (long now = 0; now < 20_000; now += 25) {
+      if (search.dial(now).contains("b:1")) {
+        asked++;
+        search.failed("b:1", now);
+        search.redirected("b:1", "a:1", now);
+      }
+    }
+    assertTrue(asked > 10 && asked < 30, "asked " + asked + " times");
+  }
 }

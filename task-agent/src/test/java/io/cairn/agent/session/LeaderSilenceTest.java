@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.protocol.v1.CoordinatorMessage;
+import io.cairn.protocol.v1.HeartbeatReply;
+import io.cairn.protocol.v1.JobView;
 import org.junit.jupiter.api.Test;
 
 class LeaderSilenceTest {
@@ -69,5 +72,19 @@ class LeaderSilenceTest {
       lasts = silence.tick(now);
     }
     return lasts;
+  }
+
+  @Test
+  void aBusyLeaderIsWaitedForAsLongAsItAsks() {
+    silence.notePatience(CoordinatorMessage.newBuilder().setPatienceMillis(9_000).build());
+    silence.notePatience(
+        CoordinatorMessage.newBuilder().setView(JobView.getDefaultInstance()).build());
+    assertFalse(silence.isTooLong(9_000, 500));
+    assertTrue(silence.isTooLong(9_001, 500));
+    silence.notePatience(
+        CoordinatorMessage.newBuilder()
+            .setHeartbeatReply(HeartbeatReply.getDefaultInstance())
+            .build());
+    assertTrue(silence.isTooLong(1_501, 500));
   }
 }

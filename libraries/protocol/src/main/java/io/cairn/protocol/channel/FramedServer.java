@@ -34,11 +34,13 @@ public final class FramedServer implements AutoCloseable {
   private final EventLoopGroup loops;
   private final ChannelGroup connections;
   private final Channel listening;
+  private final ReadDelay delay;
 
   private FramedServer(EventLoopGroup loops, ChannelGroup connections, Channel listening) {
     this.loops = loops;
     this.connections = connections;
     this.listening = listening;
+    this.delay = new ReadDelay(loops);
   }
 
   /** Binds the address and starts accepting connections without TLS. */
@@ -94,6 +96,11 @@ public final class FramedServer implements AutoCloseable {
       loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
       throw new IOException("cannot listen on " + address + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Returns for how long messages may have been waiting unread, because this server is busy. */
+  public long readDelayNanos() {
+    return delay.nanos();
   }
 
   /** Returns the address that was actually bound. */
