@@ -1391,7 +1391,7 @@ components:
         severity: {type: string, enum: [warning, critical]}
         kind:
           type: string
-          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
+          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, agent-killed, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
         count: {type: integer, minimum: 1, description: "The number of subjects"}
@@ -1503,6 +1503,18 @@ components:
             type: object
             required: [agent, forMillis, why]
             properties: {agent: {type: string}, forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
+        agentTroubles:
+          type: array
+          description: Agents that ran out of memory or crashed recently, and agents whose disks are full
+          items:
+            type: object
+            required: [agent, kind, forMillis, why, jobs]
+            properties:
+              agent: {type: string}
+              kind: {type: string, enum: [MEMORY, CRASH, DISK]}
+              forMillis: {$ref: "#/components/schemas/Count"}
+              why: {type: string}
+              jobs: {type: array, items: {type: string}, description: "The jobs that may be the cause, or that use the disk"}
         uploadTroubles:
           type: array
           description: The errors of failing uploads, as the agents have reported them to the leader

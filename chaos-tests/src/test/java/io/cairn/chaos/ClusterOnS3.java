@@ -9,6 +9,8 @@ import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
+import io.cairn.localcluster.Loopback;
+import io.cairn.localcluster.Surroundings;
 import io.cairn.servers.MemoryS3;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
@@ -30,6 +32,11 @@ record ClusterOnS3(MemoryS3 s3, LocalCluster processes) implements AutoCloseable
 
   /** Starts the cluster, with its store under the prefix {@code store}. */
   static ClusterOnS3 start(String name) throws Exception {
+    return start(name, new Loopback());
+  }
+
+  /** Starts a cluster whose data directories and variables are those of {@code around}. */
+  static ClusterOnS3 start(String name, Surroundings around) throws Exception {
     MemoryS3 s3 = MemoryS3.start();
     StringBuilder hadoop = new StringBuilder("hadoop:\n");
     s3.client().forEach((key, value) -> hadoop.append("  " + key + ": \"" + value + "\"\n"));
@@ -42,6 +49,16 @@ record ClusterOnS3(MemoryS3 s3, LocalCluster processes) implements AutoCloseable
           @Override
           public String settings() {
             return hadoop.toString();
+          }
+
+          @Override
+          public Path dataDir(String id, Path usual) {
+            return around.dataDir(id, usual);
+          }
+
+          @Override
+          public Map<String, String> environment(String id) {
+            return around.environment(id);
           }
         };
     ClusterOnS3 cluster =

@@ -6,6 +6,7 @@ import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.LocalCluster;
+import io.cairn.localcluster.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +21,38 @@ final class NumbersCluster implements AutoCloseable {
   private final Path directory;
 
   NumbersCluster(String name, Path directory) throws Exception {
+    this(plan(name), new Unhurried(), directory);
+  }
+
+  NumbersCluster(ClusterPlan plan, Surroundings surroundings, Path directory) throws Exception {
     this.directory = directory;
-    ClusterPlan plan =
-        ClusterPlan.small(name, ClusterPlan.Store.FILE, false)
-            .withAgents(List.of("a1", "a2"), 8, List.of());
-    this.cluster = LocalCluster.create(plan, new Unhurried(), System.out::println);
+    this.cluster = LocalCluster.create(plan, surroundings, System.out::println);
+  }
+
+  /** Returns three coordinators and two agents, each of which can run the job alone. */
+  static ClusterPlan plan(String name) {
+    return ClusterPlan.small(name, ClusterPlan.Store.FILE, false)
+        .withAgents(List.of("a1", "a2"), 8, List.of());
+  }
+
+  /** Starts the processes and the job, and waits for its output. */
+  void startJob() throws Exception {
+    cluster.start();
+    output().arrive(100);
+    cairn(
+        "job",
+        "apply",
+        "-f",
+        jobFile("jar: " + jar(), 0, "intervalMillis: 300"),
+        "--await-agents=2");
+    output().awaitMore(JobHandle.BOUND);
+  }
+
+  /** Stops the job after more output, and checks all of its output. */
+  void assertExact() throws IOException {
+    output().awaitMore(JobHandle.BOUND);
+    job().stopWithSavepoint("last");
+    int unused = output().assertExact();
   }
 
   LocalCluster processes() {
@@ -64,6 +92,7 @@ final class NumbersCluster implements AutoCloseable {
   String cairn(Object... words) {
     List<String> all = new ArrayList<>(Stream.of(words).map(Object::toString).toList());
     all.add("--request-timeout=60");
+    cluster.tls().ifPresent(tls -> all.add("--authorities=" + tls.authorities()));
     CliResult result = CliResult.at(cluster.adminAddresses(), all);
     System.out.println("$ cairn " + List.of(words) + "\n" + result.out());
     assertEquals(0, result.exit(), result::toString);

@@ -96,12 +96,6 @@ final class StorageFaults {
     SmallDisk disk = around.disk(leader).orElseThrow();
     disk.fill();
     return new Injected(
-        "coordinator " + leader + ": .*[Nn]o space.*; make room there.*",
-        () -> {
-          disk.free();
-          if (run.cluster().dead().contains(leader)) {
-            NightFaults.restart(run, leader);
-          }
-        });
+        "coordinator " + leader + ": .*[Nn]o space.*; make room there.*", disk::free);
   }
 }

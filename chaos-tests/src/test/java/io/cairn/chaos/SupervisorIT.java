@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.cairn.admin.answer.JobInfo;
 import io.cairn.localcluster.Agents;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
+import io.cairn.localcluster.Loopback;
 import io.cairn.process.HostPort;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,10 +23,13 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a supervisor does to a cluster: it applies a list of jobs, probes, and sends SIGTERM. */
@@ -118,5 +123,38 @@ class SupervisorIT {
   private static void terminate(LocalCluster cluster, String id) throws Exception {
     assertTrue(cluster.child(id).process().toHandle().destroy());
     assertTrue(cluster.child(id).awaitEnd(BOUND), id + " ends");
+  }
+
+  /** Both StatefulSets of the Helm chart roll at the same time. The timeouts are the defaults. */
+  @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void theLeaderAndABusyAgentAreStoppedTogetherAndTheJobNeverFails() throws Exception {
+    try (NumbersCluster run =
+        new NumbersCluster(NumbersCluster.plan("together"), new Loopback(), directory)) {
+      LocalCluster cluster = run.processes();
+      run.startJob();
+      for (int round = 1; round <= 10; round++) {
+        List<String> both =
+            new ArrayList<>(
+                List.of(
+                    Leaders.await(BOUND, cluster.admin(), cluster.coordinators()),
+                    run.job().agentOf("count", 0)));
+        Collections.rotate(both, round);
+        both.forEach(id -> assertTrue(cluster.child(id).process().toHandle().destroy()));
+        for (String id : both) {
+          assertEquals(0, cluster.child(id).awaitExitCode(BOUND), id);
+          cluster.restart(id);
+        }
+        Await.until(BOUND, () -> both.stream().allMatch(cluster::ready), () -> both + " are ready");
+        cluster
+            .agents()
+            .forEach(agent -> Agents.awaitState(BOUND, cluster.admin(), agent, "REGISTERED"));
+        Pods.awaitNoAlarm(cluster, "churn");
+        run.output().awaitMore(BOUND);
+        JobInfo job = run.job().info();
+        assertEquals(0, job.restarts(), "round " + round + ": " + job.reason());
+      }
+      run.assertExact();
+    }
   }
 }

@@ -16,14 +16,16 @@ import java.util.Set;
 /** Faults that fill the coordinators' disks or make them fail. */
 enum CoordinatorDisks implements Nemesis {
   /**
-   * Fills the disk of one coordinator, which must then halt. Half of the time, that coordinator is
-   * the leader.
+   * Fills the disk of one coordinator, which must then wait for room. Half of the time, that
+   * coordinator is the leader.
    */
   DISK_FULL {
     @Override
     public Fault inject(Cluster cluster, Random random) throws Exception {
       String victim = Victims.anyCoordinator(cluster, random);
       SmallDisk disk = disk(cluster, victim);
+      long waits = lines(cluster, victim, WAITS);
+      long starts = lines(cluster, victim, READY);
       String how = "%d kB filled the disk".formatted(disk.fill() / 1_000);
       cluster.openGates();
       // The Raft log's file is preallocated, so appends may still succeed on the full disk. A
@@ -31,12 +33,29 @@ enum CoordinatorDisks implements Nemesis {
       List<String> others = new ArrayList<>(cluster.coordinators());
       others.removeAll(List.of(victim, cluster.leader()));
       boolean unused = MaintenanceOperations.transferred(cluster, others.get(0));
-      InjectedFault.Healing healing =
+      cluster.openGates();
+      try {
+        Await.until(
+            HALTS_WITHIN,
+            () -> lines(cluster, victim, WAITS) > waits || cluster.exitCode(victim).isPresent(),
+            () -> victim + " waits for room");
+      } catch (AssertionError e) {
+        disk.free();
+        throw new InjectionFailed(how + ": " + e.getMessage());
+      }
+      if (cluster.exitCode(victim).isPresent()) {
+        throw new AssertionError(victim + " ended instead of waiting for room when " + how);
+      }
+      return new InjectedFault(
+          how + ", and " + victim + " " + WAITS,
+          true,
           () -> {
             disk.free();
-            cluster.start(victim);
-          };
-      return halted(cluster, victim, how, healing);
+            Await.until(
+                HALTS_WITHIN,
+                () -> lines(cluster, victim, READY) > starts,
+                () -> victim + " starts by itself");
+          });
     }
   },
 
@@ -84,6 +103,9 @@ enum CoordinatorDisks implements Nemesis {
    * How long a coordinator may take to halt. This is longer than the interval between two Raft
    * snapshots, so the coordinator is certain to write to its disk within this time.
    */
+  private static final String WAITS = "waits for room";
+
+  private static final String READY = "ready id=";
   private static final Duration HALTS_WITHIN = Duration.ofSeconds(90);
 
   @Override
@@ -140,5 +162,9 @@ enum CoordinatorDisks implements Nemesis {
       return;
     }
     throw new InjectionFailed(directory + " can be written after its disk was shut down");
+  }
+
+  private static long lines(Cluster cluster, String name, String words) throws IOException {
+    return cluster.log(name).stream().filter(line -> line.contains(words)).count();
   }
 }

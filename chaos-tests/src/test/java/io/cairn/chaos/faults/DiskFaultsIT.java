@@ -9,8 +9,11 @@ import io.cairn.chaos.faults.disk.Damage;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.localcluster.Await;
 import io.cairn.process.ExitCode;
+import io.cairn.process.HostPort;
 import io.cairn.process.launch.ChildProcess;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +37,7 @@ class DiskFaultsIT {
   @TempDir Path root;
 
   @Test
-  void aCoordinatorWhoseDiskIsFullOrFailsHaltsAndIsNotMissed() throws Exception {
+  void aCoordinatorWaitsWithAFullDiskAndHaltsWithAFailedOneAndIsNotMissed() throws Exception {
     Optional<String> missing = SmallDisk.missing();
     assumeTrue(missing.isEmpty(), "skipped: " + missing.orElse(""));
     try (SmallDisk first = SmallDisk.create(root.resolve("disk1"), DISK_MEGABYTES);
@@ -46,17 +49,17 @@ class DiskFaultsIT {
         cluster.place(cluster.coordinators().get(i), disks.get(i).path().resolve("data"));
       }
       cluster.startAll();
-      FlightsUnderFault flights = FlightsUnderFault.submit(cluster, 6);
-
+      FlightsUnderFault flights = FlightsUnderFault.submit(cluster, 8);
       String leader = cluster.leader();
+      String filled = leader;
       SmallDisk full = disks.get(cluster.coordinators().indexOf(leader));
       long inFlight = flights.awaitSomeAcks(leader);
       full.fill();
-      assertHaltsForItsDisk(cluster, leader);
+      assertWaitsForRoom(cluster, leader, 1);
       flights.awaitCompleted(cluster.leader(others(cluster, leader)), inFlight);
-      assertOthersKnowWhy(cluster, leader);
+      assertOthersKnowWhy(cluster, leader, "make room there; it then goes on by itself");
       full.free();
-      restart(cluster, leader);
+      cluster.awaitEqual();
 
       leader = cluster.leader();
       SmallDisk broken = disks.get(cluster.coordinators().indexOf(leader));
@@ -64,10 +67,18 @@ class DiskFaultsIT {
       broken.fail();
       assertHaltsForItsDisk(cluster, leader);
       flights.awaitCompleted(cluster.leader(others(cluster, leader)), inFlight);
-      assertOthersKnowWhy(cluster, leader);
+      assertOthersKnowWhy(cluster, leader, "it could not write to its disk");
       broken.recover();
       restart(cluster, leader);
       flights.assertUnharmed();
+
+      cluster.node(filled).kill();
+      full.fill();
+      cluster.start(filled);
+      assertWaitsForRoom(cluster, filled, 2);
+      full.free();
+      cluster.awaitServing(List.of(filled));
+      cluster.awaitEqual();
     }
   }
 
@@ -102,10 +113,15 @@ class DiskFaultsIT {
   }
 
   /** Nobody has asked it between the fault and its end. */
-  private static void assertOthersKnowWhy(FaultyCluster cluster, String halted) throws Exception {
+  private static void assertOthersKnowWhy(FaultyCluster cluster, String halted, String words)
+      throws Exception {
     for (String other : others(cluster, halted)) {
-      String alarms = cluster.admin(List.of(other)).health().alarms().toString();
-      assertTrue(alarms.contains("it could not write to its disk"), other + ": " + alarms);
+      var unused =
+          Await.value(
+              FaultyCluster.BOUND,
+              () -> cluster.admin(List.of(other)).health().alarms().toString(),
+              alarms -> alarms.contains(words),
+              other + " says: " + words);
     }
   }
 
@@ -188,6 +204,26 @@ class DiskFaultsIT {
     return cluster.node(agent).log().stream()
         .filter(line -> line.contains("a local snapshot is dropped"))
         .count();
+  }
+
+  private static void assertWaitsForRoom(FaultyCluster cluster, String name, int times)
+      throws IOException {
+    Await.until(
+        FaultyCluster.BOUND,
+        () ->
+            cluster.node(name).log().stream()
+                    .filter(line -> line.contains("waits for room"))
+                    .count()
+                >= times,
+        () -> name + " waits for room");
+    HostPort admin = cluster.adminAddresses().get(cluster.coordinators().indexOf(name));
+    assertEquals(200, Await.answer(FaultyCluster.BOUND, () -> probe(admin, "/live"), "an answer"));
+    assertEquals(503, probe(admin, "/ready"));
+  }
+
+  private static int probe(HostPort admin, String path) throws IOException {
+    return ((HttpURLConnection) URI.create("http://" + admin + path).toURL().openConnection())
+        .getResponseCode();
   }
 
   private static void assertHaltsForItsDisk(FaultyCluster cluster, String name)

@@ -22,6 +22,7 @@ import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.Forwarding;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.health.AgentAlarms;
 import io.cairn.coordinator.health.AlarmWatch;
 import io.cairn.coordinator.health.Certificates;
 import io.cairn.coordinator.health.HealthCheck;
@@ -197,7 +198,7 @@ public final class AdminServer implements AutoCloseable {
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());
     this.events = new EventStream(cluster.replica());
     this.texts = new TextPages(observation.metrics());
-    this.readiness = new Readiness(cluster, peers, store, fit);
+    this.readiness = new Readiness(cluster, peers, store, disk, fit);
     this.join = join(entrance, live);
     JarReceiver jars = new JarReceiver(stores.own(), fit, jarThreads, System::nanoTime);
     AccessControl access = new AccessControl(entrance.access());
@@ -345,6 +346,7 @@ public final class AdminServer implements AutoCloseable {
             progressQueries.allTroubles(),
             links.failed(),
             live.refusals().of(cluster.replica().state()),
+            AgentAlarms.troubles(live, cluster.replica().state()),
             UploadTroubles.of(live, cluster.replica().state()),
             live.deletions().trouble(),
             orphans.unreadableFiles(),

@@ -13,8 +13,8 @@ public enum AlarmKind {
   /** A job ended after too many restarts. */
   JOB_FAILED,
   /**
-   * A job is HELD: the checkpoint that it should restore is damaged, so the job waits for a user's
-   * decision.
+   * A job is HELD and waits for a user's decision. Its checkpoint is damaged, or it keeps killing
+   * its agents.
    */
   JOB_HELD,
   /** A job should be running, but is not. */
@@ -49,6 +49,8 @@ public enum AlarmKind {
   LINK,
   /** An agent is lost. */
   AGENT_LOST,
+  /** An agent ran out of memory or crashed a short time ago, and is back. */
+  AGENT_KILLED,
   /** No agent has room to be the standby of some of a job's tasks. */
   STANDBY_MISSING,
   /** A standby cannot copy the state of its tasks. */

@@ -95,7 +95,7 @@ public final class StateAlarms {
               .since(agent.sinceWallMillis())
               .next(
                   drain == null
-                      ? "kill it if it hangs, start it, or 'cairn agent remove " + id + "'"
+                      ? SupervisorAdvice.RESTART + ", or 'cairn agent remove " + id + "'"
                       : "cairn agent remove " + id));
     } else if (drain != null) {
       alarms.add(
@@ -111,14 +111,20 @@ public final class StateAlarms {
         switch (job.status()) {
           case FINISHED, CANCELLED -> Optional.empty();
           case FAILED -> Optional.of(blamingNewCode(job, failed(job)));
-          case HELD ->
-              Optional.of(
-                  critical(job, AlarmKind.JOB_HELD, "is HELD: what it restores is damaged")
-                      .because(job.reason() + "\n" + HoldRules.remedy(job)));
+          case HELD -> Optional.of(held(job));
           case RUNNING, STOPPING -> running(job);
           case SUBMITTED, DEPLOYING, SALVAGING, RESTARTING -> Optional.of(notRunning(job));
         };
     alarm.ifPresent(alarms::add);
+  }
+
+  private static Alarm held(JobState job) {
+    return job.budget().killsAgents()
+        ? critical(job, AlarmKind.JOB_HELD, "is HELD: it keeps killing its agents")
+            .becauseAtLength(job.reason())
+            .next(HoldRules.remedy(job))
+        : critical(job, AlarmKind.JOB_HELD, "is HELD: what it restores is damaged")
+            .because(job.reason() + "\n" + HoldRules.remedy(job));
   }
 
   private static Alarm failed(JobState job) {
@@ -262,7 +268,8 @@ public final class StateAlarms {
     if (waits && needed > free) {
       return critical(job, AlarmKind.JOB_NOT_RUNNING, "does not run: too few free slots")
           .because("it needs " + needed + ", " + free + " are free")
-          .next("start another agent, or make the job smaller with 'cairn job rescale'");
+          .next(
+              SupervisorAdvice.MORE_AGENTS + ", or make the job smaller with 'cairn job rescale'");
     }
     Optional<Alarm> failing = keepsFailing(job);
     if (failing.isPresent()) {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.app;
 
 import io.cairn.coordinator.admin.AdminServer;
+import io.cairn.coordinator.admin.FullDiskServer;
 import io.cairn.coordinator.admin.Observation;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
@@ -91,6 +92,21 @@ final class Coordinator implements AutoCloseable {
       if (!started) {
         coordinator.close();
       }
+    }
+  }
+
+  /** Starts only the server that says that this coordinator's disk is full. */
+  static Coordinator withFullDisk(CoordinatorConfig config)
+      throws IOException, InterruptedException {
+    config.requireSafeAddresses();
+    Coordinator waiting = new Coordinator();
+    try {
+      var unused =
+          waiting.opened(FullDiskServer.start(config.bind().admin(), waiting.openTls(config)));
+      return waiting;
+    } catch (IOException | RuntimeException e) {
+      waiting.close();
+      throw e;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.app;
 
+import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.ReplicaStartException;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
@@ -10,7 +11,6 @@ import io.cairn.process.logging.LogFormat;
 import io.cairn.process.logging.LogSetup;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
 
 /** The entry point of the coordinator process. */
 public final class CoordinatorMain {
@@ -53,23 +53,24 @@ public final class CoordinatorMain {
 
   private static int serve(CoordinatorConfig config)
       throws ReplicaStartException, IOException, InterruptedException {
-    Coordinator coordinator =
-        Coordinator.start(
+    CoordinatorRuns runs =
+        new CoordinatorRuns(
             config, new HaltingFaultHandler(config.self().id()), CoordinatorMain::removed);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(coordinator), "shutdown"));
-    System.out.println(
-        "ready id="
-            + config.self().id()
-            + " raft="
-            + config.self().raft()
-            + " session="
-            + config.self().session()
-            + " admin="
-            + config.self().admin());
-    System.out.flush();
-    CountDownLatch forEver = new CountDownLatch(1);
-    forEver.await(); // the shutdown hook ends the process
+    Thread hook = new Thread(() -> stop(runs), "shutdown");
+    Runtime.getRuntime().addShutdownHook(hook);
+    try {
+      runs.run(() -> ready(config.self()));
+    } finally {
+      Runtime.getRuntime().removeShutdownHook(hook); // It would replace the exit code of a failure.
+    }
     return ExitCode.OK;
+  }
+
+  private static void ready(ClusterMember self) {
+    System.out.println(
+        "ready id=%s raft=%s session=%s admin=%s"
+            .formatted(self.id(), self.raft(), self.session(), self.admin()));
+    System.out.flush();
   }
 
   /**
@@ -81,8 +82,8 @@ public final class CoordinatorMain {
     Runtime.getRuntime().halt(ExitCode.REMOVED);
   }
 
-  private static void stop(Coordinator coordinator) {
-    coordinator.stop();
+  private static void stop(CoordinatorRuns runs) {
+    runs.stop();
     // A requested stop is not a failure, but the JVM's own exit code would be 143.
     Runtime.getRuntime().halt(ExitCode.OK);
   }

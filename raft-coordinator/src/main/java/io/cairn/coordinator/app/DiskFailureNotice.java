@@ -8,8 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a coordinator whose disk has failed tell the other coordinators before it halts. Otherwise
- * their alarm would say only that the coordinator does not answer. This class is thread-safe.
+ * Lets a coordinator whose disk has failed tell the other coordinators before it halts, or waits
+ * for room. Otherwise their alarm would say only that the coordinator does not answer. This class
+ * is thread-safe.
  */
 final class DiskFailureNotice implements FaultHandler {
   /**

@@ -2,12 +2,14 @@ package io.cairn.coordinator.cluster;
 
 import io.cairn.admin.Answers;
 import io.cairn.coordinator.http.AdminAccess;
+import io.cairn.coordinator.http.Failures;
 import io.cairn.process.HostPort;
 import io.cairn.process.http.HttpAddress;
 import io.cairn.process.tls.ClientTls;
 import io.cairn.process.tls.Peers;
 import io.cairn.process.tls.Tls;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -32,6 +34,13 @@ public final class PeerClient {
   /** The connect timeout with TLS. It includes the handshake, which is slow in a new process. */
   private static final Duration SECURE_CONNECT_TIMEOUT = Duration.ofMillis(1_500);
 
+  /** A health check waits a little longer than this, so that it learns why a peer is silent. */
+  private static final Duration QUICK_LOOKUP = Duration.ofSeconds(1);
+
+  /** Longer than the 5 s after which a resolver repeats a lost query. */
+  private static final Duration LONGEST_LOOKUP = Duration.ofSeconds(8);
+
+  private final HostLookups lookups = new HostLookups(InetAddress::getByName);
   private final Executor executor;
   private final Optional<Tls> tls;
   private final AdminAccess access;
@@ -62,7 +71,7 @@ public final class PeerClient {
    */
   public <R extends Record> CompletableFuture<R> get(
       HostPort admin, String path, Class<R> type, Duration timeout) {
-    return send(admin, "/api/v1/" + path, HttpRequest.newBuilder().timeout(timeout))
+    return send(admin, "/api/v1/" + path, HttpRequest.newBuilder().timeout(timeout), QUICK_LOOKUP)
         .thenCompose(response -> read(response, type));
   }
 
@@ -73,6 +82,9 @@ public final class PeerClient {
           new IOException(
               "the peer rejects this coordinator; security.coordinatorSecret should be "
                   + "the same on both"));
+    }
+    if (response.statusCode() == 503 && response.body().contains(Failures.DISK_FULL_CODE)) {
+      return CompletableFuture.failedFuture(new IOException(Failures.DISK_FULL));
     }
     if (response.statusCode() != 200) {
       return CompletableFuture.failedFuture(
@@ -93,8 +105,14 @@ public final class PeerClient {
    */
   public CompletableFuture<HttpResponse<String>> send(
       HostPort admin, String path, HttpRequest.Builder request) {
+    return send(admin, path, request, LONGEST_LOOKUP);
+  }
+
+  private CompletableFuture<HttpResponse<String>> send(
+      HostPort admin, String path, HttpRequest.Builder request, Duration lookup) {
     HttpClient client = tls.isPresent() ? secure(tls.get()) : plain;
     return HttpAddress.uri(tls.isPresent(), admin, path, executor)
+        .thenCompose(uri -> lookups.resolved(uri.getHost(), lookup).thenApply(found -> uri))
         .thenCompose(
             uri ->
                 client.sendAsync(access.signed(request.uri(uri).build()), BodyHandlers.ofString()))

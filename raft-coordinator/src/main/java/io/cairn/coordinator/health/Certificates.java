@@ -3,6 +3,7 @@ package io.cairn.coordinator.health;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.SupervisorAdvice;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
 import io.cairn.process.tls.PeerName;
 import io.cairn.process.tls.Tls;
@@ -49,8 +50,6 @@ public final class Certificates {
     String end = ends.get(new PeerName(kind, alarm.subject()));
     return end == null || kind.isEmpty()
         ? alarm
-        : alarm
-            .because("its certificate expired at " + end)
-            .next("give it a new one: 'cairn tls issue'");
+        : alarm.because("its certificate expired at " + end).next(SupervisorAdvice.NEW_CERTIFICATE);
   }
 }

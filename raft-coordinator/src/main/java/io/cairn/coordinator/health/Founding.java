@@ -3,6 +3,7 @@ package io.cairn.coordinator.health;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.SupervisorAdvice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class Founding {
     return Optional.of(
         Alarm.critical(AlarmKind.NO_LEADER, "cluster", "is not founded yet")
             .because(why)
-            .next("start every coordinator in the members list"));
+            .next(SupervisorAdvice.START_ALL));
   }
 
   /**

@@ -148,13 +148,16 @@ public final class HealthCheck {
   }
 
   private void requireMajority(List<Answer> answers, CompletableFuture<ClusterState> read) {
-    long gone =
-        answers.stream().filter(each -> each.failure().startsWith(Failures.REFUSED)).count();
+    long gone = answers.stream().filter(each -> isNotRunning(each.failure())).count();
     if (gone > (answers.size() - 1) / 2) {
       read.completeExceptionally(
           new NotLeaderException(
               "no majority: " + gone + " of " + answers.size() + " coordinators are not running"));
     }
+  }
+
+  private static boolean isNotRunning(String failure) {
+    return failure.startsWith(Failures.REFUSED) || failure.startsWith(Failures.DISK_FULL);
   }
 
   private static Duration bounded(Duration left) {
@@ -201,8 +204,7 @@ public final class HealthCheck {
       long ahead = status.wallMillis() == 0 ? 0 : status.wallMillis() - System.currentTimeMillis();
       return new Answer(member, status, "", ahead);
     }
-    String why =
-        (failure == null ? "no answer" : Failures.summary(failure)) + " at " + member.admin();
-    return new Answer(member, null, why);
+    String why = failure == null ? "no answer" : Failures.summary(failure);
+    return new Answer(member, null, Failures.isOfName(why) ? why : why + " at " + member.admin());
   }
 }

@@ -10,6 +10,7 @@ import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.RankedAlarms;
 import io.cairn.coordinator.alarm.StateAlarms;
+import io.cairn.coordinator.alarm.SupervisorAdvice;
 import io.cairn.coordinator.checkpoint.member.MemberChange;
 import io.cairn.coordinator.checkpoint.member.RemovedMember;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -18,6 +19,7 @@ import io.cairn.coordinator.health.ReplicaComparison.Verdict;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicaStatus;
+import io.cairn.process.Supervisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * its HTTP replies is built only once.
  */
 final class HealthReport {
+  private static final Supervisor SUPERVISOR = Supervisor.ofThisProcess();
+
   private final Cluster cluster;
   private final ReplicaStatus self;
   private final ClusterState state;
@@ -73,9 +77,11 @@ final class HealthReport {
     // Apply refused registrations after expired certificates, so that the refusal wins as the
     // cause. An agent needs a valid certificate to attempt a registration at all.
     List<Alarm> explained = Certificates.explained(answers, disks.explained(answers, alarms));
-    explained = Refusals.explained(answers, explained, now);
     explained = UploadTroubles.explained(answers, explained);
-    this.verdict = RankedAlarms.of(StoreAlarms.explained(answers, explained, now));
+    explained = AgentAlarms.explained(answers, explained, now);
+    explained = Refusals.explained(answers, explained, now);
+    explained = StoreAlarms.explained(answers, explained, now);
+    this.verdict = RankedAlarms.of(SupervisorAdvice.fitted(explained, SUPERVISOR));
   }
 
   /** Returns all alarms, ranked by severity. */

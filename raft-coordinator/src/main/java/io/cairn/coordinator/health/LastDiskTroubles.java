@@ -3,14 +3,16 @@ package io.cairn.coordinator.health;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.SupervisorAdvice;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
+import io.cairn.coordinator.http.Failures;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers the disk problem that each coordinator reported last. A coordinator with a full disk
- * soon halts, and can then no longer say why. This class is thread-safe.
+ * Remembers the disk problem that each coordinator reported last. A coordinator whose disk has
+ * failed soon halts, and can then no longer say why. This class is thread-safe.
  */
 final class LastDiskTroubles {
   private final Map<String, String> rows = new ConcurrentHashMap<>();
@@ -45,11 +47,12 @@ final class LastDiskTroubles {
                       .anyMatch(
                           answer ->
                               answer.status() == null
+                                  && !answer.failure().startsWith(Failures.DISK_FULL)
                                   && answer.member().id().equals(alarm.subject()));
               return why != null && silent && alarm.kind() == AlarmKind.COORDINATOR
                   ? alarm
                       .because("at its last answer it could not write to its disk: " + why)
-                      .next("make room there; kill it if it hangs, start it again")
+                      .next(SupervisorAdvice.MAKE_ROOM + "; " + SupervisorAdvice.RESTART)
                   : alarm;
             })
         .toList();

@@ -3,8 +3,10 @@ package io.cairn.coordinator.health;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.SupervisorAdvice;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
+import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.leader.FailedLinks;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.process.HostPort;
@@ -66,7 +68,10 @@ public final class Links {
             Alarm.warning(AlarmKind.LINK, link.from(), "does not reach agent " + link.to())
                 .because(link.why())
                 .since(now - link.forMillis())
-                .next("open " + link.address() + " to " + link.from()));
+                .next(
+                    Failures.isOfName(link.why())
+                        ? SupervisorAdvice.CHECK_DNS
+                        : "open " + link.address() + " to " + link.from()));
       }
     }
     return alarms;

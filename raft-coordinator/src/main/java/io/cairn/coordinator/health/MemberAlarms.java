@@ -7,6 +7,7 @@ import io.cairn.admin.answer.ReplicaInfo.Observations;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.Severity;
+import io.cairn.coordinator.alarm.SupervisorAdvice;
 import io.cairn.coordinator.health.ReplicaComparison.Verdict;
 import io.cairn.coordinator.http.Failures;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * store. This class has no side effects.
  */
 final class MemberAlarms {
+  private static final String CANNOT_WRITE = "cannot write to its disk";
   static final String LAGS = "lags behind the leader";
   static final String STORE_UNREACHED = "does not reach the blob store";
 
@@ -134,12 +136,19 @@ final class MemberAlarms {
                   spare < 0 && !confirmed ? Severity.CRITICAL : Severity.WARNING,
                   AlarmKind.COORDINATOR,
                   member.id(),
-                  "does not answer; " + left(spare, confirmed));
+                  silence(member) + "; " + left(spare, confirmed));
           case LAGS, EMPTY -> Alarm.warning(AlarmKind.COORDINATOR, member.id(), LAGS);
         };
     if (alarm != null) {
       alarms.add(alarm.because(member.detail()).next(step(member)));
     }
+  }
+
+  private static String silence(MemberHealth member) {
+    if (member.detail().startsWith(Failures.DISK_FULL)) {
+      return CANNOT_WRITE;
+    }
+    return Failures.isOfName(member.detail()) ? "its name does not resolve" : "does not answer";
   }
 
   private static String left(long spare, boolean confirmed) {
@@ -153,11 +162,17 @@ final class MemberAlarms {
   }
 
   private static String step(MemberHealth member) {
+    if (member.detail().startsWith(Failures.DISK_FULL)) {
+      return SupervisorAdvice.MAKE_ROOM + "; it then goes on by itself";
+    }
+    if (Failures.isOfName(member.detail())) {
+      return SupervisorAdvice.CHECK_DNS;
+    }
     return switch (Verdict.of(member)) {
       case UNREACHABLE ->
           (member.detail().startsWith(Failures.REFUSED)
-                  ? "start it again"
-                  : "kill it if it hangs, start it")
+                  ? SupervisorAdvice.START
+                  : SupervisorAdvice.RESTART)
               + ", or 'cairn member replace "
               + member.id()
               + "'";
@@ -168,7 +183,7 @@ final class MemberAlarms {
 
   /**
    * Adds alarms for disks that cannot be written. Such a coordinator keeps running until the
-   * preallocated space of its Raft log is used up, and then it halts.
+   * preallocated space of its Raft log is used up, and then it waits for room.
    */
   private static void ofDisks(
       List<MemberHealth> members,
@@ -180,10 +195,10 @@ final class MemberAlarms {
       if (trouble != null) {
         String id = members.get(i).id();
         alarms.add(
-            Alarm.warning(AlarmKind.COORDINATOR, id, "cannot write to its disk")
+            Alarm.warning(AlarmKind.COORDINATOR, id, CANNOT_WRITE)
                 .because(trouble.why())
                 .since(now - trouble.forMillis())
-                .next("make room there, or 'cairn member replace " + id + "'"));
+                .next(SupervisorAdvice.MAKE_ROOM + ", or 'cairn member replace " + id + "'"));
       }
     }
   }

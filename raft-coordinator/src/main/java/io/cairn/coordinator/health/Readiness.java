@@ -9,6 +9,7 @@ import io.cairn.coordinator.leader.StoreClaim;
 import io.cairn.coordinator.leader.StoreFit;
 import io.cairn.coordinator.replication.ClusterMember;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
  *
  * <p>A coordinator is ready when another one may be stopped: it has caught up with a leader. It
  * must also have reached the blob store once, so that a rollout with wrong credentials stops. If
- * the cluster has checkpoints, that store must be theirs.
+ * the cluster has checkpoints, that store must be theirs. Its own disk must not be full.
  *
  * <p>A coordinator that waits for the cluster to be founded is ready too. Founding needs all
  * members. If the first install was wrong, Kubernetes replaces them one at a time, and would wait
@@ -29,18 +30,28 @@ public final class Readiness {
   public static final String LIVE = "/live";
   public static final String READY = "/ready";
 
+  /** Why a coordinator with a full disk is not ready. */
+  public static final String DISK_FULL = "the coordinator's disk is full; make room in its dataDir";
+
   private static final long REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final Duration ANSWER = Duration.ofSeconds(2);
 
   private final Cluster cluster;
   private final PeerClient peers;
   private final Probe store;
+  private final Optional<Probe> disk;
   private final Supplier<StoreFit> fit;
   private CompletableFuture<String> newest = CompletableFuture.completedFuture("");
   private long newestNanos = System.nanoTime() - 2 * REUSE_NANOS;
   private volatile boolean stopping;
 
-  public Readiness(Cluster cluster, PeerClient peers, Probe store, Supplier<StoreFit> fit) {
+  public Readiness(
+      Cluster cluster,
+      PeerClient peers,
+      Probe store,
+      Optional<Probe> disk,
+      Supplier<StoreFit> fit) {
+    this.disk = disk;
     this.fit = fit;
     this.cluster = cluster;
     this.peers = peers;
@@ -60,13 +71,19 @@ public final class Readiness {
     return whyNotReady().thenApply(why -> why.isEmpty() ? text(200, "ready") : text(503, why));
   }
 
-  private static Reply text(int status, String line) {
+  /** Returns the answer to a probe. */
+  public static Reply text(int status, String line) {
     return new Reply(status, "text/plain; charset=utf-8", line + "\n");
   }
 
   private synchronized CompletableFuture<String> whyNotReady() {
     if (stopping) {
       return CompletableFuture.completedFuture("the coordinator is stopping");
+    }
+    if (disk.map(Probe::trouble)
+        .filter(trouble -> trouble.why().startsWith("No space"))
+        .isPresent()) {
+      return CompletableFuture.completedFuture(DISK_FULL);
     }
     if (!store.hasPassed()) {
       return CompletableFuture.completedFuture("the coordinator has not reached the blob store");

@@ -21,6 +21,8 @@ import java.util.Set;
  * This class has no side effects.
  */
 public final class UploadTroubles {
+  static final String REFUSED = "the store refuses an upload: ";
+
   private static final int MOST = 100;
 
   /** The kinds of alarm that a failing upload can cause. */
@@ -63,7 +65,7 @@ public final class UploadTroubles {
             alarm -> {
               String why = causes.get(alarm.subject());
               return why != null && WAITING.contains(alarm.kind())
-                  ? alarm.because("the store refuses an upload: " + why).next("look at the store")
+                  ? alarm.because(REFUSED + why).next("look at the store")
                   : alarm;
             })
         .toList();

@@ -12,6 +12,7 @@ import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +30,24 @@ public final class Failures {
    */
   private static final String NO_BYTES = "header parser received no bytes";
 
+  /** The text for a coordinator that runs, but only waits for room on its disk. */
+  public static final String DISK_FULL = "no space is left on its disk";
+
+  /** The code of the problem with which such a coordinator answers every request. */
+  public static final String DISK_FULL_CODE = "disk-full";
+
+  /** Matches how Cairn, Java and the C libraries say that a host name does not resolve. */
+  private static final Pattern OF_NAME =
+      Pattern.compile(
+          "host name .*is not known here|UnknownHost|Name or service not known|in name"
+              + " resolution|Name does not resolve");
+
   private Failures() {}
+
+  /** Returns whether the text of a failure says that a host name does not resolve. */
+  public static boolean isOfName(String why) {
+    return OF_NAME.matcher(why).find();
+  }
 
   public static Problem problemOf(Throwable failure) {
     Throwable cause = Futures.unwrap(failure);

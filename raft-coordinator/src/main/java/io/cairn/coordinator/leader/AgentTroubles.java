@@ -7,14 +7,13 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.progress.TaskPace;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * <<<<<<< HEAD The upload errors and connection failures that agents report in their heartbeats,
- * and the leader's own trouble with the blob store. Implementations are thread-safe. ======= The
- * upload errors, connection failures and counters of tasks that agents report in their heartbeats.
- * Implementations are thread-safe. >>>>>>> d5307a47 (wip)
+ * The upload errors, connection failures and counters of tasks that agents report in their
+ * heartbeats, and the leader's own trouble with the blob store. Implementations are thread-safe.
  */
 @FunctionalInterface
 public interface AgentTroubles {
@@ -35,6 +34,11 @@ public interface AgentTroubles {
   /** Returns the agents that this agent cannot connect to. */
   default Set<AgentId> unreachable(AgentState from, ClusterState state) {
     return Set.of();
+  }
+
+  /** Returns the recent ends of agents that a job may have caused, oldest first. */
+  default List<AgentKills.Kill> killsIn(ClusterState state) {
+    return List.of();
   }
 
   /** Returns the recent reports of a job's tasks, by task number. */

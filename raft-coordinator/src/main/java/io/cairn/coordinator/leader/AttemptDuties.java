@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * after the loss of an agent waits only for agents that have its state.
  *
  * <p>A job has the status HELD if it cannot restart, for example because files of its checkpoint
- * are lost. Such a job is restarted when an agent that has a local copy of the state comes back.
+ * are lost. Such a job is restarted when an agent that has a local copy of the state comes back. A
+ * job that is held because it {@linkplain Suspects kills its agents} waits for a user.
  */
 final class AttemptDuties {
   /**
@@ -44,6 +46,9 @@ final class AttemptDuties {
 
   static void plan(Plan.Builder plan, JobState job) {
     boolean held = job.status() == JobStatus.HELD;
+    if (held ? job.budget().killsAgents() : holdsForKills(plan, job)) {
+      return;
+    }
     boolean wanted = job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
     boolean kept = (held || wanted) && plan.view().isKept(job);
     if (!(wanted || (held && kept))
@@ -61,7 +66,9 @@ final class AttemptDuties {
       plan.wakeIn(DOUBT_POLL_MILLIS);
       return;
     }
-    place(plan.view(), job, plan.view().available(), kept)
+    (plan.suspects().all().contains(job.id())
+            ? placeApart(plan, job, kept)
+            : place(plan.view(), job, plan.view().available(), kept))
         .filter(placement -> !held || hasNewCopy(plan.view(), job, placement))
         .ifPresent(
             placement ->
@@ -73,6 +80,34 @@ final class AttemptDuties {
                                 "copy-" + job.id() + "-" + job.attemptNumber(), job.id(), "cairn")
                             : new Event.StartAttempt(
                                 job.id(), job.attemptNumber(), job.newestCompleted(), placement))));
+  }
+
+  /**
+   * Holds a job that keeps killing its agents, instead of restarting it. A new version that does so
+   * is rolled back by the rules of upgrades.
+   */
+  private static boolean holdsForKills(Plan.Builder plan, JobState job) {
+    if (job.status() != JobStatus.RESTARTING || job.versions().starting() != null) {
+      return false;
+    }
+    Optional<String> evidence = plan.suspects().verdict(job);
+    if (evidence.isPresent() && job.unfinished().isEmpty()) {
+      plan.offer(
+          new Action.Propose(
+              ActionKey.of(ActionKey.Kind.START, job.id()),
+              new JobHeld(job.id(), job.attemptNumber(), evidence.get())));
+    }
+    return evidence.isPresent();
+  }
+
+  /** Places one suspect at a time, because each must know where the others run. */
+  private static Optional<List<Placement>> placeApart(
+      Plan.Builder plan, JobState job, boolean kept) {
+    Suspects suspects = plan.suspects();
+    return suspects.all().stream()
+            .anyMatch(id -> plan.isBegun(ActionKey.of(ActionKey.Kind.START, id)))
+        ? Optional.empty()
+        : suspects.place(job, agents -> place(plan.view(), job, agents, kept));
   }
 
   /**

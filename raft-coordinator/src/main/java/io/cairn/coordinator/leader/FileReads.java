@@ -184,7 +184,10 @@ final class FileReads {
       failed.add(path);
       String error = String.valueOf(failure.getMessage());
       Optional<StoreTrouble> ofWholeStore =
-          StoreTrouble.namedIn(error).filter(trouble -> trouble != StoreTrouble.UNAVAILABLE);
+          StoreTrouble.namedIn(error)
+              .filter(
+                  trouble ->
+                      trouble != StoreTrouble.UNAVAILABLE && trouble != StoreTrouble.UNKNOWN_HOST);
       if (ofWholeStore.isEmpty() && (doubted.contains(path) || defects.containsKey(path))) {
         defects.put(path, path + " cannot be read: " + error);
       } else {

@@ -14,6 +14,7 @@ import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
 import io.cairn.coordinator.progress.TaskPace;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -92,6 +93,8 @@ public final class LiveProgress implements AgentTroubles {
   private final JobLog log = new JobLog();
   private final FailedLinks links = new FailedLinks(System::nanoTime);
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
+  private final AgentKills kills = new AgentKills(System::nanoTime);
+  private final Set<AgentId> fullDisks = ConcurrentHashMap.newKeySet();
   private final RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
@@ -127,6 +130,23 @@ public final class LiveProgress implements AgentTroubles {
   /** Returns the agents whose registration was refused. */
   public RefusedAgents refusals() {
     return refusals;
+  }
+
+  /** Returns the agents that have run out of memory or have crashed. */
+  public AgentKills kills() {
+    return kills;
+  }
+
+  @Override
+  public List<AgentKills.Kill> killsIn(ClusterState state) {
+    return kills.in(state);
+  }
+
+  /**
+   * Returns the agents whose disks are full or were full recently. The caller may change the set.
+   */
+  public Set<AgentId> fullDisks() {
+    return fullDisks;
   }
 
   /** Returns the deletions that the blob store refuses. */
@@ -228,6 +248,8 @@ public final class LiveProgress implements AgentTroubles {
     log.clear();
     links.clear();
     refusals.clear();
+    kills.clear();
+    fullDisks.clear();
     tasks.clear();
     taps.clear();
     keys.clear();

@@ -26,10 +26,12 @@ record Plan(List<Action> actions, long wakeInMillis) {
     private final List<Action> actions = new ArrayList<>();
     private long wakeInMillis = MAX_WAKE_MILLIS;
     private @Nullable SlotShares shares;
+    private final Suspects suspects;
 
     Builder(LeaderView view, LeaderMemory memory) {
       this.view = view;
       this.memory = memory;
+      this.suspects = new Suspects(view);
     }
 
     LeaderView view() {
@@ -42,6 +44,17 @@ record Plan(List<Action> actions, long wakeInMillis) {
         shares = SlotShares.of(view.state());
       }
       return shares;
+    }
+
+    /** Returns the jobs that may have killed agents. */
+    Suspects suspects() {
+      return suspects;
+    }
+
+    /** Returns whether this action is running, or begins with this plan. */
+    boolean isBegun(ActionKey key) {
+      return memory.underWay().contains(key)
+          || actions.stream().anyMatch(action -> action.key().equals(key));
     }
 
     LeaderMemory memory() {

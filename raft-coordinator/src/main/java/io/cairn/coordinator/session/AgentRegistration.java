@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.leader.AgentKills;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
@@ -15,8 +16,10 @@ import io.cairn.process.tls.PeerName;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.Member;
+import io.cairn.protocol.v1.ProcessEnd;
 import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.Welcome;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -108,10 +111,13 @@ final class AgentRegistration {
       return;
     }
     AgentState known = replicated.state().agent(event.agent());
-    if (known != null
-        && known.status() == AgentStatus.LOST
-        && known.nonce().equals(event.nonce())) {
-      sessions.wasAlive();
+    if (known != null && known.nonce().equals(event.nonce())) {
+      sessions.returns(known);
+      if (known.status() == AgentStatus.LOST) {
+        sessions.wasAlive();
+      }
+    } else if (known != null && hello.hasPreviousEnd()) {
+      recordEnd(known, hello.getPreviousEnd());
     }
     agent.registering();
     var unused =
@@ -119,6 +125,20 @@ final class AgentRegistration {
             .propose(term, List.of(event))
             .whenComplete(
                 (outcomes, error) -> owner.execute(() -> registered(agent, term, event, outcomes)));
+  }
+
+  /** Records the end of an agent's last process, before its jobs can be placed on the new one. */
+  private void recordEnd(AgentState known, ProcessEnd end) {
+    if (end.getIncarnation() == known.incarnation().value()) {
+      sessions
+          .kills()
+          .reported(
+              new Placement(known.id(), known.incarnation()),
+              end.getCrashed() ? AgentKills.Cause.CRASH : AgentKills.Cause.MEMORY,
+              end.getWhy(),
+              new HashSet<>(end.getJobIdsList()),
+              replicated.state());
+    }
   }
 
   private void registered(

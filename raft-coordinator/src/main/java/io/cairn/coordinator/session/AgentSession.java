@@ -206,6 +206,7 @@ final class AgentSession {
       JobViewCache cache,
       List<Member> members) {
     hear(heartbeat, progress);
+    hearOfResources(heartbeat, progress, state);
     InspectionMessages.hear(agent(), heartbeat, progress);
     Set<JobId> hosted = new HashSet<>();
     for (HostedAttempt attempt : heartbeat.getHostedList()) {
@@ -225,7 +226,21 @@ final class AgentSession {
       for (JobPlans.Question asked : progress.plans().next(agent())) {
         reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
       }
-      connection.send(CoordinatorMessage.newBuilder().setHeartbeatReply(reply).build());
+      connection.send(settings.answer().setHeartbeatReply(reply).build());
+    }
+  }
+
+  private void hearOfResources(
+      AgentHeartbeat heartbeat, LiveProgress progress, ClusterState state) {
+    if (heartbeat.getDiskFull()) {
+      progress.fullDisks().add(agent());
+    } else {
+      progress.fullDisks().remove(agent());
+    }
+    if (heartbeat.getMemoryShortage().isEmpty() || heartbeat.getLeaving()) {
+      progress.kills().isSafe(self);
+    } else {
+      progress.kills().isShortOfMemory(self, heartbeat.getMemoryShortage(), state);
     }
   }
 

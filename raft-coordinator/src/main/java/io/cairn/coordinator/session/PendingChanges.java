@@ -1,6 +1,7 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.rules.Change;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -40,6 +41,8 @@ final class PendingChanges {
       if (event instanceof Event.RegisterAgent || event instanceof Event.AgentLost) {
         agents = true;
         addChanged(change.before(), change.after());
+      } else if (event instanceof JobHeld held) {
+        jobs.add(held.job());
       } else if (event instanceof Event.OfJob of && !change.isProgress()) {
         // a task's progress within a checkpoint does not change what agents are told about the job
         jobs.add(of.job());

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.AgentKills;
 import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.LiveProgress;
@@ -271,6 +272,16 @@ final class Sessions {
     return progress.copies();
   }
 
+  /** Renews the lease of an agent whose process waits for a new session. */
+  void returns(AgentState agent) {
+    liveness.returns(agent.id(), agent.incarnation());
+  }
+
+  /** Returns what is known about agents that ran out of memory or crashed. */
+  AgentKills kills() {
+    return progress.kills();
+  }
+
   /** Records that an agent which was declared lost is registering again, with the same process. */
   void wasAlive() {
     liveness.wasAlive();
@@ -348,6 +359,7 @@ final class Sessions {
     liveness.retain(known);
     deaths.retain(known);
     progress.links().retain(known);
+    progress.fullDisks().removeIf(known.negate());
     Predicate<JobId> running =
         jobId -> {
           JobState job = state.job(jobId);

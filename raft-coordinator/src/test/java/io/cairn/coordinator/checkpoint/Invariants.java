@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -66,6 +67,9 @@ final class Invariants {
       if (!same(old, job)) {
         jobs.computeIfAbsent(job.id(), id -> new JobInvariants()).check(old, event, job);
         JobInvariants.checkSince(old, job, after.wallMillis());
+        require(
+            !job.budget().killsAgents() || job.status() == JobStatus.HELD || job.status().isEnded(),
+            "a job that kills its agents runs");
       }
     }
     SavepointInvariants.checkOrigins(after);

@@ -51,7 +51,7 @@ final class JobInvariants {
     JOB_TABLE.put(JobStatus.STOPPING, plus(afterLive, JobStatus.FINISHED));
     JOB_TABLE.put(
         JobStatus.RESTARTING,
-        EnumSet.of(JobStatus.DEPLOYING, JobStatus.FAILED, JobStatus.CANCELLED));
+        EnumSet.of(JobStatus.DEPLOYING, JobStatus.HELD, JobStatus.FAILED, JobStatus.CANCELLED));
     CHECKPOINT_TABLE.put(
         CheckpointStatus.REQUESTING,
         EnumSet.of(

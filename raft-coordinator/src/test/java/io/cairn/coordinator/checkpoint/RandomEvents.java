@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -10,6 +11,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -99,6 +101,9 @@ final class RandomEvents {
     if (newest && job.status().isEnded() && chance(5)) {
       CheckpointId which = chance(50) ? CheckpointId.NONE : job.newestCompleted();
       return new CheckpointsDeleted("d" + counter++, job.id(), which, chance(50));
+    }
+    if (newest && job.status() == JobStatus.RESTARTING && chance(3)) {
+      return new JobHeld(job.id(), job.attemptNumber(), "3 agents ran out of memory");
     }
     Event ofUpgrade = upgrades ? new UpgradeMoves(random).next(state, job, "u" + counter++) : null;
     if (ofUpgrade != null) {

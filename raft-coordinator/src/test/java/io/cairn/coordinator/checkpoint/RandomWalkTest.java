@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -77,7 +78,7 @@ class RandomWalkTest {
       Walk.run(noting, new RandomEvents(seed).atNewestLevel(), seed, EVENTS, new TransitionLog());
     }
     Set<Class<?>> missing = new HashSet<>(Set.of(VersionEvent.class.getPermittedSubclasses()));
-    missing.add(CheckpointsDeleted.class);
+    missing.addAll(Set.of(CheckpointsDeleted.class, JobHeld.class));
     missing.removeAll(accepted);
     assertEquals(Set.of(), missing, "events that were never accepted");
   }

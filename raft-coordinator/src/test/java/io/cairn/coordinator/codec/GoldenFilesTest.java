@@ -1,6 +1,7 @@
 package io.cairn.coordinator.codec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
@@ -8,6 +9,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -70,6 +72,20 @@ class GoldenFilesTest {
     ByteArrayOutputStream again = new ByteArrayOutputStream();
     SnapshotCodec.write(state, again);
     assertEquals(hex, HexFormat.of().formatHex(again.toByteArray()));
+  }
+
+  @Test
+  void aJobThatKillsItsAgentsIsHeldByTheLogAndStaysSoInASnapshot() throws IOException {
+    List<String> lines = lines("log-job-held.txt");
+    ClusterState state = ClusterState.empty();
+    for (String line : lines.subList(0, lines.size() - 1)) {
+      state = StateMachine.apply(state, LogCodec.decode(HexFormat.of().parseHex(line))).next();
+    }
+    ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+    SnapshotCodec.write(state, snapshot);
+    ClusterState read = SnapshotCodec.read(new ByteArrayInputStream(snapshot.toByteArray()));
+    assertEquals(lines.get(lines.size() - 1), hash(read));
+    assertTrue(read.existing(new JobId(1)).budget().killsAgents());
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
@@ -165,6 +166,7 @@ class SchemaDecodingTest {
   private static List<Object> rareRecords(JobState job) {
     JobSavepoints.Stop postponed = new JobSavepoints.Stop("nightly", "ada", 10_000);
     return List.of(
+        job.withBudget(job.budget().killingAgents()),
         new ForgottenName(
             "ended",
             job.id(),
@@ -244,6 +246,7 @@ class SchemaDecodingTest {
         new Event.SubmitJob("libraries", FormatLevelTest.jobWithLibraries()),
         Samples.upgrade(1, "upgrade", Samples.spec("job", graph, Samples.POLICY), "read/position"),
         new Event.UpgradeOverdue(job),
+        new JobHeld(job, new Attempt(3), "3 agents ran out of memory"),
         new BackupEnded(job, true),
         new BackupEnded(job, false),
         new CheckpointsDeleted("delete", job, checkpoint, true),

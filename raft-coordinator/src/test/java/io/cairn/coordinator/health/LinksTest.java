@@ -102,7 +102,7 @@ final class LinksTest {
     Alarm told = disks.explained(silent, alarms).get(0);
     assertEquals(
         "at its last answer it could not write to its disk: No space left; make room there;"
-            + " kill it if it hangs, start it again",
+            + " kill it if it hangs, start it",
         told.why() + "; " + told.next());
     disks.heard(List.of(answer("{\"diskTrouble\": null}")));
     assertEquals(alarms, disks.explained(silent, alarms), "there was room again");

@@ -36,7 +36,7 @@ final class Outages {
   static IOException explained(IOException failure) {
     return failure instanceof BlobRefusedException || !isOutage(failure)
         ? failure
-        : new IOException(StoreTrouble.UNAVAILABLE.cause() + ": " + failure.getMessage(), failure);
+        : new IOException(trouble(failure).cause() + ": " + failure.getMessage(), failure);
   }
 
   static boolean isOutage(IOException failure) {
@@ -56,5 +56,17 @@ final class Outages {
       cause = cause.getCause();
     }
     return false;
+  }
+
+  /** Returns the kind of an outage. */
+  static StoreTrouble trouble(IOException outage) {
+    Throwable cause = outage;
+    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+      if (cause instanceof UnknownHostException) {
+        return StoreTrouble.UNKNOWN_HOST;
+      }
+      cause = cause.getCause();
+    }
+    return StoreTrouble.UNAVAILABLE;
   }
 }

@@ -83,7 +83,7 @@ final class S3Troubles implements ExplainedBlobStore.Troubles {
               || causeOf(failure, AwsServiceException.class) != null;
       return credentials
           ? Optional.of(StoreTrouble.NO_CREDENTIALS)
-          : Optional.of(StoreTrouble.UNAVAILABLE).filter(any -> Outages.isOutage(failure));
+          : Optional.of(Outages.trouble(failure)).filter(any -> Outages.isOutage(failure));
     }
     // A deletion of several objects has the status 200 even if each of them is denied.
     int status = failure instanceof AccessDeniedException ? FORBIDDEN : answer.statusCode();

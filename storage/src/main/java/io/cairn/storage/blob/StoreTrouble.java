@@ -38,6 +38,9 @@ public enum StoreTrouble {
   ACCESS_DENIED(
       "the store denies access",
       "check the policies of the bucket, of the role and of the encryption key"),
+  UNKNOWN_HOST(
+      "the store is unavailable, because its name does not resolve",
+      "check the DNS and the store's address"),
   UNAVAILABLE("the store is unavailable", "look at the store and the network path to it");
 
   private static final Map<String, StoreTrouble> BY_S3_CODE =

@@ -14,6 +14,7 @@ import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.snapshot.TaskRestorer;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
+import io.cairn.process.Repeated;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.history.HistoryWriter;
 import io.cairn.process.logging.JobLines;
@@ -36,7 +37,9 @@ import io.cairn.storage.snapshot.UploadSettings;
 import io.cairn.storage.state.StateResources;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -318,6 +321,7 @@ public final class Agent implements AutoCloseable {
         reporter,
         stuck,
         room,
+        startRunRecord(directory),
         config.slots(),
         meters,
         new PeerGrace(),
@@ -325,6 +329,15 @@ public final class Agent implements AutoCloseable {
         resources.own(new KeyQuestions(store)),
         new ClientQuestions(System::nanoTime),
         directory.work());
+  }
+
+  private RunRecord startRunRecord(AgentDirectory directory) {
+    RunRecord run = resources.own(new RunRecord(directory.lastRun(), MemoryWatch.ofThisProcess()));
+    var unused =
+        resources.own(
+            new Repeated("watch the memory", run::update)
+                .start("memory-watch", 0, RunRecord.UPDATE_MILLIS));
+    return run;
   }
 
   private JobLoaders loaders(JobJars jars, WorkerPool workers) {
@@ -350,7 +363,13 @@ public final class Agent implements AutoCloseable {
   }
 
   private AgentHello hello() {
-    return AgentHello.newBuilder()
+    AgentHello.Builder hello = AgentHello.newBuilder();
+    // The JVM writes its report into the working directory, or else into /tmp.
+    services
+        .run()
+        .previousEnd(List.of(Path.of(""), Path.of("/tmp")))
+        .ifPresent(hello::setPreviousEnd);
+    return hello
         .setFormatLevel(FormatLevel.NEWEST)
         .setProtocolVersion(SessionClientSettings.PROTOCOL_VERSION)
         .setAgentId(config.id())

@@ -19,6 +19,7 @@ import java.nio.file.StandardOpenOption;
  * copies/         copies of snapshots whose tasks run on other agents
  * history.jsonl   the event history
  * jars/           the jars of jobs and their libraries, by SHA-256
+ * last-run        what tells the next process how this one has ended
  * snapshots/      local snapshots and their journal
  * work/           the state of running tasks, which is deleted at the next start
  * </pre>
@@ -73,6 +74,10 @@ final class AgentDirectory implements AutoCloseable {
 
   Path history() {
     return root.resolve(HistoryWriter.FILE_NAME);
+  }
+
+  Path lastRun() {
+    return root.resolve("last-run");
   }
 
   Path jars() {

@@ -69,6 +69,7 @@ final class AgentSessionListener implements SessionListener {
   private final FailedLinks links;
   private final StuckTasks stuck;
   private final DiskSpace room;
+  private final RunRecord run;
   private final PeerGrace grace;
   private final UnsentLogLines lines;
   private final Consumer<AgentEnd> end;
@@ -109,6 +110,7 @@ final class AgentSessionListener implements SessionListener {
     this.links = services.runtime().dataPlane().connections().failed();
     this.stuck = services.stuck();
     this.room = services.room();
+    this.run = services.run();
     this.grace = services.grace();
     this.lines = services.lines();
     this.end = end;
@@ -140,6 +142,7 @@ final class AgentSessionListener implements SessionListener {
     }
     members(welcome.getMembersList());
     grace.lease(welcome.getLeaseMillis());
+    run.registeredAs(welcome.getIncarnation());
     history.session("connected", welcome.getTerm(), coordinator, "");
     registered = true;
     meters.connected(true);
@@ -178,11 +181,13 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public void deploy(Deploy deploy) {
     jobs.deploy(deploy);
+    run.hosts(jobs.jobIds());
   }
 
   @Override
   public void view(JobView view) {
     jobs.view(view);
+    run.hosts(jobs.jobIds());
   }
 
   @Override
@@ -275,6 +280,11 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public boolean diskFull() {
     return room.isFull();
+  }
+
+  @Override
+  public String memoryShortage() {
+    return run.memoryShortage();
   }
 
   @Override

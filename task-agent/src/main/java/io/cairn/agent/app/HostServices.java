@@ -34,6 +34,7 @@ record HostServices(
     AgentReporter reporter,
     StuckTasks stuck,
     DiskSpace room,
+    RunRecord run,
     int slots,
     AgentMeters meters,
     PeerGrace grace,

@@ -456,6 +456,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
             .addAllLines(listener.lines(welcome.getTerm()))
             .setStuckTasks(listener.stuckTasks())
             .setDiskFull(listener.diskFull())
+            .setMemoryShortage(listener.memoryShortage())
             .addAllFailedLinks(listener.failedLinks())
             .addAllPlans(listener.answers())
             .setInspects(true)

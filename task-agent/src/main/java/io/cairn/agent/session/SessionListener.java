@@ -125,6 +125,11 @@ public interface SessionListener {
     return false;
   }
 
+  /** Returns how much memory the agent uses if that is nearly all, or else an empty string. */
+  default String memoryShortage() {
+    return "";
+  }
+
   /** Returns the tasks that have received some but not all barriers of a checkpoint. */
   default List<AlignmentProgress> aligning() {
     return List.of();

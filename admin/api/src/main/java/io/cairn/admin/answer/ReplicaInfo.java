@@ -59,6 +59,7 @@ public record ReplicaInfo(
       List<JobTrouble> jobTroubles,
       List<FailedLink> failedLinks,
       List<RefusedAgent> refusedAgents,
+      List<AgentTrouble> agentTroubles,
       List<UploadTrouble> uploadTroubles,
       @Nullable Trouble deletionTrouble,
       List<UnreadableFile> unreadableFiles,
@@ -105,6 +106,16 @@ public record ReplicaInfo(
    * @param why the reason for the refusal, followed by a colon and the remedy
    */
   public record RefusedAgent(String agent, long forMillis, String why) {}
+
+  /**
+   * An agent that lacks memory or disk space, or has crashed.
+   *
+   * @param kind MEMORY or CRASH for a process that has ended, or DISK for a full disk
+   * @param forMillis how long ago the process ended; 0 for a full disk
+   * @param jobs the names of the jobs that may have ended the process, or that use the disk
+   */
+  public record AgentTrouble(
+      String agent, String kind, long forMillis, String why, List<String> jobs) {}
 
   /** The upload error of one job. */
   public record UploadTrouble(String job, String why) {}

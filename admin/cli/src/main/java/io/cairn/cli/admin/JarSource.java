@@ -77,7 +77,10 @@ record JarSource(ConfigSection top, @Nullable Path file, @Nullable URI url, Stri
     connection.setConnectTimeout((int) TIMEOUT.toMillis());
     connection.setReadTimeout((int) TIMEOUT.toMillis());
     if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-      throw new IOException("the server answers with HTTP status " + connection.getResponseCode());
+      throw new IOException(
+          "the server answers with HTTP status "
+              + connection.getResponseCode()
+              + "; put the jar there again, or correct its URL");
     }
     Path jar = Files.createTempFile("cairn-job-", ".jar");
     jar.toFile().deleteOnExit();

@@ -31,7 +31,9 @@ final class JobVerbs {
         "",
         "A job is HELD if its newest checkpoint is damaged. Either repair the checkpoint"
             + " and restart the job, or use --from to give up the newer checkpoints. With --from,"
-            + " output that was committed since the older checkpoint is committed again."
+            + " output that was committed since the older checkpoint is committed again. A"
+            + " job is also HELD if it keeps killing its agents. A restart then lets"
+            + " it try again."
       },
       footer = {
         "",

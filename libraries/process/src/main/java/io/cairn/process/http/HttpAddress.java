@@ -89,7 +89,8 @@ public final class HttpAddress {
         : cause;
   }
 
-  private static UnknownHostException unknown(String host) {
+  /** Returns the failure for a host name that does not resolve. */
+  public static UnknownHostException unknown(String host) {
     return new UnknownHostException("the host name '" + host + "' is not known here");
   }
 }

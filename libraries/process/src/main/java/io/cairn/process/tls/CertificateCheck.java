@@ -13,6 +13,8 @@ import javax.net.ssl.SSLException;
  * that would later make peers reject the certificate.
  */
 final class CertificateCheck {
+  static final String UNTRUSTED = "is not signed by any of the authorities in ";
+
   private CertificateCheck() {}
 
   static void check(Credentials credentials, TlsSettings settings, Instant now)
@@ -81,13 +83,7 @@ final class CertificateCheck {
     try {
       Contexts.chains(credentials.authorities()).checkClientTrusted(chain, type);
     } catch (CertificateException e) {
-      throw refused(
-          settings,
-          "is not signed by any of the authorities in "
-              + settings.authorities()
-              + " ("
-              + e.getMessage()
-              + ")");
+      throw refused(settings, UNTRUSTED + settings.authorities() + " (" + e.getMessage() + ")");
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("this JDK cannot verify certificates", e);
     }

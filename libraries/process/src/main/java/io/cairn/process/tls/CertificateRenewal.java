@@ -103,8 +103,19 @@ public final class CertificateRenewal {
     List<X509Certificate> chain = chain(pem);
     List<X509Certificate> authorities = Credentials.trustOnly(settings.authorities()).authorities();
     Instant issued = Collections.max(List.of(now, Instant.now()));
-    CertificateCheck.check(
-        new Credentials(chain, pair.getPrivate(), authorities), settings, issued);
+    try {
+      CertificateCheck.check(
+          new Credentials(chain, pair.getPrivate(), authorities), settings, issued);
+    } catch (TlsFileException e) {
+      if (!String.valueOf(e.getMessage()).contains(CertificateCheck.UNTRUSTED)) {
+        throw e;
+      }
+      throw new IOException(
+          e.getMessage()
+              + "; if the authority has got a new key, add its certificate to that file for"
+              + " all processes, or restore the old key",
+          e);
+    }
     for (Path file : List.of(settings.key(), settings.certificate())) {
       Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     }

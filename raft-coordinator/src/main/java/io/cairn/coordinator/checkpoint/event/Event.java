@@ -41,17 +41,16 @@ import org.jspecify.annotations.Nullable;
  * allocates any new ids. The constructors check bounds and shorten long reasons. An event that does
  * not fit the current state is rejected by its rule. Events are immutable.
  *
- * <p>An agent is a worker process, and an incarnation is one run of it. An attempt is one
- * deployment of a job, and each restart begins a new one. A segment is a file in the blob store
- * that holds snapshot data of tasks. To salvage a checkpoint is to let its uploads finish after the
- * job has failed, so that the job can restart from it.
+ * <p>The terms, such as incarnation, attempt, segment and salvage, are defined in {@code
+ * docs/architecture.md}.
  */
-@Reserved("19, 21, 24 to 27, 29, 42, 44")
+@Reserved("19, 21, 24 to 27, 29, 44")
 public sealed interface Event
     permits Event.OfJob,
         MemberEvent,
         BackupEnded,
         CheckpointsDeleted,
+        JobHeld,
         Event.Bootstrap,
         Event.RegisterAgent,
         Event.AgentStopping,

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.rules;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -45,6 +46,7 @@ public final class Dispatch {
         (state, event) -> Verdict.accepted(state.withLimits(event.limits())));
     on(MemberEvent.EventsRefused.class, (state, event) -> Verdict.accepted(state));
     on(BackupEnded.class, BackupRules::ended);
+    on(JobHeld.class, HoldRules::killsAgents);
     on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
     on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
     on(VersionEvent.OperatorsTried.class, ofJob(UpgradeSteps::tried));

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * HELD, in which it does not run, until a user repairs the files or decides to go back. A job
  * without sinks commits nothing, and goes back automatically.
  *
- * <p>An attempt is one deployment of a job, and each restart begins a new one.
+ * <p>A job is also HELD if the leader finds that it keeps killing its agents.
  */
 public final class HoldRules {
   private HoldRules() {}
@@ -51,6 +52,26 @@ public final class HoldRules {
     return AttemptEnd.tellChanges(held, job.id());
   }
 
+  /** Holds a restarting job for a user's decision, and stops the regions that still run. */
+  static Verdict killsAgents(ClusterState state, JobHeld event) {
+    JobState job = state.job(event.job());
+    AttemptState attempt = job == null ? null : job.attempt();
+    if (job == null
+        || attempt == null
+        || job.status() != JobStatus.RESTARTING
+        || !attempt.number().equals(event.attempt())
+        || !job.unfinished().isEmpty()
+        || job.versions().starting() != null) {
+      return Verdict.ignored(state, event.job() + " is not about to restart");
+    }
+    return Verdict.accepted(
+        state.with(
+            job.withStatus(JobStatus.HELD)
+                .withAttempt(attempt.withStatus(AttemptStatus.FAILED))
+                .withBudget(job.budget().killingAgents())
+                .withReasonAt(event.reason(), state.wallMillis())));
+  }
+
   /**
    * Returns the checkpoints that the job could go back to, oldest first. The list is empty if the
    * job has stopped with a savepoint.
@@ -72,6 +93,11 @@ public final class HoldRules {
 
   /** Returns the advice for a user whose job is HELD. */
   public static String remedy(JobState job) {
+    if (job.budget().killsAgents()) {
+      String name = job.spec().name();
+      return "correct its code and 'cairn job upgrade %s'; or give the agents".formatted(name)
+          + " more memory, then 'cairn job restart %s'".formatted(name);
+    }
     List<CheckpointId> older = older(job);
     String repair = "repair what is damaged, then 'cairn job restart " + job.spec().name() + "'";
     if (hasStopped(job)) {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -46,7 +47,9 @@ public final class UpgradeSteps {
       return step(state, state.job(of.job()));
     }
     ClusterState next = state;
-    if (event instanceof Event.AgentLost || event instanceof Event.RegisterAgent) {
+    if (event instanceof Event.AgentLost
+        || event instanceof Event.RegisterAgent
+        || event instanceof JobHeld) {
       for (JobState job : state.jobs().values()) {
         next = step(next, next.job(job.id()));
       }

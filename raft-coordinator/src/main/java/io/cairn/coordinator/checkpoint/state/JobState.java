@@ -272,6 +272,9 @@ public record JobState(
             .addText(reason, withTexts);
     hash.add(draining).add(attempt == null ? 0 : attempt.stateHash());
     hash.add(budget.failuresInRow()).add(budget.notBeforeElapsedMillis());
+    if (budget.killsAgents()) {
+      hash.add("kills agents");
+    }
     if (budget.excused() > 0) {
       hash.add("excused").add(budget.excused());
     }

@@ -13,11 +13,13 @@ import io.cairn.coordinator.checkpoint.value.RuleLevel;
  * @param notBeforeElapsedMillis when the next attempt is due, by the clock in the replicated state
  * @param excused how many of those failures an outage of a store has caused. They lengthen the
  *     pause before the next attempt, but do not use up the job's restarts
+ * @param killsAgents whether the job is HELD because it keeps killing its agents
  */
 public record RestartBudget(
     @Field(6) int failuresInRow,
     @Field(7) long notBeforeElapsedMillis,
-    @Field(value = 58, level = RuleLevel.STORE_OUTAGES) int excused) {
+    @Field(value = 58, level = RuleLevel.STORE_OUTAGES) int excused,
+    @Field(value = 60, level = RuleLevel.AGENT_KILLS) boolean killsAgents) {
   /**
    * How long an attempt must last before the job's earlier failures no longer count. This applies
    * only to jobs without periodic checkpoints. The ten minutes are counted from the time when the
@@ -30,7 +32,7 @@ public record RestartBudget(
 
   /** Creates a budget in which every failure counts. */
   public RestartBudget(int failuresInRow, long notBeforeElapsedMillis) {
-    this(failuresInRow, notBeforeElapsedMillis, 0);
+    this(failuresInRow, notBeforeElapsedMillis, 0, false);
   }
 
   /** Returns the failures that count against the job's limit of restarts. */
@@ -39,14 +41,19 @@ public record RestartBudget(
   }
 
   public RestartBudget plusFailure() {
-    return new RestartBudget(failuresInRow + 1, notBeforeElapsedMillis, excused);
+    return new RestartBudget(failuresInRow + 1, notBeforeElapsedMillis, excused, killsAgents);
   }
 
   public RestartBudget plusExcused() {
-    return new RestartBudget(failuresInRow, notBeforeElapsedMillis, excused + 1);
+    return new RestartBudget(failuresInRow, notBeforeElapsedMillis, excused + 1, killsAgents);
   }
 
   public RestartBudget dueAt(long elapsedMillis) {
-    return new RestartBudget(failuresInRow, elapsedMillis, excused);
+    return new RestartBudget(failuresInRow, elapsedMillis, excused, killsAgents);
+  }
+
+  /** Returns the budget of a job that is held because it keeps killing its agents. */
+  public RestartBudget killingAgents() {
+    return new RestartBudget(failuresInRow, notBeforeElapsedMillis, excused, true);
   }
 }

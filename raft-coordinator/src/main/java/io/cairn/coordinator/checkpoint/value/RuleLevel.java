@@ -38,5 +38,8 @@ public final class RuleLevel {
   /** A job whose code forbids a restart fails at once. */
   public static final int FATAL_FAILURES = 13;
 
+  /** A job that keeps killing its agents is held. */
+  public static final int AGENT_KILLS = 13;
+
   private RuleLevel() {}
 }

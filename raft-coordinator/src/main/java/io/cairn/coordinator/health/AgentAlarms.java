@@ -1,0 +1,155 @@
+package io.cairn.coordinator.health;
+
+import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.alarm.Alarm;
+import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.SupervisorAdvice;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.health.ReplicaComparison.Answer;
+import io.cairn.coordinator.leader.AgentKills;
+import io.cairn.coordinator.leader.LiveProgress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Names an agent's lack of memory or disk space, or its crash, as the cause of the alarms about
+ * that agent and its jobs. This class has no side effects.
+ */
+public final class AgentAlarms {
+  private static final String DISK = "DISK";
+  private static final int MOST = 100;
+  private static final int MOST_JOBS = 100;
+
+  /** How long the warning about a killed agent stays after that agent is back. */
+  private static final long WARNING_MILLIS = 600_000;
+
+  /** Matches the errors of the kernel, and of Hadoop's local buffer for uploads to S3. */
+  private static final Pattern NO_SPACE =
+      Pattern.compile(
+          "No space left|Disk quota exceeded|No space available|any valid local directory");
+
+  private static final Set<AlarmKind> DOWN =
+      Set.of(AlarmKind.JOB_NOT_RUNNING, AlarmKind.JOB_KEEPS_FAILING);
+
+  private static final Set<AlarmKind> OF_WRITES =
+      Set.of(
+          AlarmKind.JOB_NOT_RUNNING,
+          AlarmKind.JOB_KEEPS_FAILING,
+          AlarmKind.OUTPUT_WAITS,
+          AlarmKind.NO_CHECKPOINT,
+          AlarmKind.CHECKPOINT_ABORTED,
+          AlarmKind.CHECKPOINT_LATE);
+
+  private AgentAlarms() {}
+
+  /** Returns what the leader knows: each agent's last kill, and the full disks. */
+  public static List<ReplicaInfo.AgentTrouble> troubles(LiveProgress live, ClusterState state) {
+    Map<AgentId, AgentKills.Kill> last = new LinkedHashMap<>();
+    live.kills().in(state).forEach(kill -> last.put(kill.agent(), kill));
+    List<ReplicaInfo.AgentTrouble> all = new ArrayList<>();
+    for (AgentKills.Kill kill : last.values().stream().limit(MOST).toList()) {
+      List<String> jobs = names(state, job -> kill.suspects().contains(job.id()));
+      all.add(
+          new ReplicaInfo.AgentTrouble(
+              kill.agent().value(), kill.cause().name(), kill.agoMillis(), kill.why(), jobs));
+    }
+    for (AgentId agent : live.fullDisks().stream().sorted().limit(MOST).toList()) {
+      List<String> jobs = names(state, job -> wasLastOn(job, agent));
+      all.add(new ReplicaInfo.AgentTrouble(agent.value(), DISK, 0, "its disk is full", jobs));
+    }
+    return all;
+  }
+
+  private static List<String> names(ClusterState state, Predicate<JobState> wanted) {
+    return state.jobs().entries().values().stream()
+        .filter(job -> !job.status().isEnded() && wanted.test(job))
+        .limit(MOST_JOBS)
+        .map(job -> job.spec().name())
+        .toList();
+  }
+
+  private static boolean wasLastOn(JobState job, AgentId agent) {
+    AttemptState attempt = job.attempt();
+    return attempt != null && attempt.placement().stream().anyMatch(at -> at.agent().equals(agent));
+  }
+
+  /** Returns the alarms with their causes, plus the warnings about killed agents that are back. */
+  static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms, long now) {
+    List<Alarm> all = new ArrayList<>(alarms);
+    for (ReplicaInfo.AgentTrouble trouble :
+        Answer.rows(answers, ReplicaInfo.Observations::agentTroubles)) {
+      if (trouble.kind().equals(DISK)) {
+        all.replaceAll(alarm -> byFullDisk(alarm, trouble));
+        continue;
+      }
+      all.replaceAll(alarm -> byKill(alarm, trouble));
+      if (trouble.forMillis() < WARNING_MILLIS
+          && all.stream().noneMatch(alarm -> isLost(alarm, trouble))) {
+        all.add(
+            Alarm.warning(AlarmKind.AGENT_KILLED, trouble.agent(), what(trouble) + ", and is back")
+                .becauseAtLength(trouble.why() + suspects(trouble))
+                .since(now - trouble.forMillis())
+                .next(remedy(trouble)));
+      }
+    }
+    return all;
+  }
+
+  private static Alarm byFullDisk(Alarm alarm, ReplicaInfo.AgentTrouble disk) {
+    String error = alarm.detail().isEmpty() ? alarm.why() : alarm.detail();
+    if (!OF_WRITES.contains(alarm.kind())
+        || !disk.jobs().contains(alarm.subject())
+        || !NO_SPACE.matcher(error).find()
+        || alarm.next().startsWith("make room")) {
+      return alarm;
+    }
+    return alarm
+        .because(
+            "the disk of agent %s is full\n%s"
+                .formatted(disk.agent(), error.replace(UploadTroubles.REFUSED, "")))
+        .next("make room in its dataDir, or 'cairn agent drain " + disk.agent() + "'");
+  }
+
+  private static Alarm byKill(Alarm alarm, ReplicaInfo.AgentTrouble kill) {
+    if (isLost(alarm, kill)) {
+      return alarm
+          .becauseAtLength("it " + what(kill) + ": " + kill.why() + suspects(kill))
+          .next(remedy(kill));
+    }
+    // A job's own failure has a better cause than the loss of an agent.
+    boolean ofAgents =
+        alarm.what().endsWith("too few free slots") || alarm.why().startsWith("agent ");
+    return DOWN.contains(alarm.kind()) && ofAgents && kill.jobs().contains(alarm.subject())
+        ? alarm.because("agent " + kill.agent() + " " + what(kill)).next(remedy(kill))
+        : alarm;
+  }
+
+  private static boolean isLost(Alarm alarm, ReplicaInfo.AgentTrouble kill) {
+    return alarm.kind() == AlarmKind.AGENT_LOST && alarm.subject().equals(kill.agent());
+  }
+
+  private static boolean hasCrashed(ReplicaInfo.AgentTrouble kill) {
+    return kill.kind().equals(AgentKills.Cause.CRASH.name());
+  }
+
+  private static String what(ReplicaInfo.AgentTrouble kill) {
+    return hasCrashed(kill) ? "crashed" : "ran out of memory";
+  }
+
+  private static String suspects(ReplicaInfo.AgentTrouble kill) {
+    return kill.jobs().isEmpty() ? "" : "; it ran " + String.join(", ", kill.jobs());
+  }
+
+  private static String remedy(ReplicaInfo.AgentTrouble kill) {
+    return (hasCrashed(kill) ? "read the agent's crash report" : SupervisorAdvice.MORE_MEMORY)
+        + "; if one job is the cause, it will be held";
+  }
+}

@@ -1,0 +1,188 @@
+package io.cairn.coordinator.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.protocol.FormatLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Runs the leader's plans against the rules, while one job kills each agent on which it runs. */
+final class SuspectsTest {
+  private static final int SECONDS_TO_RESTART = 10;
+
+  private long seconds;
+  private final AgentKills kills = new AgentKills(() -> Duration.ofSeconds(seconds).toNanos());
+  private final Scenario scenario = Scenario.withAgents(0);
+  private final TreeMap<String, Long> downSince = new TreeMap<>();
+  private int slots;
+  private int lost;
+
+  private void cluster(int agents, int slotsEach, int jobs) {
+    slots = slotsEach;
+    scenario.apply(new MemberEvent.FormatRaised(FormatLevel.NEWEST));
+    scenario.troubles =
+        new AgentTroubles() {
+          @Override
+          public String trouble(JobId job, CheckpointId checkpoint, int task) {
+            return "";
+          }
+
+          @Override
+          public List<AgentKills.Kill> killsIn(ClusterState state) {
+            return kills.in(state);
+          }
+        };
+    for (int agent = 1; agent <= agents; agent++) {
+      startAgent("a" + agent);
+    }
+    JobSpec one =
+        Scenario.spec(
+            Scenario.policy(0, 5_000)
+                .with(Setting.MAX_RESTARTS, 1_000)
+                .with(Setting.RESTART_DOUBLINGS, 0));
+    for (int job = 1; job <= jobs; job++) {
+      scenario.apply(
+          new Event.SubmitJob(
+              "r" + job,
+              new JobSpec(
+                  "job" + job,
+                  one.graph(),
+                  one.jarSha256(),
+                  one.entryClass(),
+                  new TreeMap<>(),
+                  one.policy())));
+    }
+  }
+
+  private void startAgent(String id) {
+    scenario.apply(
+        new Event.RegisterAgent(
+            new AgentId(id), "nonce-" + seconds, id, 1, slots, SalvageWait.NONE, ""));
+    scenario.copies(id, Map.of());
+  }
+
+  /** Lets a second pass. If the killer runs, the agent of its first task runs out of memory. */
+  private void second(JobId killer) {
+    seconds++;
+    scenario.elapse(1_000);
+    for (String agent : List.copyOf(downSince.keySet())) {
+      if (seconds - downSince.get(agent) >= SECONDS_TO_RESTART) {
+        downSince.remove(agent);
+        startAgent(agent);
+      }
+    }
+    for (int turn = 0; turn < 10; turn++) {
+      scenario.proposals().stream()
+          .filter(event -> event instanceof Event.StartAttempt || event instanceof JobHeld)
+          .forEach(scenario::apply);
+    }
+    List<Placement> places = Slots.of(scenario.state.existing(killer));
+    if (!places.isEmpty() && seconds % 3 == 0) {
+      kills.isShortOfMemory(places.get(0), "it used 990 of 1000 MiB", scenario.state);
+
+      lose(places.get(0));
+    }
+  }
+
+  private void lose(Placement place) {
+    scenario.apply(
+        new Event.AgentLost(place.agent(), place.incarnation(), SalvageWait.NONE, false));
+    downSince.put(place.agent().value(), seconds);
+    lost++;
+  }
+
+  private void assertOnlyHeld(JobId killer, String when) {
+    for (int second = 0; second < 900; second++) {
+      second(killer);
+    }
+    for (JobState job : scenario.state.jobs().values()) {
+      assertEquals(
+          job.id().equals(killer) ? JobStatus.HELD : JobStatus.DEPLOYING,
+          job.status(),
+          job.id() + " " + when);
+    }
+  }
+
+  @Test
+  void ofTwoJobsTheKillerIsHeldAfterThreeLostAgents() {
+    for (int agents = 2; agents <= 5; agents++) {
+      for (long killer = 1; killer <= 2; killer++) {
+        SuspectsTest run = new SuspectsTest();
+        run.cluster(agents, 8, 2);
+        run.assertOnlyHeld(new JobId(killer), "on " + agents + " agents");
+        assertEquals(Suspects.KILLS, run.lost);
+      }
+    }
+  }
+
+  @Test
+  void amongManyJobsOnScarceSlotsOnlyTheKillerIsHeld() {
+    for (long seed = 1; seed <= 100; seed++) {
+      Random random = new Random(seed);
+      int agents = 1 + random.nextInt(4);
+      int jobs = 2 + random.nextInt(5);
+      SuspectsTest run = new SuspectsTest();
+      run.cluster(agents, (4 * jobs + agents - 1) / agents + random.nextInt(6), jobs);
+      run.assertOnlyHeld(new JobId(1 + random.nextInt(jobs)), "with seed " + seed);
+    }
+  }
+
+  @Test
+  void agentsThatAreLostWithoutEvidenceHoldNoJob() {
+    cluster(2, 8, 1);
+    for (int round = 0; round < 6; round++) {
+      seconds += SECONDS_TO_RESTART;
+      scenario.elapse(60_000);
+      scenario.start();
+      Placement place = Slots.of(scenario.job()).get(0);
+      kills.isShortOfMemory(place, "for a moment", scenario.state);
+      kills.isSafe(place);
+      lose(place);
+      startAgent(place.agent().value());
+    }
+    assertEquals(JobStatus.RESTARTING, scenario.job().status());
+    assertEquals(List.of(), kills.in(scenario.state));
+  }
+
+  @Test
+  void aHeldJobWaitsForAUserAndThenGetsThreeMoreChances() {
+    cluster(2, 8, 1);
+    assertOnlyHeld(Scenario.JOB, "at first");
+    assertTrue(
+        scenario.job().reason().startsWith("3 agents ran out of memory"), scenario.job().reason());
+    scenario.apply(new Event.RestartJob("again", Scenario.JOB, "ada"));
+    assertOnlyHeld(Scenario.JOB, "after its restart");
+    assertEquals(2 * Suspects.KILLS, lost);
+  }
+
+  @Test
+  void killsThatAreFarApartAreNoSeries() {
+    cluster(2, 8, 1);
+    while (lost < 6) {
+      int before = lost;
+      second(Scenario.JOB);
+      assertNotEquals(JobStatus.HELD, scenario.job().status());
+      seconds += lost > before ? AgentKills.REMEMBERED.toSeconds() : 0;
+    }
+  }
+}
