@@ -49,6 +49,10 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
+    <dependency>
       <!-- S3, for which the storage module leaves the choice to others. -->
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-aws</artifactId>

@@ -25,6 +25,10 @@ final class ClassList {
 
   private static final String CLASS = ".class";
 
+  /** The packages whose lambdas are archived too. */
+  private static final List<String> RUN_IN_FAILOVERS =
+      List.of("io/cairn/coordinator/", "com/alipay/sofa/jraft/");
+
   private ClassList() {}
 
   /** Returns the classes, as lines in the format of the JVM's own class list. */
@@ -41,7 +45,20 @@ final class ClassList {
         addClasses(jar, lines);
       }
     }
+    for (String name : List.copyOf(lines)) {
+      if (RUN_IN_FAILOVERS.stream().anyMatch(name::startsWith)) {
+        addLambdas(name, lines);
+      }
+    }
     return lines;
+  }
+
+  private static void addLambdas(String className, List<String> lines) throws IOException {
+    try (InputStream file = ClassLoader.getSystemResourceAsStream(className + CLASS)) {
+      if (file != null) {
+        lines.addAll(LambdaLines.of(file.readAllBytes()));
+      }
+    }
   }
 
   static List<String> ofLibraries() throws IOException {
