@@ -206,9 +206,9 @@ final class Ledger {
       return;
     }
     if (names[2].equals("segments")) {
-      JobState job = state.job(new JobId(Long.parseLong(names[1])));
+      JobId id = new JobId(Long.parseLong(names[1]));
       world.count("segment deleted");
-      stored.mayDelete(job, names[2] + "/" + names[3]);
+      stored.mayDelete(id, state.job(id), names[2] + "/" + names[3]);
       return;
     }
     CheckpointState checkpoint = checkpointOf(path);

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
@@ -86,13 +87,15 @@ final class StoredFiles {
     }
   }
 
-  /** A deletion of a segment begins. */
-  void mayDelete(JobState job, String path) {
-    Violation.unless(job != null, "%s of an unknown job is deleted", path);
+  /**
+   * Checks a deletion of a segment that begins. A former leader may delete a condemned segment so
+   * late that its job has been forgotten. {@code job} is then null.
+   */
+  void mayDelete(JobId id, JobState job, String path) {
     SegmentPath segment = new SegmentPath(path);
-    Violation.unless(!isNeeded(job, segment), "%s is deleted and needed", path);
+    Violation.unless(job == null || !isNeeded(job, segment), "%s is deleted and needed", path);
     Violation.unless(
-        condemned.contains(job.id().value() + "/" + path), "%s is deleted uncondemned", path);
+        condemned.contains(id.value() + "/" + path), "%s is deleted uncondemned", path);
   }
 
   /** By the acks themselves, not by the product's own count of holders. */
