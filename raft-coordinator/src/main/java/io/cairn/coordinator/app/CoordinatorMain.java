@@ -59,6 +59,7 @@ public final class CoordinatorMain {
     Thread hook = new Thread(() -> stop(runs), "shutdown");
     Runtime.getRuntime().addShutdownHook(hook);
     try {
+      LeaderClasses.loadInBackground();
       runs.run(() -> ready(config.self()));
     } finally {
       Runtime.getRuntime().removeShutdownHook(hook); // It would replace the exit code of a failure.

@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderLoop implements AutoCloseable {
   private static final long STOP_MILLIS = 2_000;
 
+  /** How often a follower plans for practice. */
+  private static final int PRACTICES = 10;
+
+  private static final long PRACTICE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final ReplicatedState replicated;
   private final LongSupplier nanoClock;
   private final StoreWork work;
@@ -39,6 +44,8 @@ public final class LeaderLoop implements AutoCloseable {
   private AgentTroubles troubles = AgentTroubles.NONE;
   private RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private CopyBoard board = new CopyBoard();
+  private int practices;
+  private long practisedNanos;
 
   /** The newest applied state and when it was applied, by the monotonic clock. */
   record Latest(ClusterState state, long nanos) {}
@@ -199,10 +206,36 @@ public final class LeaderLoop implements AutoCloseable {
       long waitMillis = 0;
       while (!closed) {
         waitMillis = turn(waitMillis);
+        practise();
       }
       // no code interrupts this thread
     } catch (InterruptedException | RuntimeException | Error broken) {
       faults.halt("the leader's loop failed: " + broken, broken);
+    }
+  }
+
+  /**
+   * Lets a follower plan as a leader would, and discards the plan. The JVM links that code at its
+   * first use, which should not be in the first moments of a term.
+   */
+  private void practise() {
+    long now = nanoClock.getAsLong();
+    if (leading != null
+        || practices >= PRACTICES
+        || latest.state().jobs().entries().isEmpty()
+        || (practices > 0 && now - practisedNanos < PRACTICE_PAUSE_NANOS)) {
+      return;
+    }
+    practices++;
+    practisedNanos = now;
+    try {
+      LeaderView seen =
+          new LeaderViewBuilder(liveness, replicated::lateness, troubles, nanoClock, settings)
+              .look(latest, false);
+      LeaderView view = seen.with(new Preparer(new CopyBoard()).update(seen));
+      Plan unused = Reconciler.plan(view, LeaderMemory.EMPTY);
+    } catch (RuntimeException bug) {
+      practices = PRACTICES; // A bug in the leader's code must not halt the followers too.
     }
   }
 
