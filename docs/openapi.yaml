@@ -739,6 +739,7 @@ paths:
                   arguments: {type: object, additionalProperties: {type: string}}
                   libraries: {$ref: "#/components/schemas/Libraries"}
                   inputEnded: {type: boolean, description: "The job has read all its input, so no job can continue from it"}
+                  keyGroups: {type: integer, minimum: 1}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/logs:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -1709,6 +1710,10 @@ components:
               parallelism: {type: integer, minimum: 1}
               fixed: {type: boolean, description: "Whether the operator is excluded from rescaling. It is absent if not"}
               maxParallelism: {type: integer, minimum: 1, description: "The highest parallelism to which the operator can be rescaled. It is absent if there is no limit"}
+              slotGroup: {type: integer, minimum: 0, description: "Operators with the same number above 0 share their slots; from format level 13 on"}
+              assignsState: {type: boolean, description: "Whether the tasks find their state in a checkpoint of another version themselves, as those of a Flink job do"}
+              outlivesOthers: {type: boolean, description: "Whether the operator's task keeps running while the failover regions that it sends to restart"}
+              description: {type: string, description: "A title for people, followed by any lines of details"}
         placement:
           type: array
           description: In the answer about one job
@@ -1822,6 +1827,10 @@ components:
               parallelism: {type: integer, minimum: 1}
               fixed: {type: boolean, default: false, description: "Whether the operator is excluded from rescaling"}
               maxParallelism: {type: integer, minimum: 0, default: 0, description: "The highest parallelism at which the operator can run, or 0 for no limit; needs format level 10"}
+              slotGroup: {type: integer, minimum: 0, description: "Operators with the same number above 0 share their slots; from format level 13 on"}
+              assignsState: {type: boolean, description: "Whether the tasks find their state in a checkpoint of another version themselves, as those of a Flink job do"}
+              outlivesOthers: {type: boolean, description: "Whether the operator's task keeps running while the failover regions that it sends to restart"}
+              description: {type: string, description: "A title for people, followed by any lines of details"}
         edges:
           type: array
           items:

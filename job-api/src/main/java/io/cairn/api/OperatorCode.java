@@ -1,6 +1,7 @@
 package io.cairn.api;
 
 import io.cairn.api.bare.BareOperator;
+import io.cairn.api.bare.BareTraits;
 import java.util.function.Supplier;
 
 /** The user code of an operator: a supplier from which each task makes its own instance. */
@@ -64,7 +65,13 @@ public sealed interface OperatorCode {
    *
    * @param maxParallelism the highest parallelism at which the code may run
    */
-  record OfBare(Supplier<? extends BareOperator> code, int maxParallelism) implements OperatorCode {
+  record OfBare(Supplier<? extends BareOperator> code, int maxParallelism, BareTraits traits)
+      implements OperatorCode {
+    /** Creates the code of an operator without traits. */
+    public OfBare(Supplier<? extends BareOperator> code, int maxParallelism) {
+      this(code, maxParallelism, BareTraits.NONE);
+    }
+
     @Override
     public <X> X match(Cases<X> cases) {
       return cases.bare(this);

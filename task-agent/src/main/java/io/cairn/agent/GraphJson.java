@@ -7,6 +7,7 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.Partitioning;
+import io.cairn.api.bare.BareTraits;
 
 /**
  * Writes a job's plan as JSON, for the field {@code graph} of a {@code POST /jobs} request. A field
@@ -34,6 +35,16 @@ public final class GraphJson {
       if (node.code() instanceof OperatorCode.OfBare bare
           && bare.maxParallelism() < JobBuilder.MAX_TASKS) {
         operator.put("maxParallelism", bare.maxParallelism());
+      }
+      if (node.code() instanceof OperatorCode.OfBare bare
+          && !bare.traits().equals(BareTraits.NONE)) {
+        operator
+            .put("slotGroup", bare.traits().slotGroup())
+            .put("assignsState", bare.traits().assignsState())
+            .put("outlivesOthers", bare.traits().outlivesOthers());
+        if (!bare.traits().description().isBlank()) {
+          operator.put("description", bare.traits().description());
+        }
       }
     }
     ArrayNode edges = json.putArray("edges");

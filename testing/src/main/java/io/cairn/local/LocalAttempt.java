@@ -3,6 +3,8 @@ package io.cairn.local;
 import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.channel.DataPlane;
 import io.cairn.agent.runtime.AttemptRuntime;
+import io.cairn.agent.runtime.CopiedSnapshots;
+import io.cairn.agent.runtime.OfflineJob;
 import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.RuntimeServices;
 import io.cairn.agent.runtime.TaskFailure;
@@ -27,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -166,7 +169,7 @@ public final class LocalAttempt implements AutoCloseable {
             false,
             Collections.nCopies(job.graph().tasks(), place),
             0,
-            inherited,
+            withWholeJob(inherited, run.directory()),
             FormatLevel.NEWEST,
             Map.of());
     tasks =
@@ -316,5 +319,22 @@ public final class LocalAttempt implements AutoCloseable {
     if (stopped) { // a task that has not stopped may still be reading its state
       state.close();
     }
+  }
+
+  /** Lets a job that assigns its state itself read all snapshots that other code has written. */
+  private InheritedStates withWholeJob(InheritedStates inherited, Path directory) {
+    if (!inherited.checked() || start.state().isEmpty()) {
+      return inherited;
+    }
+    LocalSavepoint saved = start.state().get();
+    GraphDescription old = saved.graph();
+    Map<String, Integer> parallelisms = new HashMap<>();
+    old.operators().forEach(operator -> parallelisms.put(operator.id(), operator.parallelism()));
+    parallelisms.keySet().removeAll(inherited.dropped());
+    OfflineJob.Snapshots snapshots =
+        (id, instance, target) ->
+            Directories.copy(saved.snapshot(old.firstTask(old.indexOf(id)) + instance), target);
+    return inherited.with(
+        new CopiedSnapshots(directory, state, old.keyGroups(), parallelisms, snapshots));
   }
 }

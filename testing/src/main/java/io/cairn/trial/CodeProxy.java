@@ -116,7 +116,7 @@ final class CodeProxy implements InvocationHandler {
           @Override
           public OperatorCode bare(OperatorCode.OfBare bare) {
             return new OperatorCode.OfBare(
-                watched(bare.code(), BareOperator.class), bare.maxParallelism());
+                watched(bare.code(), BareOperator.class), bare.maxParallelism(), bare.traits());
           }
         });
   }

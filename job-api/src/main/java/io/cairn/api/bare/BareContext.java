@@ -3,6 +3,8 @@ package io.cairn.api.bare;
 import io.cairn.api.Internal;
 import io.cairn.api.TaskContext;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Gives a {@link BareOperator} access to its task. Only the task's thread may use it, unless a
@@ -117,6 +119,25 @@ public interface BareContext {
    * method.
    */
   default void onRelease(String name, Runnable action) {
+    throw writtenForAnEarlierRelease();
+  }
+
+  /**
+   * Returns the snapshots of all tasks in the restored checkpoint, if other code may have written
+   * it and the job {@linkplain BareTraits#assignsState assigns its state itself}. Operators that
+   * the user has dropped are missing. The result may be used only in {@link BareOperator#open}.
+   */
+  default Optional<StoredJob> restoredJob() {
+    throw writtenForAnEarlierRelease();
+  }
+
+  /** Returns the states that the user has asked to drop, each as {@code operator/state}. */
+  default Set<String> droppedStates() {
+    throw writtenForAnEarlierRelease();
+  }
+
+  /** Returns the job's own checkpoint that the task has restored, or 0 if there is none. */
+  default long restoredCheckpoint() {
     throw writtenForAnEarlierRelease();
   }
 

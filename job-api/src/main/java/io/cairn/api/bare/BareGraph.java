@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
  * }</pre>
  *
  * <p>An operator without input edges is a source. The coordinators regard any other operator
- * without output edges as a sink. Each edge connects every task of the sender to every task of the
- * receiver, and each task has a thread of its own.
+ * without output edges as a sink. Each edge but a forward edge connects every task of the sender to
+ * every task of the receiver, and each task has a thread of its own.
  */
 @Internal
 public final class BareGraph {
@@ -46,12 +46,19 @@ public final class BareGraph {
     private final Supplier<? extends BareOperator> code;
     private int maxParallelism = JobPlan.MAX_TASKS;
     private boolean keepsParallelism;
+    private BareTraits traits = BareTraits.NONE;
 
     private Node(int index, String id, int parallelism, Supplier<? extends BareOperator> code) {
       this.index = index;
       this.id = id;
       this.parallelism = parallelism;
       this.code = code;
+    }
+
+    /** Sets what the coordinators know about the operator. */
+    public Node traits(BareTraits all) {
+      traits = all;
+      return this;
     }
 
     /** Excludes the operator from rescales. */
@@ -112,6 +119,14 @@ public final class BareGraph {
     connect(from, to, Partitioning.ADDRESSED);
   }
 
+  /**
+   * Adds an edge that connects task i only to task i. The sender has one receiver there, and both
+   * operators always have the same parallelism.
+   */
+  public void connectForward(Node from, Node to) {
+    connect(from, to, Partitioning.FORWARD);
+  }
+
   /** Adds an edge on which the receivers may also {@linkplain BareContext#sendFeedback answer}. */
   public void connectWithFeedback(Node from, Node to) {
     connect(from, to, Partitioning.ADDRESSED_WITH_FEEDBACK);
@@ -159,7 +174,7 @@ public final class BareGraph {
               node.id,
               kind,
               node.parallelism,
-              new OperatorCode.OfBare(node.code, node.maxParallelism),
+              new OperatorCode.OfBare(node.code, node.maxParallelism, node.traits),
               new JobPlan.Traits(node.keepsParallelism, Optional.empty(), false)));
     }
     return new JobPlan(planned, edges, keyGroups, false);

@@ -187,6 +187,28 @@ public interface BareOperator {
         new UnsupportedOperationException("the job does not answer requests"));
   }
 
+  /**
+   * Notifies an operator that {@linkplain BareTraits#outlivesOthers outlives the others} that one
+   * of its receivers restarts. All feedback of the old task has been delivered, and what was sent
+   * to that task may be lost. Messages go to the new task after this call.
+   *
+   * @param attempt the number of the attempt in which the new task starts
+   */
+  default void replaced(int outputEdge, int receiver, long attempt) throws Exception {
+    throw new UnsupportedOperationException("the operator cannot outlive its receivers");
+  }
+
+  /**
+   * Checks a new version of the job against the stored state. It is called in place of {@link
+   * #open}, and only for the job's first operator.
+   *
+   * @return a line that says what was found, or nothing if the operator offers no check
+   * @throws io.cairn.api.JobDefinitionException if the version cannot start from that state
+   */
+  default Optional<String> preflight(BareCheck check) throws Exception {
+    return Optional.empty();
+  }
+
   /** Describes the exception with which the task fails. It is called before {@link #close}. */
   default Optional<BareFailure> explain(Throwable thrown) {
     return Optional.empty();

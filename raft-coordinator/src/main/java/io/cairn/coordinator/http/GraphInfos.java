@@ -18,7 +18,15 @@ public final class GraphInfos {
 
   public static GraphInfo.Operator operator(OperatorNode node) {
     return new GraphInfo.Operator(
-        node.id(), node.kind().name(), node.parallelism(), node.fixed(), node.maxParallelism());
+        node.id(),
+        node.kind().name(),
+        node.parallelism(),
+        node.fixed(),
+        node.maxParallelism(),
+        node.slotGroup(),
+        node.assignsState(),
+        node.outlivesOthers(),
+        node.description());
   }
 
   public static List<GraphInfo.Edge> edges(JobGraph graph) {

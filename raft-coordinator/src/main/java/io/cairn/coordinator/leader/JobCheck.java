@@ -78,7 +78,8 @@ public record JobCheck(
     if (job != null && cut != null) {
       root =
           cut.savepoint() == null ? StorePaths.job(job.id()) : StorePaths.checkpoint(job.id(), cut);
-      for (OperatorNode operator : graph.operators()) {
+      // A job that assigns its state itself also looks at the operators that it no longer has.
+      for (OperatorNode operator : (graph.assignsState() ? job.graphOf(cut) : graph).operators()) {
         SnapshotHandle handle = firstHandle(job.graphOf(cut), cut, operator.id());
         if (handle != null && !without.contains(operator.id())) {
           snapshots.add(new Snapshot(operator.id(), handle.withIndexOnly()));

@@ -192,6 +192,12 @@ final class TaskPlacement {
         }
       }
     }
+    // A task that restarts joins the running tasks with which it shares a slot.
+    for (int task = 0; task < running.size(); task++) {
+      if (places[task] != null && places[chains.headOf(task)] == null) {
+        places[chains.headOf(task)] = places[task];
+      }
+    }
   }
 
   /**

@@ -45,7 +45,7 @@ final class LoadMeasurement {
     this.graph = graph;
     this.before = before;
     this.after = after;
-    this.chains = OperatorChains.of(graph, OperatorChains.FORMAT_LEVEL);
+    this.chains = OperatorChains.threads(graph, OperatorChains.FORMAT_LEVEL);
     this.threads = new double[graph.taskCount()];
   }
 

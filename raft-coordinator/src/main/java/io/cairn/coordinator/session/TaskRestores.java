@@ -23,6 +23,7 @@ import io.cairn.protocol.v1.TaskRestore;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -148,6 +149,12 @@ final class TaskRestores {
    * may number their tasks differently.
    */
   private boolean addShare(Deploy.Builder deploy, List<Integer> tasks, SortedSet<String> dropped) {
+    if (graph.assignsState()
+        && (deploy.getNewCode() || deploy.getRestoreOtherJob())
+        && !tasks.isEmpty()
+        && !addWholeJob(deploy, dropped)) {
+      return false;
+    }
     int first = 0;
     int next = 0;
     for (OperatorNode operator : graph.operators()) {
@@ -167,11 +174,18 @@ final class TaskRestores {
     return true;
   }
 
+  /** Adds the snapshots of all old tasks, for a job that assigns its state itself. */
+  private boolean addWholeJob(Deploy.Builder deploy, SortedSet<String> dropped) {
+    return graphThen.operators().stream()
+        .filter(then -> !dropped.contains(then.id()))
+        .allMatch(then -> addAll(deploy::addRestoredJob, then, graphThen.firstTask(then.id())));
+  }
+
   private boolean addOperator(
       Deploy.Builder deploy, List<Integer> tasks, OperatorNode now, OperatorNode then, int first) {
     int firstThen = graphThen.firstTask(then.id());
     if (now.parallelism() != then.parallelism()) {
-      return addAll(deploy, then, firstThen);
+      return addAll(deploy::addOperators, then, firstThen);
     }
     for (int task : tasks) {
       int former = firstThen + task - first;
@@ -211,7 +225,7 @@ final class TaskRestores {
    * Adds the snapshots of all old tasks of a rescaled operator. Each new task takes its share from
    * them.
    */
-  private boolean addAll(Deploy.Builder deploy, OperatorNode then, int firstThen) {
+  private boolean addAll(Consumer<OperatorRestore> deploy, OperatorNode then, int firstThen) {
     OperatorRestore.Builder restore =
         OperatorRestore.newBuilder().setOperator(then.id()).setFirstTask(firstThen);
     for (int instance = 0; instance < then.parallelism(); instance++) {
@@ -221,7 +235,7 @@ final class TaskRestores {
       }
       restore.addHandles(message(handle));
     }
-    deploy.addOperators(restore);
+    deploy.accept(restore.build());
     return true;
   }
 

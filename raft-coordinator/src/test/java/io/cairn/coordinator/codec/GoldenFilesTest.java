@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -76,7 +77,21 @@ class GoldenFilesTest {
 
   @Test
   void aJobThatKillsItsAgentsIsHeldByTheLogAndStaysSoInASnapshot() throws IOException {
-    List<String> lines = lines("log-job-held.txt");
+    assertTrue(throughASnapshot("log-job-held.txt").existing(new JobId(1)).budget().killsAgents());
+  }
+
+  @Test
+  void theTraitsOfOperatorsAreReadFromTheLogAndFromASnapshot() throws IOException {
+    JobGraph graph =
+        throughASnapshot("log-operator-traits.txt").existing(new JobId(1)).spec().graph();
+    assertTrue(graph.assignsState() && graph.hasOutlivingTask());
+    assertEquals(1, graph.operators().get(1).slotGroup());
+    assertEquals("Source: Köln\nCalc(select=[id])", graph.operators().get(1).description());
+  }
+
+  /** Applies a log, and returns its state after that has been written and read as a snapshot. */
+  private ClusterState throughASnapshot(String log) throws IOException {
+    List<String> lines = lines(log);
     ClusterState state = ClusterState.empty();
     for (String line : lines.subList(0, lines.size() - 1)) {
       state = StateMachine.apply(state, LogCodec.decode(HexFormat.of().parseHex(line))).next();
@@ -85,7 +100,7 @@ class GoldenFilesTest {
     SnapshotCodec.write(state, snapshot);
     ClusterState read = SnapshotCodec.read(new ByteArrayInputStream(snapshot.toByteArray()));
     assertEquals(lines.get(lines.size() - 1), hash(read));
-    assertTrue(read.existing(new JobId(1)).budget().killsAgents());
+    return read;
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.JobAttempts;
 import io.cairn.agent.OneLine;
 import io.cairn.agent.Stacks;
 import io.cairn.agent.Thrown;
 import io.cairn.agent.runtime.AttemptRuntime;
+import io.cairn.agent.runtime.OutlivedPeers;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.snapshot.AttemptDirectories;
 import io.cairn.agent.snapshot.CopyId;
@@ -27,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -80,19 +81,23 @@ final class AttemptHost implements HostedJobs.Host {
    */
   private boolean starting;
 
+  /** The newest deployment, which may have restarted only other failover regions. */
+  private volatile Deploy newest;
+
   private @Nullable JobView view;
   private @Nullable AttemptRuntime runtime;
   private SharedCode.@Nullable Use code;
 
   private AttemptHost(Deploy deploy, int region, SharedCode shared, HostServices services) {
     this.deploy = deploy;
+    this.newest = deploy;
     this.region = region;
     this.shared = shared;
     this.services = services;
     this.directories =
         new AttemptDirectories(
             services.work(), services.local(), deploy.getJobId(), deploy.getAttempt(), region);
-    this.tasks = tasksHere(deploy, region, services.agentId());
+    this.tasks = HostedTask.allOf(deploy, region, services.agentId());
   }
 
   /** Creates one host for each failover region whose tasks the deployment starts on this agent. */
@@ -196,7 +201,7 @@ final class AttemptHost implements HostedJobs.Host {
             services.pipeline(),
             services.meters(),
             this::failureSeen,
-            result -> services.clients().keepResult(jobId(), attempt(), result));
+            result -> services.clients().keepResult(jobId(), newest.getAttempt(), result));
     AttemptRuntime made = null;
     TaskFailure trouble = null;
     try {
@@ -232,6 +237,7 @@ final class AttemptHost implements HostedJobs.Host {
       if (view != null) {
         started.tell(ViewRules.orders(view));
       }
+      othersRestart(newest);
       watch(started, new Watchdog(services.reporter()));
     }
   }
@@ -239,6 +245,7 @@ final class AttemptHost implements HostedJobs.Host {
   private void watch(AttemptRuntime watched, Watchdog watchdog) {
     if (state == State.RUNNING) {
       watchdog.look(jobId(), attempt(), watched);
+      watched.outlivedPeers().ifPresent(this::checkPeers);
       if (watched.hasTooManyThreads()) {
         String reason =
             "the job's code has started thousands of threads, which may leave none for other jobs";
@@ -249,6 +256,29 @@ final class AttemptHost implements HostedJobs.Host {
               .agentThread()
               .schedule(() -> watch(watched, watchdog), WATCH_MILLIS, TimeUnit.MILLISECONDS);
     }
+  }
+
+  @Override
+  public void othersRestart(Deploy next) {
+    if (next.getAttempt() < newest.getAttempt()) {
+      return;
+    }
+    newest = next;
+    OutlivedPeers peers = runtime == null ? null : runtime.outlivedPeers().orElse(null);
+    for (int task = 0; peers != null && task < next.getPlacesCount(); task++) {
+      TaskPlace place = next.getPlaces(task);
+      long began = place.getAttempt() == 0 ? next.getAttempt() : place.getAttempt();
+      peers.deployed(task, AttemptPreparation.placeOf(place), began);
+    }
+  }
+
+  /** Fails if a channel has broken although the coordinators let the task at its end run on. */
+  private void checkPeers(OutlivedPeers peers) {
+    JobView now = view;
+    peers.lostFor(2 * services.grace().millis()).stream()
+        .filter(lost -> now != null && JobAttempts.mayRun(now, lost.region(), lost.attempt()))
+        .findFirst()
+        .ifPresent(lost -> failed(new TaskFailure(-1, lost.reason(), true)));
   }
 
   private void failureSeen(TaskFailure failure) {
@@ -458,23 +488,5 @@ final class AttemptHost implements HostedJobs.Host {
           .reporter()
           .stuck(jobId(), attempt(), "left-behind", thread.getName(), Stacks.inShort(thread));
     }
-  }
-
-  private static Map<Integer, HostedTask> tasksHere(Deploy deploy, int region, String agentId) {
-    Map<Integer, HostedTask> tasks = new TreeMap<>();
-    int task = 0;
-    for (OperatorNode operator : deploy.getSpec().getGraph().getOperatorsList()) {
-      for (int instance = 0; instance < operator.getParallelism(); instance++, task++) {
-        if (task < deploy.getPlacesCount()
-            && deploy.getPlaces(task).getPart() == region
-            && deploy.getPlaces(task).getAgentId().equals(agentId)) {
-          tasks.put(
-              task,
-              new HostedTask(
-                  deploy.getJobId(), deploy.getAttempt(), task, operator.getId(), instance));
-        }
-      }
-    }
-    return tasks;
   }
 }

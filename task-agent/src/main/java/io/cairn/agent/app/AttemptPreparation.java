@@ -2,6 +2,8 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.OneLine;
 import io.cairn.agent.channel.DataAddress;
+import io.cairn.agent.runtime.CopiedSnapshots;
+import io.cairn.agent.runtime.OfflineJob;
 import io.cairn.agent.snapshot.AttemptDirectories;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.snapshot.JobPaths;
@@ -12,6 +14,7 @@ import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskPlace;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.JobDefinition;
+import io.cairn.api.bare.StoredJob;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.Deploy;
@@ -30,6 +33,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -95,14 +100,14 @@ final class AttemptPreparation {
     }
   }
 
+  static TaskPlace placeOf(io.cairn.protocol.v1.TaskPlace place) {
+    DataAddress address = new DataAddress(place.getHost(), place.getPort());
+    return new TaskPlace(place.getAgentId(), address, place.getPart());
+  }
+
   private AttemptSpec spec(JobCode code) {
     List<TaskPlace> places =
-        deploy.getPlacesList().stream()
-            .map(
-                p ->
-                    new TaskPlace(
-                        p.getAgentId(), new DataAddress(p.getHost(), p.getPort()), p.getPart()))
-            .toList();
+        deploy.getPlacesList().stream().map(AttemptPreparation::placeOf).toList();
     return new AttemptSpec(
         services.clusterId().get(),
         deploy.getJobId(),
@@ -116,9 +121,40 @@ final class AttemptPreparation {
         new InheritedStates(
             deploy.getNewCode(),
             Set.copyOf(deploy.getDroppedStatesList()),
-            deploy.getTransactionsCommitted()),
+            deploy.getTransactionsCommitted(),
+            wholeJob(code.definition().plan().keyGroups())),
         FormatLevel.told(deploy.getFormatLevel()),
         badRecordPolicies());
+  }
+
+  /** A job from another store has the code that wrote its checkpoint, and needs only its own. */
+  private Optional<StoredJob> wholeJob(int keyGroups) {
+    if (deploy.getRestoredJobCount() == 0 || !deploy.getRestoreStore().isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, OperatorRestore> operators = new HashMap<>();
+    Map<String, Integer> parallelisms = new HashMap<>();
+    for (OperatorRestore operator : deploy.getRestoredJobList()) {
+      operators.put(operator.getOperator(), operator);
+      parallelisms.put(operator.getOperator(), operator.getHandlesCount());
+    }
+    OfflineJob.Snapshots snapshots =
+        (id, instance, target) -> {
+          OperatorRestore operator = Objects.requireNonNull(operators.get(id));
+          StoredSnapshot from = SnapshotHandles.fromWire(operator.getHandles(instance));
+          int task = operator.getFirstTask() + instance;
+          var unused =
+              services
+                  .restorer()
+                  .restore(cut(deploy.getJobId()), task, id + "/" + instance, from, target);
+        };
+    return Optional.of(
+        new CopiedSnapshots(
+            directories.root(),
+            services.runtime().stateResources(),
+            keyGroups,
+            parallelisms,
+            snapshots));
   }
 
   private Map<String, BadRecordPolicy> badRecordPolicies() {

@@ -30,7 +30,9 @@ final class DeploymentSlots {
       tasks += operator.getParallelism();
     }
     int slots = 0;
+    Map<Integer, Integer> shared = new HashMap<>();
     for (OperatorNode operator : graph.getOperatorsList()) {
+      int own = 0;
       List<Edge> inputs =
           graph.getEdgesList().stream()
               .filter(edge -> edge.getTo().equals(operator.getId()))
@@ -43,10 +45,15 @@ final class DeploymentSlots {
       int upstream = chained ? firstTasks.getOrDefault(inputs.get(0).getFrom(), 0) : 0;
       for (int instance = 0; instance < operator.getParallelism(); instance++) {
         boolean sharesSlot = chained && isOn(agentId, deploy, upstream + instance);
-        slots += isOn(agentId, deploy, first + instance) && !sharesSlot ? 1 : 0;
+        own += isOn(agentId, deploy, first + instance) && !sharesSlot ? 1 : 0;
+      }
+      if (operator.getSlotGroup() == 0) {
+        slots += own;
+      } else {
+        shared.merge(operator.getSlotGroup(), own, Math::max); // A group takes at least so many.
       }
     }
-    return slots;
+    return slots + shared.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   private static boolean allowsChaining(Edge edge) {

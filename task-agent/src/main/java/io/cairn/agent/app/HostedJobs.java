@@ -81,6 +81,9 @@ public final class HostedJobs {
       return List.of();
     }
 
+    /** Tells tasks that keep running of a deployment that restarts other failover regions. */
+    default void othersRestart(Deploy deploy) {}
+
     /** Returns whether the tasks run new code, which has completed no checkpoint yet. */
     default boolean isOnProbation() {
       return false;
@@ -151,6 +154,7 @@ public final class HostedJobs {
     for (Host host : current.values()) {
       if (goingOn.getOrDefault(host.region(), 0L) == host.attempt()) {
         next.put(host.region(), host);
+        host.othersRestart(deploy);
       } else {
         stopping.add(host.stop());
       }

@@ -1,5 +1,10 @@
 package io.cairn.agent.app;
 
+import io.cairn.protocol.v1.Deploy;
+import io.cairn.protocol.v1.OperatorNode;
+import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * A task that runs on this agent.
  *
@@ -13,5 +18,24 @@ record HostedTask(long jobId, long attempt, int task, String operator, int insta
   /** Returns the name that users see, such as {@code count/3}. */
   String name() {
     return operator + "/" + instance;
+  }
+
+  /** Returns the tasks of one failover region that a deployment places on an agent, by number. */
+  static Map<Integer, HostedTask> allOf(Deploy deploy, int region, String agentId) {
+    Map<Integer, HostedTask> tasks = new TreeMap<>();
+    int task = 0;
+    for (OperatorNode operator : deploy.getSpec().getGraph().getOperatorsList()) {
+      for (int instance = 0; instance < operator.getParallelism(); instance++, task++) {
+        if (task < deploy.getPlacesCount()
+            && deploy.getPlaces(task).getPart() == region
+            && deploy.getPlaces(task).getAgentId().equals(agentId)) {
+          tasks.put(
+              task,
+              new HostedTask(
+                  deploy.getJobId(), deploy.getAttempt(), task, operator.getId(), instance));
+        }
+      }
+    }
+    return tasks;
   }
 }

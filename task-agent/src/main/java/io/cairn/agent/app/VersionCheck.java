@@ -16,6 +16,8 @@ import io.cairn.agent.task.TaskPlace;
 import io.cairn.api.CheckFinding;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
+import io.cairn.api.JobDefinitionException;
+import io.cairn.api.OperatorCode;
 import io.cairn.api.OperatorKind;
 import io.cairn.api.TaskMetrics;
 import io.cairn.encoding.migration.SchemaHistory;
@@ -163,9 +165,14 @@ final class VersionCheck {
         spec(check, definition.withParallelism(check.getParallelismList()), arguments);
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     List<Callable<OperatorCheck>> work = new ArrayList<>();
-    for (int index = 0; index < definition.plan().nodes().size(); index++) {
+    boolean bare = definition.plan().isBare();
+    for (int index = 0; index < (bare ? 1 : definition.plan().nodes().size()); index++) {
       TaskIdentity task = TaskIdentity.of(spec, spec.definition().plan().firstTask(index));
-      work.add(() -> check(task, outlines.get(task.node().id()), loader));
+      work.add(
+          () ->
+              bare
+                  ? checkBare(task, outlines, loader)
+                  : check(task, outlines.get(task.node().id()), loader));
     }
     List<OperatorCheck> results = new ArrayList<>();
     for (Future<OperatorCheck> one :
@@ -219,6 +226,31 @@ final class VersionCheck {
       Thread.currentThread().setContextClassLoader(VersionCheck.class.getClassLoader());
       Directories.delete(directory);
     }
+  }
+
+  /** The first of a job's bare operators answers for all of them. */
+  private OperatorCheck checkBare(
+      TaskIdentity task, Map<String, StateOutline> outlines, ClassLoader loader) throws Exception {
+    var settings = StateSettings.of(host.resources(), task.plan().keyGroups(), 0, 1);
+    var check =
+        new BareVersionCheck(outlines, task.spec().inherited().dropped(), settings, host.work());
+    String id = task.node().id();
+    OperatorCheck found;
+    Thread.currentThread().setContextClassLoader(loader);
+    try {
+      found =
+          ((OperatorCode.OfBare) task.node().code())
+              .code()
+              .get()
+              .preflight(check)
+              .map(line -> result(id, OperatorCheck.Result.RESULT_PASSED, line))
+              .orElse(result(id, OperatorCheck.Result.RESULT_SKIPPED, "its code offers no check"));
+    } catch (JobDefinitionException refusal) {
+      found = failed(id, String.valueOf(refusal.getMessage()));
+    } finally {
+      Thread.currentThread().setContextClassLoader(VersionCheck.class.getClassLoader());
+    }
+    return found.toBuilder().addAllFindings(toWire(check.findings())).build();
   }
 
   /** The other findings of a refused operator describe a change that will not take place. */

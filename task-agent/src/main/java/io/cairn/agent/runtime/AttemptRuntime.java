@@ -45,6 +45,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
 
   private final AtomicBoolean over = new AtomicBoolean();
   private volatile long connectUntilNanos;
+  private volatile @Nullable OutlivedPeers outlived;
 
   /** Prepares the tasks that {@code spec} places on this agent, without starting them. */
   public AttemptRuntime(
@@ -181,7 +182,11 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     for (ChainThread chain : chains) {
       TaskChain tasks = chain.tasks();
       for (ChannelKey key : topology.inputs(tasks.first())) {
-        InputChannel input = new InputChannel(key, tasks.inputs().size(), tasks.inbox());
+        int port = tasks.inputs().size();
+        InputChannel input =
+            outlives(key.toTask(), key.fromTask())
+                ? peersOf(tasks).input(key, port)
+                : new InputChannel(key, port, tasks.inbox());
         tasks.inputs().add(input);
         if (isHere(key.fromTask())) {
           here.put(key, input);
@@ -194,12 +199,36 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     for (ChainThread chain : chains) {
       for (TaskIdentity task : chain.tasks().tasks()) {
         for (ChannelKey key : topology.outputs(task)) {
-          if (shape.caller(TaskIdentity.of(spec, key.toTask())) != task.task()) {
+          if (outlives(key.fromTask(), key.toTask())) {
+            List<CompletableFuture<OutputChannel>> outputs = chain.tasks().outputs();
+            outputs.add(
+                CompletableFuture.completedFuture(
+                    peersOf(chain.tasks()).output(key, outputs.size())));
+          } else if (shape.caller(TaskIdentity.of(spec, key.toTask())) != task.task()) {
             chain.tasks().outputs().add(open(key, here.get(key)));
           }
         }
       }
     }
+  }
+
+  /** Only a job's first task can have channels to other failover regions and outlive them. */
+  private boolean outlives(int task, int peer) {
+    return task == 0 && spec.places().get(peer).region() != spec.region();
+  }
+
+  private OutlivedPeers peersOf(TaskChain chain) {
+    OutlivedPeers peers = outlived;
+    if (peers == null) {
+      peers = new OutlivedPeers(chain, services);
+      outlived = peers;
+    }
+    return peers;
+  }
+
+  /** Returns the channels to the tasks that may restart while a task of this runtime goes on. */
+  public Optional<OutlivedPeers> outlivedPeers() {
+    return Optional.ofNullable(outlived);
   }
 
   @Override
@@ -220,6 +249,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     over.set(true);
     services.dataPlane().registry().unregister(registered);
     chains.forEach(chain -> chain.tasks().inbox().stop());
+    outlivedPeers().ifPresent(OutlivedPeers::close);
     long begun = System.nanoTime();
     for (int i = 0; i < threads.size(); i++) {
       // A chain that has failed may be busy closing its user code. Such a chain is interrupted only
@@ -320,6 +350,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   }
 
   private boolean isHere(int task) {
-    return spec.places().get(task).agentId().equals(services.agentId());
+    TaskPlace place = spec.places().get(task);
+    return place.agentId().equals(services.agentId()) && place.region() == spec.region();
   }
 }

@@ -85,7 +85,14 @@ final class ChainInbox implements InputChannel.Listener {
   private volatile long ordersSinceNanos;
   private volatile boolean stopped;
 
+  private final List<Action> actions = new ArrayList<>();
+
   private record Arrival(int port, ChannelBuffer buffer) {}
+
+  /** Something to do between two steps of the chain. */
+  interface Action {
+    void run(Machine machine) throws TaskException;
+  }
 
   /**
    * Describes which events end a wait. The arrival of credit ends every wait.
@@ -206,6 +213,18 @@ final class ChainInbox implements InputChannel.Listener {
         });
   }
 
+  /** Runs an action on the chain's thread, after the buffers that have arrived so far. */
+  void post(Action action) {
+    lock.lock();
+    try {
+      actions.add(action);
+      woken = true;
+      signalArrival();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Asks the chain to end. Unlike an interrupt, user code cannot swallow this request. */
   void stop() {
     change(() -> stopped = true);
@@ -240,6 +259,7 @@ final class ChainInbox implements InputChannel.Listener {
       return;
     }
     Control control = null;
+    List<Action> due;
     int[] ready;
     lock.lock();
     try {
@@ -251,6 +271,8 @@ final class ChainInbox implements InputChannel.Listener {
       records = 0;
       barriers = 0;
       ready = takeCredits();
+      due = List.copyOf(actions);
+      actions.clear();
       if (hasOrders) {
         hasOrders = false;
         control =
@@ -274,6 +296,9 @@ final class ChainInbox implements InputChannel.Listener {
     taken.clear();
     if (control != null) {
       machine.obey(control, now);
+    }
+    for (Action action : due) {
+      action.run(machine);
     }
   }
 

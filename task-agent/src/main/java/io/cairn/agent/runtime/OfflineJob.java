@@ -1,24 +1,14 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.agent.task.OperatorStateNames;
-import io.cairn.api.Serializer;
-import io.cairn.api.TaskBlocks;
-import io.cairn.api.bare.RowStore;
+import io.cairn.agent.task.Task;
 import io.cairn.api.bare.StoredJob;
-import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.StateResources;
-import io.cairn.storage.state.StateSettings;
-import java.io.ByteArrayInputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Opens the snapshots of a checkpoint outside an agent, in a temporary directory. That directory
@@ -35,13 +25,10 @@ public final class OfflineJob implements StoredJob, Closeable {
     void copy(String operatorId, int instance, Path target) throws IOException;
   }
 
-  private final int keyGroups;
-  private final Map<String, Integer> parallelisms;
-  private final Snapshots snapshots;
   private final Path directory = Files.createTempDirectory("cairn-offline-");
   private final StateResources resources =
       new StateResources(BLOCK_CACHE_BYTES, WRITE_BUFFER_BYTES);
-  private int opened;
+  private final CopiedSnapshots copies;
 
   /**
    * Describes a checkpoint without reading any of its snapshots.
@@ -51,24 +38,18 @@ public final class OfflineJob implements StoredJob, Closeable {
    */
   public OfflineJob(int keyGroups, Map<String, Integer> parallelisms, Snapshots snapshots)
       throws IOException {
-    this.keyGroups = keyGroups;
-    this.parallelisms = Map.copyOf(parallelisms);
-    this.snapshots = snapshots;
+    copies =
+        new CopiedSnapshots(directory, resources, keyGroups, Map.copyOf(parallelisms), snapshots);
   }
 
   @Override
   public int parallelism(String operatorId) {
-    return parallelisms.getOrDefault(operatorId, 0);
+    return copies.parallelism(operatorId);
   }
 
   @Override
   public Task open(String operatorId, int instance) throws IOException {
-    int parallelism = parallelism(operatorId);
-    Objects.checkIndex(instance, parallelism);
-    Path target = directory.resolve(Integer.toString(opened++));
-    snapshots.copy(operatorId, instance, target);
-    StateSettings settings = StateSettings.of(resources, keyGroups, instance, parallelism);
-    return new OpenTask(KeyedStateStore.open(target, settings), target);
+    return copies.open(operatorId, instance);
   }
 
   /** Deletes the temporary directory. All tasks must be closed first. */
@@ -77,34 +58,6 @@ public final class OfflineJob implements StoredJob, Closeable {
     try {
       resources.close();
     } finally {
-      Directories.delete(directory);
-    }
-  }
-
-  private record OpenTask(KeyedStateStore store, Path directory) implements Task {
-    @Override
-    public <V> List<V> operatorState(String name, Serializer<V> serializer) throws IOException {
-      List<byte[]> stored = store.operatorState().getList(OperatorStateNames.LIST + name);
-      List<V> elements = new ArrayList<>();
-      for (byte[] bytes : Objects.requireNonNullElse(stored, List.<byte[]>of())) {
-        elements.add(serializer.read(new DataInputStream(new ByteArrayInputStream(bytes))));
-      }
-      return elements;
-    }
-
-    @Override
-    public TaskBlocks blocks(String name, String schema) {
-      return store.blocks(name, schema);
-    }
-
-    @Override
-    public RowStore rows() {
-      return store.rows();
-    }
-
-    @Override
-    public void close() throws IOException {
-      store.close();
       Directories.delete(directory);
     }
   }

@@ -8,19 +8,15 @@ import io.cairn.agent.channel.MessageAssembler;
 import io.cairn.agent.channel.OutputChannel;
 import io.cairn.agent.channel.ReplyReceiver;
 import io.cairn.api.OperatorCode;
-import io.cairn.api.TaskContext;
-import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareOperator;
-import io.cairn.api.bare.BareOutput;
 import io.cairn.api.bare.BareStatus;
 import io.cairn.api.bare.BarrierKind;
-import io.cairn.api.bare.RowStore;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -145,7 +141,15 @@ public final class BareMachine implements Machine {
 
   @Override
   public void open() throws TaskException {
-    guarded(() -> operator.open(new Context()));
+    guarded(
+        () ->
+            operator.open(
+                new BareTaskContext(
+                    identity,
+                    new BareTaskContext.Parts(context, chain, edges, outputs, checkpoints, host),
+                    wiring.wake(),
+                    () -> cutting,
+                    isRestoredAfterEnd)));
   }
 
   @Override
@@ -162,6 +166,25 @@ public final class BareMachine implements Machine {
     } else {
       feedback.add(new Feedback(wiring.inputs().get(port), buffer));
     }
+  }
+
+  /**
+   * Connects the task to a receiver that restarts. The old channels to it must drop what is sent.
+   *
+   * @param old the feedback channel of the old receiver, which gets no further buffers
+   * @param attempt the attempt of the new receiver
+   */
+  public void replace(InputChannel old, long attempt, Callable<List<OutputChannel>> channels)
+      throws TaskException {
+    int edge = edges.outputEdge(old.key());
+    int receiver = edges.sender(old.key());
+    guarded(
+        () -> {
+          deliverFeedback();
+          assemblers.remove(old);
+          operator.replaced(edge, receiver, attempt);
+          outputs.replace(edge, receiver, channels.call());
+        });
   }
 
   @Override
@@ -380,96 +403,6 @@ public final class BareMachine implements Machine {
     public void failed(Throwable thrown) {
       replyFailure = thrown;
       wiring.wake().run();
-    }
-  }
-
-  private final class Context implements BareContext {
-
-    @Override
-    public TaskContext task() {
-      return context;
-    }
-
-    @Override
-    public boolean isRestoredAfterEnd() {
-      return isRestoredAfterEnd;
-    }
-
-    @Override
-    public RowStore rows() {
-      return context.store().rows();
-    }
-
-    @Override
-    public Path scratchDirectory() {
-      return host.scratchDirectory();
-    }
-
-    @Override
-    public int senders(int inputEdge) {
-      return edges.senders(inputEdge);
-    }
-
-    @Override
-    public BareOutput output(int outputEdge) {
-      return outputs.output(outputEdge);
-    }
-
-    @Override
-    public void sendFeedback(int inputEdge, int receiver, byte[] message) {
-      outputs.sendFeedback(inputEdge, receiver, message);
-    }
-
-    @Override
-    public boolean isBlocked() {
-      return outputs.isBlocked();
-    }
-
-    @Override
-    public void countRecords(long read, long emitted) {
-      chain.times().count(0, read);
-      outputs.count(emitted);
-    }
-
-    @Override
-    public void wake() {
-      wiring.wake().run();
-    }
-
-    @Override
-    public void awaitCredit() throws InterruptedException {
-      outputs.awaitCredit();
-    }
-
-    @Override
-    public void sendBarrier() throws Exception {
-      Objects.requireNonNull(cutting, "no barrier is due").sendBarrier();
-    }
-
-    @Override
-    public void takeSnapshot() throws Exception {
-      Objects.requireNonNull(cutting, "no snapshot is due").takeSnapshot();
-    }
-
-    @Override
-    public boolean isSavepoint(long checkpointId) {
-      return checkpoints.isSavepoint(checkpointId);
-    }
-
-    @Override
-    public void decline(long checkpointId, String reason) {
-      checkpoints.declined(checkpointId);
-      host.declined(checkpointId, reason);
-    }
-
-    @Override
-    public void leaveResult(byte[] result) {
-      host.result(result);
-    }
-
-    @Override
-    public void onRelease(String name, Runnable action) {
-      host.onRelease(name, action);
     }
   }
 }

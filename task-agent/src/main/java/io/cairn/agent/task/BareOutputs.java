@@ -139,6 +139,23 @@ final class BareOutputs {
     }
   }
 
+  /** Sends on other channels to one receiver. Its old channels must drop what they are given. */
+  void replace(int edge, int receiver, List<OutputChannel> channels) throws ChannelException {
+    Edge to = edges.get(edge);
+    threads.lock();
+    try {
+      for (OutputChannel channel : channels) {
+        if (channel.key().lane() == ChannelKey.Lane.FORWARD) {
+          to.ports.set(receiver, forward.replace(to.ports.get(receiver), channel));
+        } else {
+          to.replies.set(receiver, MessageSender.on(channel, backlog));
+        }
+      }
+    } finally {
+      threads.unlock();
+    }
+  }
+
   BareOutput output(int edge) {
     return edges.get(edge);
   }

@@ -278,4 +278,13 @@ public final class ChainOutputs {
     now.clear();
     flushed = now;
   }
+
+  /** Gives the number of a port to a new channel. The old channel must drop what it is given. */
+  OutputPort replace(OutputPort old, OutputChannel channel) throws ChannelException {
+    old.flush();
+    old.credited();
+    OutputPort port = new OutputPort(channel, this);
+    ports.set(ports.indexOf(old), port);
+    return port;
+  }
 }

@@ -1,11 +1,13 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.CheckFinding;
+import io.cairn.api.bare.StoredJob;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 
@@ -20,14 +22,27 @@ import java.util.SortedSet;
  * @param dropped the states that the user has asked to drop, each as {@code operator/state}, and
  *     the components, each as {@code operator/state.component} in lower case
  * @param committed whether the transactions that sinks have prepared are known to be committed
+ * @param wholeJob the snapshots of all old tasks, if the job assigns its state itself. Any thread
+ *     may use them.
  */
-public record InheritedStates(boolean checked, Set<String> dropped, boolean committed) {
+public record InheritedStates(
+    boolean checked, Set<String> dropped, boolean committed, Optional<StoredJob> wholeJob) {
   /** The rules that keep all states and refuse nothing. */
   public static final InheritedStates KEPT = new InheritedStates(false, Set.of());
 
   /** Creates the rules for a checkpoint whose transactions may still have to be committed. */
   public InheritedStates(boolean checked, Set<String> dropped) {
     this(checked, dropped, false);
+  }
+
+  /** Creates the rules for a job whose tasks see only their own snapshots. */
+  public InheritedStates(boolean checked, Set<String> dropped, boolean committed) {
+    this(checked, dropped, committed, Optional.empty());
+  }
+
+  /** Returns a copy with the snapshots of all old tasks. */
+  public InheritedStates with(StoredJob all) {
+    return new InheritedStates(checked, dropped, committed, Optional.of(all));
   }
 
   /** Copies the set. */

@@ -1,5 +1,6 @@
 package io.cairn.admin.answer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -13,4 +14,5 @@ public record DefinitionInfo(
     String entryClass,
     SortedMap<String, String> arguments,
     List<LibraryRef> libraries,
-    boolean inputEnded) {}
+    boolean inputEnded,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int keyGroups) {}

@@ -19,16 +19,38 @@ public record GraphInfo(
    * @param kind SOURCE, TRANSFORM or SINK
    * @param fixed whether a rescale must keep its parallelism
    * @param maxParallelism the highest parallelism at which its code can run, or 0 for no limit
+   * @param slotGroup a number above 0 if it shares slots with the other operators of that number
+   * @param assignsState whether the job's tasks find their state in an older version themselves
+   * @param outlivesOthers whether its task keeps running while failover regions restart
+   * @param description a title for people, followed by any lines of details; it may be empty
    */
   public record Operator(
       String id,
       String kind,
       int parallelism,
       @JsonInclude(NON_DEFAULT) boolean fixed,
-      @JsonInclude(NON_DEFAULT) int maxParallelism) {
+      @JsonInclude(NON_DEFAULT) int maxParallelism,
+      @JsonInclude(NON_DEFAULT) int slotGroup,
+      @JsonInclude(NON_DEFAULT) boolean assignsState,
+      @JsonInclude(NON_DEFAULT) boolean outlivesOthers,
+      @JsonInclude(NON_EMPTY) String description) {
+    /** Creates an operator of Cairn's own API. */
+    public Operator(String id, String kind, int parallelism, boolean fixed, int maxParallelism) {
+      this(id, kind, parallelism, fixed, maxParallelism, 0, false, false, "");
+    }
+
     /** Returns a copy with another parallelism. */
     public Operator withParallelism(int tasks) {
-      return new Operator(id, kind, tasks, fixed, maxParallelism);
+      return new Operator(
+          id,
+          kind,
+          tasks,
+          fixed,
+          maxParallelism,
+          slotGroup,
+          assignsState,
+          outlivesOthers,
+          description);
     }
   }
 

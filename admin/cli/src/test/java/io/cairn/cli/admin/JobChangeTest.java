@@ -45,7 +45,8 @@ class JobChangeTest {
         Answers.read(
             new ObjectMapper().convertValue(graph(2), ObjectNode.class).put("state", state),
             JobInfo.class);
-    return new DeployedJob(job, OLD, Map.of("retained", 3L, "intervalMillis", 500L), inputEnded);
+    return new DeployedJob(
+        job, OLD, Map.of("retained", 3L, "intervalMillis", 500L), inputEnded, 128);
   }
 
   private static JobChange change(

@@ -3,9 +3,11 @@ package io.cairn.coordinator.admin.commands;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.codec.RequiredLevel;
+import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.protocol.FormatLevel;
@@ -71,6 +73,12 @@ final class FormatGate {
    */
   static CompletableFuture<Event> fitted(ReplicatedState replica, Event.SubmitJob submit) {
     JobGraph graph = submit.spec().graph();
+    List<OperatorNode> bare = graph.operators().stream().map(OperatorNode::withoutTraits).toList();
+    if (!bare.equals(graph.operators())) {
+      JobSpec older = submit.spec().withGraph(new JobGraph(bare, graph.edges(), graph.keyGroups()));
+      Event withoutTraits = new Event.SubmitJob(submit.requestId(), older, submit.restore());
+      return fitted(replica, submit, withoutTraits);
+    }
     List<Edge> plain =
         graph.edges().stream()
             .map(edge -> new Edge(edge.from(), edge.to(), edge.partitioning()))
@@ -80,8 +88,13 @@ final class FormatGate {
     }
     JobSpec older =
         submit.spec().withGraph(new JobGraph(graph.operators(), plain, graph.keyGroups()));
-    Event withoutDetails = new Event.SubmitJob(submit.requestId(), older, submit.restore());
-    // If the job needs a higher level even without the details of its edges, the command will wait
+    return fitted(
+        replica, submit, new Event.SubmitJob(submit.requestId(), older, submit.restore()));
+  }
+
+  private static CompletableFuture<Event> fitted(
+      ReplicatedState replica, Event.SubmitJob submit, Event withoutDetails) {
+    // If the job needs a higher level even without those details, the command will wait
     // for that level when it is proposed. Waiting here too would use up the request's time limit.
     if (required(withoutDetails).level() > replica.state().members().format()) {
       return CompletableFuture.completedFuture(submit);

@@ -51,9 +51,23 @@ record Submission(
       OperatorNode.Kind kind,
       int parallelism,
       boolean fixed,
-      @OptionalField int maxParallelism) {
+      @OptionalField int maxParallelism,
+      @OptionalField int slotGroup,
+      boolean assignsState,
+      boolean outlivesOthers,
+      @OptionalField String description) {
     OperatorNode checked() {
-      OperatorNode node = new OperatorNode(id, kind, parallelism, fixed, maxParallelism);
+      OperatorNode node =
+          new OperatorNode(
+              id,
+              kind,
+              parallelism,
+              fixed,
+              maxParallelism,
+              slotGroup,
+              assignsState,
+              outlivesOthers,
+              description);
       node.checkMaximum(parallelism);
       return node;
     }

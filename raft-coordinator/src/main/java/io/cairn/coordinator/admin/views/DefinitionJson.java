@@ -29,6 +29,7 @@ final class DefinitionJson {
         spec.entryClass(),
         spec.arguments(),
         spec.libraries().stream().map(one -> new LibraryRef(one.sha256(), one.name())).toList(),
-        newest != null && newest.kind() == CheckpointKind.FINAL);
+        newest != null && newest.kind() == CheckpointKind.FINAL,
+        spec.graph().keyGroups());
   }
 }

@@ -1,11 +1,15 @@
 package io.cairn.coordinator.checkpoint.graph;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
  * The failover regions of a job. A region is a set of tasks that exchange records, directly or
  * through other tasks. A failure in one region does not affect the others, although all regions
  * take part in the same checkpoints. A region is identified by the lowest task number in it.
+ *
+ * <p>A task that {@linkplain JobGraph#hasOutlivingTask outlives the others} is a region of its own
+ * if the others form several regions. Its edges then connect nothing.
  */
 public final class FailoverRegions {
   /** The first task of each operator. */
@@ -30,19 +34,39 @@ public final class FailoverRegions {
     first = new int[count];
     lowest = new int[count];
     whole = new boolean[count];
+    String outliving = graph.hasOutlivingTask() ? operators.get(0).id() : "";
+    divide(operators, graph.edges().stream().filter(e -> !e.from().equals(outliving)).toList());
+    if (!outliving.isEmpty() && hasOneOtherRegion(graph.taskCount())) {
+      divide(operators, graph.edges());
+    }
+  }
+
+  private boolean hasOneOtherRegion(int tasks) {
+    for (int operator = 1; operator < first.length; operator++) {
+      int end = operator + 1 < first.length ? first[operator + 1] : tasks;
+      if (of(end - 1) != 1) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void divide(List<OperatorNode> operators, List<Edge> edges) {
+    int count = operators.size();
+    Arrays.fill(whole, false);
     int[] group = new int[count];
     for (int i = 0, task = 0; i < count; task += operators.get(i).parallelism(), i++) {
       first[i] = task;
       group[i] = i;
     }
-    for (Edge edge : graph.edges()) {
+    for (Edge edge : edges) {
       int from = group[indexOf(operators, edge.from())];
       int to = group[indexOf(operators, edge.to())];
       for (int i = 0; i < count; i++) {
         group[i] = group[i] == Math.max(from, to) ? Math.min(from, to) : group[i];
       }
     }
-    for (Edge edge : graph.edges()) {
+    for (Edge edge : edges) {
       if (edge.partitioning() != Edge.Partitioning.FORWARD) {
         whole[group[indexOf(operators, edge.from())]] = true;
       }

@@ -8,6 +8,7 @@ import java.util.Map;
 /** Validates a job's graph. Each error message names the operator or edge that is wrong. */
 final class GraphRules {
   private static final int MAX_KEY_GROUPS = 32_768;
+  private static final int MAX_DESCRIPTIONS = 65_536;
 
   private GraphRules() {}
 
@@ -28,6 +29,9 @@ final class GraphRules {
       source |= operator.kind() == OperatorNode.Kind.SOURCE;
     }
     require(source, "the graph needs a source");
+    require(
+        operators.stream().mapToLong(one -> one.description().length()).sum() <= MAX_DESCRIPTIONS,
+        "the descriptions of the operators may have " + MAX_DESCRIPTIONS + " characters in all");
     require(tasks <= JobGraph.MAX_TASKS, "at most " + JobGraph.MAX_TASKS + " tasks, are " + tasks);
     checkEdges(operators, edges, byId, keyGroups);
   }

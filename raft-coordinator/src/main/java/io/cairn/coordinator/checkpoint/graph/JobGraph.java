@@ -97,6 +97,17 @@ public record JobGraph(
     return found;
   }
 
+  /** Returns whether the tasks find their state in a checkpoint of other code themselves. */
+  public boolean assignsState() {
+    return operators.get(0).assignsState();
+  }
+
+  /** Returns whether task 0 keeps running while the failover regions that it sends to restart. */
+  public boolean hasOutlivingTask() {
+    OperatorNode first = operators.get(0);
+    return first.outlivesOthers() && first.parallelism() == 1;
+  }
+
   /** Returns whether the graph has a task with this number. */
   public boolean hasTask(int task) {
     return task >= 0 && task < taskCount();

@@ -13,6 +13,9 @@ import java.util.Map;
  * task i of the upstream operator. The agents, which run the tasks, use the same rule to decide
  * which tasks share a thread. This class is immutable.
  *
+ * <p>In a graph without such chains, the tasks that {@linkplain SharedSlots share a slot} count as
+ * one chain, although each has a thread of its own.
+ *
  * <p>How slots are counted depends on the format level. The format level is the version of the
  * stored formats that the whole cluster has agreed to use.
  */
@@ -20,13 +23,17 @@ public final class OperatorChains {
   /** The format level from which a chain takes one slot. Below it, every task takes a slot. */
   public static final int FORMAT_LEVEL = 8;
 
-  private static final int NONE = -1;
+  static final int NONE = -1;
 
   /** For each task, the upstream task that it is chained to, or {@link #NONE}. */
   private final int[] upstream;
 
-  private OperatorChains(int[] upstream) {
+  /** Whether {@link #upstream} also links the tasks that only share a slot. */
+  private final boolean sharesSlots;
+
+  private OperatorChains(int[] upstream, boolean sharesSlots) {
     this.upstream = upstream;
+    this.sharesSlots = sharesSlots;
   }
 
   /**
@@ -34,10 +41,21 @@ public final class OperatorChains {
    * every task is a chain of its own.
    */
   public static OperatorChains of(JobGraph graph, int formatLevel) {
+    OperatorChains threads = threads(graph, formatLevel);
+    if (graph.operators().stream().allMatch(operator -> operator.slotGroup() == 0)
+        || threads.count() < graph.taskCount()) {
+      return threads;
+    }
+    SharedSlots.link(graph, threads.upstream);
+    return new OperatorChains(threads.upstream, true);
+  }
+
+  /** Returns the chains whose tasks share a thread, whatever slots they share. */
+  public static OperatorChains threads(JobGraph graph, int formatLevel) {
     int[] upstream = new int[graph.taskCount()];
     Arrays.fill(upstream, NONE);
     if (formatLevel < FORMAT_LEVEL) {
-      return new OperatorChains(upstream);
+      return new OperatorChains(upstream, false);
     }
     Map<String, Integer> inputs = new HashMap<>();
     graph.edges().forEach(edge -> inputs.merge(edge.to(), 1, Integer::sum));
@@ -53,7 +71,7 @@ public final class OperatorChains {
         }
       }
     }
-    return new OperatorChains(upstream);
+    return new OperatorChains(upstream, false);
   }
 
   /** Returns the number of chains, which is the number of slots that the job needs. */
@@ -87,6 +105,11 @@ public final class OperatorChains {
    * @param places where each task of the graph runs, in task order
    */
   public boolean takesSlot(int task, List<?> places) {
-    return isHead(task) || !places.get(upstream[task]).equals(places.get(task));
+    for (int other = upstream[task]; other != NONE; other = sharesSlots ? upstream[other] : NONE) {
+      if (places.get(other).equals(places.get(task))) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -3,6 +3,8 @@ package io.cairn.coordinator.checkpoint.graph;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.regex.Pattern;
 
@@ -15,6 +17,13 @@ import java.util.regex.Pattern;
  * @param parallelism the number of its tasks, at least 1
  * @param fixed whether a rescale must keep its parallelism
  * @param maxParallelism the highest parallelism at which its code can run, or 0 for no limit
+ * @param slotGroup a number above 0 if its tasks share their slots with the tasks of the other
+ *     operators that have this number
+ * @param assignsState whether the job's tasks find their state in a checkpoint of other code
+ *     themselves. It counts only for the first operator.
+ * @param outlivesOthers whether its one task keeps running while the failover regions that it sends
+ *     to restart. It counts only for the first operator.
+ * @param description a title for people, followed by any lines of details; it may be empty
  */
 @Editable
 public record OperatorNode(
@@ -23,7 +32,14 @@ public record OperatorNode(
     @Field(3) int parallelism,
     @Field(value = 4, level = 5, feature = "an operator that keeps its parallelism") boolean fixed,
     @Field(value = 5, level = 10, feature = "an operator with a maximum parallelism")
-        int maxParallelism)
+        int maxParallelism,
+    @Field(value = 6, level = RuleLevel.OPERATOR_TRAITS, feature = "sharing slots") int slotGroup,
+    @Field(value = 7, level = RuleLevel.OPERATOR_TRAITS, feature = "an upgrade of a Flink job")
+        boolean assignsState,
+    @Field(value = 8, level = RuleLevel.OPERATOR_TRAITS, feature = "a control task")
+        boolean outlivesOthers,
+    @Field(value = 9, level = RuleLevel.OPERATOR_TRAITS, feature = "an operator's description")
+        String description)
     implements OperatorNodeEdit.With {
   public static final Pattern SYNTAX = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
 
@@ -47,6 +63,30 @@ public record OperatorNode(
     if (maxParallelism < 0) {
       throw new IllegalArgumentException("the maximum parallelism of " + id + " is negative");
     }
+    if (slotGroup < 0) {
+      throw new IllegalArgumentException("the slot group of " + id + " is negative");
+    }
+  }
+
+  /** Creates an operator that has a slot for each task, and no description. */
+  public OperatorNode(String id, Kind kind, int parallelism, boolean fixed, int maxParallelism) {
+    this(id, kind, parallelism, fixed, maxParallelism, 0, false, false, "");
+  }
+
+  /** Returns a copy without what needs format level {@value RuleLevel#OPERATOR_TRAITS}. */
+  public OperatorNode withoutTraits() {
+    return new OperatorNode(id, kind, parallelism, fixed, maxParallelism);
+  }
+
+  /** Adds the operator to a hash. Fields of later releases count only if they are set. */
+  public void addTo(Hash64 hash) {
+    hash.add(id).add(kind.code()).add(parallelism);
+    if (maxParallelism != 0) {
+      hash.add(maxParallelism);
+    }
+    if (!equals(withoutTraits())) {
+      hash.add("traits").add(slotGroup).add(assignsState).add(outlivesOthers).add(description);
+    }
   }
 
   /** Creates an operator without a maximum parallelism. */
@@ -68,7 +108,7 @@ public record OperatorNode(
 
   /** Creates an operator that can be rescaled. */
   public static OperatorNode of(String id, Kind kind, int parallelism) {
-    return OperatorNodeEdit.builder().id(id).kind(kind).parallelism(parallelism).done();
+    return new OperatorNode(id, kind, parallelism, false, 0);
   }
 
   public static void checkParallelism(String of, int parallelism) {

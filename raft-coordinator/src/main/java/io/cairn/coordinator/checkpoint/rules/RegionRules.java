@@ -77,7 +77,8 @@ public final class RegionRules {
         down.add(region);
       }
     }
-    return down.size() == all.size() ? Set.of() : down;
+    boolean whole = down.size() == all.size() || (graph.hasOutlivingTask() && down.contains(0));
+    return whole ? Set.of() : down;
   }
 
   private static boolean mayGoOn(ClusterState state, JobState job, AttemptState attempt) {

@@ -194,6 +194,14 @@ final class RestoreRules {
         return "state of operator " + operator + " cannot be dropped: " + what + " has none";
       }
     }
+    // Tasks that assign their state themselves refuse the state that none of them claims.
+    return graph.assignsState() && old.operator(graph.operators().get(0).id()) != null
+        ? null
+        : misfitOfOperators(state, what, old, graph, wish);
+  }
+
+  private static @Nullable String misfitOfOperators(
+      ClusterState state, String what, JobGraph old, JobGraph graph, RestoreWish wish) {
     List<String> lacking =
         old.operators().stream()
             .map(OperatorNode::id)

@@ -24,7 +24,11 @@ final class UpgradeCut {
     if (newest == null) {
       return withoutCheckpoint(job, request);
     }
-    String sink = uncommittedSink(job, request::dropsStateOf);
+    JobGraph next = request.spec().graph();
+    String sink =
+        uncommittedSink(
+            job,
+            id -> request.dropsStateOf(id) || (next.assignsState() && next.operator(id) == null));
     if (sink != null) {
       return sink
           + " has not committed checkpoint "

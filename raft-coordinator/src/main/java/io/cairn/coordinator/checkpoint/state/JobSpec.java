@@ -100,10 +100,7 @@ public record JobSpec(
   public long computeHash() {
     Hash64 hash = Hash64.of("spec").add(name).add(jarSha256).add(entryClass).add(graph.keyGroups());
     for (OperatorNode operator : graph.operators()) {
-      hash.add(operator.id()).add(operator.kind().code()).add(operator.parallelism());
-      if (operator.maxParallelism() != 0) { // the hash of a job without a limit must not change
-        hash.add(operator.maxParallelism());
-      }
+      operator.addTo(hash);
     }
     hash.add(graph.operators().size());
     for (Edge edge : graph.edges()) {

@@ -38,6 +38,9 @@ public final class RuleLevel {
   /** A job whose code forbids a restart fails at once. */
   public static final int FATAL_FAILURES = 13;
 
+  /** The operators of a job may share slots, assign their state, and have descriptions. */
+  public static final int OPERATOR_TRAITS = 13;
+
   /** A job that keeps killing its agents is held. */
   public static final int AGENT_KILLS = 13;
 

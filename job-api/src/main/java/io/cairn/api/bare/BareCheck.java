@@ -1,0 +1,21 @@
+package io.cairn.api.bare;
+
+import io.cairn.api.CheckFinding;
+import io.cairn.api.Internal;
+import java.util.Set;
+
+/** What the first {@link BareOperator} of a new version gets in the check before an upgrade. */
+@Internal
+public interface BareCheck {
+  /**
+   * Returns an outline of the checkpoint from which the version would start. It has only the first
+   * task of each operator, with its operator state and the names of its tables.
+   */
+  StoredJob outline();
+
+  /** Returns the states that the user has asked to drop, each as {@code operator/state}. */
+  Set<String> droppedStates();
+
+  /** Adds a finding. One of the kind {@code UNDECLARED} names a state that can be dropped. */
+  void report(CheckFinding finding);
+}

@@ -1,0 +1,66 @@
+package io.cairn.agent.app;
+
+import io.cairn.agent.runtime.CopiedSnapshots;
+import io.cairn.agent.task.Task;
+import io.cairn.api.CheckFinding;
+import io.cairn.api.bare.BareCheck;
+import io.cairn.api.bare.StoredJob;
+import io.cairn.storage.state.StateOutline;
+import io.cairn.storage.state.StateSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+
+/** Lets the first operator of a job of bare operators check a new version against the state. */
+final class BareVersionCheck implements BareCheck, StoredJob {
+  private final Map<String, StateOutline> outlines;
+  private final Set<String> dropped;
+  private final StateSettings settings;
+  private final Path work;
+  private final List<CheckFinding> findings = new ArrayList<>();
+
+  BareVersionCheck(
+      Map<String, StateOutline> outlines, Set<String> dropped, StateSettings settings, Path work) {
+    this.outlines = outlines;
+    this.dropped = dropped;
+    this.settings = settings;
+    this.work = work;
+  }
+
+  List<CheckFinding> findings() {
+    return findings;
+  }
+
+  @Override
+  public StoredJob outline() {
+    return this;
+  }
+
+  @Override
+  public Set<String> droppedStates() {
+    return dropped;
+  }
+
+  @Override
+  public void report(CheckFinding finding) {
+    findings.add(finding);
+  }
+
+  @Override
+  public int parallelism(String operatorId) {
+    return outlines.containsKey(operatorId) ? 1 : 0;
+  }
+
+  @Override
+  public Task open(String operatorId, int instance) throws IOException {
+    Objects.checkIndex(instance, parallelism(operatorId));
+    Path directory = work.resolve("check-" + UUID.randomUUID());
+    StateOutline outline = Objects.requireNonNull(outlines.get(operatorId));
+    return CopiedSnapshots.taskOf(outline.open(directory, settings), directory);
+  }
+}
