@@ -35,6 +35,7 @@
     <module>connectors/jdbc</module>
     <module>connectors/connect</module>
     <module>flink/runner</module>
+    <module>flink/runner-1.20</module>
     <module>examples</module>
     <module>flink/nexmark</module>
     <module>admin/cli</module>

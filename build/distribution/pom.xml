@@ -72,6 +72,14 @@
       <artifactId>cairn-flink</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- This only orders the build. Its classes must not be on the tests' class path. -->
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-flink-1.20</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The tests give these to the archive as a user's Flink. None is in the archive. -->
     <dependency>
       <groupId>org.apache.flink</groupId>

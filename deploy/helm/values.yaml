@@ -174,6 +174,8 @@ backup:
 #       jar: /app/revenue.jar
 #       class: com.example.Revenue
 #       settings: {intervalMillis: 10000, maxParallelism: 16}
+#
+# A Flink job has the key sql or flink, and an image with Flink (docs/kubernetes.md).
 jobs: {}
 
 # The store of a lost cluster, or the target of its backups. Each listed job that this cluster does

@@ -8,14 +8,31 @@ runs even for an empty list, because the last job may just have been taken off.
 {{- $images := list }}
 {{- range $name, $job := .Values.jobs }}
 {{- if $job }}
-{{- $file := merge (dict "name" $name "jar" (tpl $job.jar $)) (omit $job "image") }}
+{{- $file := merge (dict "name" $name) (omit (deepCopy $job) "image") }}
+{{- if $job.jar }}{{ $_ := set $file "jar" (tpl $job.jar $) }}{{ end }}
 {{- if $job.image }}
-{{- $paths := prepend ($job.libraries | default list) $file.jar }}
-{{- $images = append $images (dict "name" $name "image" $job.image "paths" $paths) }}
+{{- $own := printf "/jars/%s/" $name }}
+{{- $paths := list }}
+{{- range $key := list "jar" "sql" }}
+{{- /* The key sql may also hold the statements themselves, and both keys a URL. */}}
+{{- if regexMatch "^/[^\\n;]*$" (get $file $key) }}
+{{- $paths = append $paths (get $file $key) }}
+{{- $_ := set $file $key (print $own (base (get $file $key))) }}
+{{- else if and (eq $key "jar") $file.jar (not (regexMatch "^(?i)https?://" $file.jar)) }}
+{{- $paths = append $paths $file.jar }}
+{{- $_ := set $file "jar" (print $own (base $file.jar)) }}
+{{- end }}
+{{- end }}
 {{- $copies := list }}
-{{- range $paths }}{{ $copies = append $copies (printf "/jars/%s/%s" $name (base .)) }}{{ end }}
-{{- $_ := set $file "jar" (first $copies) }}
-{{- if $job.libraries }}{{ $_ := set $file "libraries" (rest $copies) }}{{ end }}
+{{- range $job.libraries }}{{ $paths = append $paths . }}{{ $copies = append $copies (print $own (base .)) }}{{ end }}
+{{- if $job.libraries }}{{ $_ := set $file "libraries" $copies }}{{ end }}
+{{- if or $job.sql (hasKey $job "flink") }}
+{{- $flink := $file.flink | default dict }}
+{{- $home := $flink.home | default "/opt/flink" }}
+{{- $paths = append $paths $home }}
+{{- $_ := set $file "flink" (merge (dict "home" (print $own (base $home))) $flink) }}
+{{- end }}
+{{- $images = append $images (dict "name" $name "image" $job.image "paths" $paths) }}
 {{- end }}
 {{- $_ := set $files (printf "%s.yaml" $name) (toYaml $file) }}
 {{- end }}

@@ -269,6 +269,18 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${maven.multiModuleProjectDirectory}/flink/runner-1.20/pom.xml</source>
+      <outputDirectory>repository/io/cairn/cairn-flink-1.20/${project.version}</outputDirectory>
+      <destName>cairn-flink-1.20-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/flink/runner-1.20/target/cairn-flink-1.20-${project.version}.jar</source>
+      <outputDirectory>repository/io/cairn/cairn-flink-1.20/${project.version}</outputDirectory>
+      <destName>cairn-flink-1.20-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${maven.multiModuleProjectDirectory}/libraries/process/pom.xml</source>
       <outputDirectory>repository/io/cairn/cairn-process/${project.version}</outputDirectory>
       <destName>cairn-process-${project.version}.pom</destName>

@@ -41,9 +41,12 @@ class CompatibilityTest {
   /** {@code bin/release} commits this file as the baseline of the new release. */
   private static final Path CURRENT = Path.of("target/api.jar");
 
-  /** Leaves out the BOM itself, and the former name of {@code cairn-testing}. */
+  /**
+   * Leaves out the BOM itself, the former name of {@code cairn-testing}, and {@code
+   * cairn-flink-1.20}, whose API is compiled from the sources of {@code cairn-flink}.
+   */
   private static final Pattern MANAGED =
-      Pattern.compile("<artifactId>(cairn-(?!bom<|task-agent<).+)</");
+      Pattern.compile("<artifactId>(cairn-(?!bom<|task-agent<|flink-1\\.20<).+)</");
 
   @BeforeAll
   static void writeTheCurrentApi() throws IOException {

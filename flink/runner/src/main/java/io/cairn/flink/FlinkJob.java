@@ -6,7 +6,9 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareGraph;
+import io.cairn.api.bare.BareTraits;
 import io.cairn.flink.adapter.control.ControlTask;
+import io.cairn.flink.adapter.plan.ChainedOperator;
 import io.cairn.flink.adapter.plan.Edge;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.PlanFile;
@@ -28,6 +30,8 @@ import java.util.List;
  * <p>To run a Flink program in a test, use {@link FlinkProgram}.
  */
 public final class FlinkJob implements Job {
+  /** Cairn's limit for the characters in all descriptions of a job. */
+  private static final int MAX_DESCRIPTIONS = 65_536;
 
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
@@ -36,27 +40,53 @@ public final class FlinkJob implements Job {
 
   static void define(JobBuilder job, Plan plan, ClassLoader loader) {
     if (Arrays.stream(BareContext.class.getMethods())
-        .noneMatch(method -> method.getName().equals("takeSnapshot"))) {
+        .noneMatch(method -> method.getName().equals("restoredJob"))) {
       throw new JobDefinitionException(
           "this runner for Flink needs agents of release 0.5.0 or later; upgrade them, or submit"
               + " the job with the command of their release");
     }
     BareGraph graph = job.keyGroups(plan.keyGroups()).bareGraph();
     BareGraph.Node control =
-        graph.add(Plan.CONTROL_ID, 1, () -> new ControlTask(plan, loader)).keepParallelism();
+        graph
+            .add(Plan.CONTROL_ID, 1, () -> new ControlTask(plan, loader))
+            .keepParallelism()
+            .traits(
+                new BareTraits(
+                    plan.slotGroup(plan.vertices().get(0)), true, plan.restartsRegions(), ""));
     List<BareGraph.Node> nodes = new ArrayList<>();
     for (Vertex vertex : plan.vertices()) {
       BareGraph.Node node =
           graph
               .add(vertex.id(), vertex.parallelism(), () -> new Subtask(plan, vertex, loader))
-              .maxParallelism(vertex.maxParallelism());
+              .maxParallelism(vertex.maxParallelism())
+              .traits(new BareTraits(plan.slotGroup(vertex), false, false, describe(plan, vertex)));
       nodes.add(vertex.parallelismFixed() ? node.keepParallelism() : node);
       graph.connectWithFeedback(control, node);
     }
     // Cairn numbers edges in the order of these calls, and the plan relies on those numbers.
     for (Edge edge : plan.edges()) {
-      graph.connect(nodes.get(edge.from()), nodes.get(edge.to()));
+      if (edge.forward()) {
+        graph.connectForward(nodes.get(edge.from()), nodes.get(edge.to()));
+      } else {
+        graph.connect(nodes.get(edge.from()), nodes.get(edge.to()));
+      }
     }
+  }
+
+  /** Returns the chain's name, and a line for each operator that has more to say than its name. */
+  private static String describe(Plan plan, Vertex vertex) {
+    List<String> lines = new ArrayList<>(List.of(vertex.name().replaceAll("\\s+", " ")));
+    for (ChainedOperator operator : vertex.operators()) {
+      if (!plan.description(operator).equals(operator.name())) {
+        lines.add(plan.description(operator));
+      }
+    }
+    String text = String.join("\n", lines);
+    int room = MAX_DESCRIPTIONS / plan.vertices().size();
+    return text.codePoints()
+        .limit(room / 2)
+        .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+        .toString();
   }
 
   private static Plan read(JobArguments arguments) {

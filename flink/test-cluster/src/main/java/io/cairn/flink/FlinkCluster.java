@@ -295,7 +295,9 @@ public final class FlinkCluster implements Closeable {
   @CanIgnoreReturnValue
   public String cairn(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.add("--coordinators=" + coordinatorAddresses());
+    if (all.stream().noneMatch(word -> word.startsWith("--coordinators"))) {
+      all.add("--coordinators=" + coordinatorAddresses());
+    }
     StringWriter printed = new StringWriter();
     CommandLine line = CairnMain.commandLine();
     line.setOut(new PrintWriter(printed, true));

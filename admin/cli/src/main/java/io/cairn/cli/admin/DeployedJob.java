@@ -13,7 +13,11 @@ import java.util.Map;
  * @param inputEnded whether the job has read all its input, so that no job can continue from it
  */
 record DeployedJob(
-    JobInfo job, JobVersion version, Map<String, Long> settings, boolean inputEnded) {
+    JobInfo job,
+    JobVersion version,
+    Map<String, Long> settings,
+    boolean inputEnded,
+    int keyGroups) {
   /** Completes a job's description with its definition and its settings. */
   static DeployedJob read(AdminClient client, JobInfo job) throws InterruptedException {
     DefinitionInfo definition;
@@ -26,7 +30,8 @@ record DeployedJob(
         job,
         JobVersion.of(definition),
         client.job(job.id()).settings(1).numbers(),
-        definition.inputEnded());
+        definition.inputEnded(),
+        definition.keyGroups());
   }
 
   boolean hasEnded() {

@@ -17,9 +17,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a job file says that its jar is: in a file, or at a URL. The key {@code sha256} pins the
- * jar's content. A URL may have a signature in its query, so no message shows more than its host
- * and its path.
+ * Where a job file says that its jar or its SQL is: in a file, or at a URL. The key {@code sha256}
+ * pins the jar's content. A URL may have a signature in its query, so no message shows more than
+ * its host and its path.
  *
  * @param top the job file, for messages that name a line
  * @param file the jar, or null if it is at a URL
@@ -34,21 +34,42 @@ record JarSource(ConfigSection top, @Nullable Path file, @Nullable URI url, Stri
     if (!sha256.matches("([0-9a-f]{64})?")) {
       throw top.invalid("sha256", "should be the 64 hexadecimal digits that sha256sum prints");
     }
-    String jar = top.text("jar");
+    String jar = top.text(key(top));
+    if (top.has("sql") && (jar.contains("\n") || jar.strip().endsWith(";"))) {
+      return new JarSource(top, written(top, jar), null, sha256);
+    }
     if (!jar.matches("(?is)https?://.*")) {
-      Path file = jobFile.toAbsolutePath().resolveSibling(top.path("jar")).normalize();
+      Path file = jobFile.toAbsolutePath().resolveSibling(top.path(key(top))).normalize();
       return new JarSource(top, file, null, sha256);
     }
     URI url;
     try {
       url = new URI(jar).parseServerAuthority();
     } catch (URISyntaxException e) {
-      throw top.invalid("jar", "is not a valid URL: " + e.getReason());
+      throw top.invalid(key(top), "is not a valid URL: " + e.getReason());
     }
     if (url.getScheme().equalsIgnoreCase("http") && sha256.isEmpty()) {
-      throw top.invalid("jar", "could be replaced on its way; use https, or add the key sha256");
+      throw top.invalid(key(top), "could be replaced on its way; use https, or add the key sha256");
     }
     return new JarSource(top, null, url, sha256);
+  }
+
+  private static String key(ConfigSection top) {
+    if (top.has("sql") && top.has("jar")) {
+      throw top.invalid("sql", "cannot be combined with jar; name further jars under libraries");
+    }
+    return top.has("sql") ? "sql" : "jar";
+  }
+
+  /** Returns a file with the statements that the job file itself holds. */
+  private static Path written(ConfigSection top, String statements) {
+    try {
+      Path file = Files.createTempFile("cairn-job-", ".sql");
+      file.toFile().deleteOnExit();
+      return Files.writeString(file, statements);
+    } catch (IOException e) {
+      throw top.invalid("sql", "cannot be written to a temporary file: " + e.getMessage());
+    }
   }
 
   /** Returns the jar as a local file. A downloaded file is deleted when the command ends. */
@@ -57,7 +78,11 @@ record JarSource(ConfigSection top, @Nullable Path file, @Nullable URI url, Stri
       Path jar = url == null ? Objects.requireNonNull(file) : download(url);
       if (!Files.isRegularFile(jar)) {
         throw top.invalid(
-            "jar", "there is no file " + jar + "; build the jar, or correct its path");
+            key(top),
+            "there is no file "
+                + jar
+                + (top.has("sql") ? "; " : "; build the jar, or ")
+                + "correct its path");
       }
       String found = sha256.isEmpty() ? "" : LibraryJars.sha256(jar);
       if (!found.equals(sha256)) {
@@ -67,7 +92,7 @@ record JarSource(ConfigSection top, @Nullable Path file, @Nullable URI url, Stri
     } catch (IOException e) {
       String place = url == null ? String.valueOf(file) : url.getHost() + url.getPath();
       String why = e instanceof UnknownHostException ? "unknown host" : e.getMessage();
-      throw top.invalid("jar", place + " cannot be read: " + why);
+      throw top.invalid(key(top), place + " cannot be read: " + why);
     }
   }
 

@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
           + " version goes on, and the exit code is 1.",
       "",
       "The file has the keys name, jar, sha256, class, libraries, arguments, parallelism,"
-          + " operators, settings, options and dropFromJar. A parallelism or setting that it does"
+          + " operators, settings, options and dropFromJar, and for a Flink job sql and flink. A"
+          + " parallelism or setting that it does"
           + " not name stays as it is. If one of several jobs fails, the others are still applied."
     },
     footer = {
@@ -245,7 +246,9 @@ final class JobApplyCommand implements Callable<Integer> {
   }
 
   private WantedJob fetch(JobFile file, @Nullable DeployedJob old) {
-    WantedJob wanted = file.fetch(old, this::warn);
+    boolean anew =
+        file.flink().isPresent() && old != null && old.hasEnded() && options.restore().fresh();
+    WantedJob wanted = file.fetch(anew ? null : old, this::warn);
     return list == null ? wanted : wanted.onList(list);
   }
 

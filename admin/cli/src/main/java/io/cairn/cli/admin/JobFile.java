@@ -4,6 +4,8 @@ import io.cairn.process.config.ConfigException;
 import io.cairn.process.config.ConfigFile;
 import io.cairn.process.config.ConfigSection;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param job the wanted job, without its jar
  */
-record JobFile(WantedJob job, JarSource source, JobFileOptions options) {
+record JobFile(
+    WantedJob job, JarSource source, JobFileOptions options, Optional<FlinkSource> flink) {
   /**
    * Reads a job file. Paths in it are relative to the file's directory.
    *
@@ -20,8 +23,12 @@ record JobFile(WantedJob job, JarSource source, JobFileOptions options) {
    */
   static JobFile read(Path file) {
     ConfigSection top = ConfigFile.read(file);
-    JobFile read =
-        new JobFile(WantedJob.read(top, file), JarSource.read(top, file), JobFileOptions.read(top));
+    WantedJob job = WantedJob.read(top, file);
+    Optional<FlinkSource> flink =
+        FlinkSource.isIn(top)
+            ? Optional.of(FlinkSource.read(top, file, job.libraries().orElse(List.of())))
+            : Optional.empty();
+    JobFile read = new JobFile(job, JarSource.read(top, file), JobFileOptions.read(top), flink);
     top.rejectUnknownKeys();
     return read;
   }
@@ -38,6 +45,9 @@ record JobFile(WantedJob job, JarSource source, JobFileOptions options) {
    * @throws ConfigException if the jar is needed and cannot be fetched
    */
   WantedJob fetch(@Nullable DeployedJob old, Consumer<String> warnings) {
+    if (flink.isPresent()) {
+      return flink.get().resolve(job, source.fetch(), old, warnings);
+    }
     try {
       return job.withJar(source.fetch());
     } catch (ConfigException e) {

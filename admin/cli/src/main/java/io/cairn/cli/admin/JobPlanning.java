@@ -3,8 +3,6 @@ package io.cairn.cli.admin;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.GraphInfo;
-import io.cairn.cli.CliException;
-import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,10 +19,6 @@ import org.jspecify.annotations.Nullable;
  * an agent run the code that defines the job's graph. It changes no job.
  */
 final class JobPlanning {
-  /**
-   * The package of the class that runs Flink jobs. Their graph is made where they are submitted.
-   */
-  private static final String FLINK = "io.cairn.flink.";
 
   private final AdminClient client;
   private final WantedJob wanted;
@@ -59,7 +53,6 @@ final class JobPlanning {
   }
 
   private JobVersion upload() throws IOException, InterruptedException {
-    refuseFlink(old);
     Path jar = wanted.jar();
     if (jar != null) {
       if (!Files.isRegularFile(jar)) {
@@ -101,17 +94,6 @@ final class JobPlanning {
         throw e;
       }
       return OptionalInt.empty(); // Code that refuses the other value has read it.
-    }
-  }
-
-  /** Refuses a job whose graph no agent can plan. */
-  static void refuseFlink(@Nullable DeployedJob old) {
-    if (old != null && old.version().entryClass().startsWith(FLINK)) {
-      throw new CliException(
-          ExitCode.USAGE,
-          old.job().name()
-              + " is a Flink job; stop it with a savepoint, and start its new version with"
-              + " 'cairn flink'");
     }
   }
 }

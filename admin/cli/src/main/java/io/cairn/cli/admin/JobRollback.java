@@ -157,7 +157,7 @@ final class JobRollback {
   private void onTodaysState(JobInfo job, VersionsInfo.Previous target)
       throws InterruptedException {
     DeployedJob old = DeployedJob.read(client, job);
-    JobPlanning.refuseFlink(old);
+
     JobVersion version = JobVersion.of(client.job(job.id()).definition(target.version()));
     PlannedGraphs graphs = new PlannedGraphs(client);
     Map<String, Integer> rescaled = graphs.rescaled(old);
@@ -174,6 +174,9 @@ final class JobRollback {
     }
     SortedSet<String> dropped = new TreeSet<>(job.parallelism().keySet());
     dropped.removeAll(WantedParallelism.of(graph).keySet());
+    if (graph.operators().get(0).assignsState()) {
+      dropped.clear(); // The state of such a job follows its operators out of a chain.
+    }
     CheckInfo found = null;
     if (options.checks()) {
       found = check(job, target, change, dropped);

@@ -118,6 +118,7 @@ final class JobShowCommand implements Callable<Integer> {
     progress.ifPresent(known -> lines.addAll(progress(known)));
     lines.add("");
     lines.addAll(tables(job, progress, look));
+    lines.addAll(descriptions(job));
     lines.addAll(FailureLines.history(job, look));
     return lines;
   }
@@ -131,6 +132,19 @@ final class JobShowCommand implements Callable<Integer> {
         .forEach(lines::add);
     if (job.standby() != null) {
       lines.addAll(CopyLines.table(job.standby(), look));
+    }
+    return lines;
+  }
+
+  /** Says what the operators of a Flink job are called there, and what their SQL does. */
+  private static List<String> descriptions(JobInfo job) {
+    List<String> lines = new ArrayList<>();
+    for (GraphInfo.Operator operator : job.operators()) {
+      List<String> own = operator.description().lines().map(VisibleText::of).toList();
+      if (!own.isEmpty()) {
+        lines.addAll(List.of("", operator.id() + ": " + own.get(0)));
+        own.stream().skip(1).forEach(line -> lines.add("  " + line));
+      }
     }
     return lines;
   }

@@ -166,21 +166,34 @@ public record JobSubmission(
   }
 
   /**
-   * Leaves out the fields that coordinators before 0.4.0 refuse, as far as the job runs the same
-   * without them.
+   * Leaves out the fields that coordinators of earlier releases refuse, as far as the job runs the
+   * same without them.
    */
   private static JobRequest forOlderRelease(JobRequest request) {
     GraphInfo graph = request.graph();
+    boolean isFlink = graph.operators().get(0).assignsState(); // Such a job needs 0.4.0 anyway.
     List<GraphInfo.Edge> edges =
         graph.edges().stream()
-            .map(edge -> new GraphInfo.Edge(edge.from(), edge.to(), edge.partitioning(), false, ""))
+            .map(
+                edge ->
+                    isFlink
+                        ? edge
+                        : new GraphInfo.Edge(
+                            edge.from(), edge.to(), edge.partitioning(), false, ""))
+            .toList();
+    List<GraphInfo.Operator> operators =
+        graph.operators().stream()
+            .map(
+                one ->
+                    new GraphInfo.Operator(
+                        one.id(), one.kind(), one.parallelism(), one.fixed(), one.maxParallelism()))
             .toList();
     Map<String, Long> settings = new HashMap<>(request.settings());
     settings.remove(STANDBY_COPIES, 0L);
     return new JobRequest(
         request.name(),
         request.code(),
-        new GraphInfo(graph.operators(), edges, graph.keyGroups()),
+        new GraphInfo(operators, edges, graph.keyGroups()),
         settings,
         request.restore());
   }

@@ -52,7 +52,8 @@ final class JobUpgradeCommand implements Callable<Integer> {
       arity = "1..*",
       hideParamSyntax = true,
       description =
-          "The jar of the new version. If several jars are given, those with sources, Javadoc or"
+          "The jar of the new version, or the SQL file of a Flink job. If several"
+              + " jars are given, those with sources, Javadoc or"
               + " tests are ignored.")
   private List<Path> jars = new ArrayList<>();
 
@@ -69,8 +70,19 @@ final class JobUpgradeCommand implements Callable<Integer> {
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "An argument to add or to change; may be repeated.")
+      description = "An argument to add or to change, or a setting of Flink; may be repeated.")
   private Map<String, String> arguments = new LinkedHashMap<>();
+
+  @Option(
+      names = "--flink-home",
+      paramLabel = "DIRECTORY",
+      description = "For a Flink job: an installation of Flink (or set FLINK_HOME).")
+  private @Nullable String flinkHome;
+
+  @Option(
+      names = {"-n", "--allowNonRestoredState"},
+      description = "For a Flink job: drop the state that no operator claims.")
+  private boolean allowNonRestoredState;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -85,6 +97,9 @@ final class JobUpgradeCommand implements Callable<Integer> {
     SortedMap<String, String> all = new TreeMap<>(old.version().arguments());
     all.putAll(arguments);
     try {
+      if (old.version().entryClass().equals(FlinkSource.ENTRY_CLASS)) {
+        return wantedOfFlink(old);
+      }
       return new WantedJob(
           old.job().name(),
           TypedJars.chosen(jars),
@@ -97,5 +112,30 @@ final class JobUpgradeCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private WantedJob wantedOfFlink(DeployedJob old) throws IOException {
+    Map<String, String> settings = new TreeMap<>(arguments);
+    SortedMap<String, String> own = new TreeMap<>();
+    Optional.ofNullable(settings.remove(WantedJob.PARALLELISM))
+        .ifPresent(value -> own.put(WantedJob.PARALLELISM, value));
+    if (allowNonRestoredState) {
+      settings.put(FlinkSource.DROPS_STATE, "true");
+    }
+    WantedJob base =
+        new WantedJob(
+            old.job().name(),
+            null,
+            FlinkSource.ENTRY_CLASS,
+            Optional.empty(),
+            own,
+            !own.isEmpty(),
+            new TreeMap<>(),
+            new TreeMap<>());
+    Path program = TypedJars.chosen(jars);
+    return FlinkSource.of(
+            old, program, LibraryJars.expand(libraries), flinkHome == null ? "" : flinkHome)
+        .with(entryClass, settings)
+        .resolve(base, program, old, warning -> AdminOptions.warn(spec, List.of(warning)));
   }
 }

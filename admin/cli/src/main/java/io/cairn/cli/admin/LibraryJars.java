@@ -127,7 +127,8 @@ public final class LibraryJars {
     }
   }
 
-  static String sha256(Path file) throws IOException {
+  /** Returns the SHA-256 of a file, in lower case. */
+  public static String sha256(Path file) throws IOException {
     MessageDigest digest;
     try {
       digest = MessageDigest.getInstance("SHA-256");

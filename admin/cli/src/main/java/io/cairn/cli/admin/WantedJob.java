@@ -47,18 +47,20 @@ record WantedJob(
    */
   static WantedJob read(Path file) {
     JobFile read = JobFile.read(file);
-    return read.job().withJar(read.source().fetch());
+    return read.fetch(null, warning -> {});
   }
 
   /** Reads the keys of a job file that describe the job, except for its jar. */
   static WantedJob read(ConfigSection top, Path file) {
-    String entryClass = top.text("class");
-    String name = top.text("name", JobSubmission.nameOf(entryClass));
+    boolean flink = FlinkSource.isIn(top);
+    String entryClass = flink ? FlinkSource.ENTRY_CLASS : top.text("class");
+    String name = flink ? top.text("name") : top.text("name", JobSubmission.nameOf(entryClass));
     if (!OperatorNode.SYNTAX.matcher(name).matches()) {
       throw top.invalid(
           top.has("name") ? "name" : "class", "a job's name must match " + OperatorNode.SYNTAX);
     }
-    SortedMap<String, String> arguments = new TreeMap<>(top.textMap("arguments"));
+    SortedMap<String, String> arguments =
+        new TreeMap<>(flink ? Map.of() : top.textMap("arguments"));
     if (top.has(PARALLELISM)) {
       if (arguments.containsKey(PARALLELISM)) {
         throw top.invalid(PARALLELISM, "is among the arguments too; name it only once");
@@ -83,6 +85,17 @@ record WantedJob(
   WantedJob withJar(Path file) {
     return new WantedJob(
         name, file, entryClass, libraries, arguments, namesParallelism, operators, settings);
+  }
+
+  /** Returns the job with other code. Its own settings override the given ones. */
+  WantedJob withCode(
+      @Nullable Path file,
+      Optional<List<Path>> jars,
+      SortedMap<String, String> all,
+      Map<String, Long> defaults) {
+    SortedMap<String, Long> merged = new TreeMap<>(defaults);
+    merged.putAll(settings);
+    return new WantedJob(name, file, entryClass, jars, all, namesParallelism, operators, merged);
   }
 
   /** Returns the same job as a member of a list; see {@link JobList}. */

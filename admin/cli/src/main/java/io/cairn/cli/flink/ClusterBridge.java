@@ -6,13 +6,13 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.admin.FlinkSource;
 import io.cairn.cli.admin.JobLaunch;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.terminal.Screen;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -99,17 +99,8 @@ public final class ClusterBridge {
     line.setOut(new Screen(line.getOut(), false));
     line.setErr(new Screen(line.getErr(), false));
     options.check();
-    FlinkJars jars = options.flink().jars(cairnHome);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> close(jars), "delete-cairn-flink"));
+    FlinkJars jars = options.flink().jars(cairnHome).closedOnExit();
     return new ClusterBridge(options, line.getCommandSpec(), jars);
-  }
-
-  private static void close(FlinkJars jars) {
-    try {
-      jars.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /**
@@ -219,6 +210,43 @@ public final class ClusterBridge {
   private String unique(String name) {
     int number = jobsByName.merge(name, 1, Integer::sum);
     return number == 1 ? name : stem(name, 0) + "-" + number;
+  }
+
+  /**
+   * Returns a name for a job that Flink's name does not tell from others. It gets a numeric suffix
+   * if a running job has that name, unless it is to continue a job of that name.
+   */
+  public String freeName(String name) throws InterruptedException {
+    if (options.name().isPresent() || options.continues()) {
+      return name;
+    }
+    Set<String> taken = new HashSet<>();
+    options.admin().ask(AdminClient::jobs).stream()
+        .filter(job -> !job.hasEnded() && !submitted.contains(job.id()))
+        .forEach(job -> taken.add(job.name()));
+    String free = name;
+    for (int number = 2; taken.contains(free); number++) {
+      free = stem(name, 0) + "-" + number;
+    }
+    return free;
+  }
+
+  /** Returns the {@link FlinkSource#chainsOf chains} of the job whose state a job takes over. */
+  public Map<String, Integer> formerChains(String name, String savepoint)
+      throws InterruptedException {
+    if (savepoint.isEmpty() && !options.continues()) {
+      return Map.of();
+    }
+    String job =
+        savepoint.isEmpty()
+            ? "name:" + options.name().orElse(name)
+            : savepoint.replaceFirst("^jobs/([0-9]+)/", "job-$1/").replaceFirst("/.*", "");
+    try {
+      JobInfo old = client.job(job).info();
+      return FlinkSource.chainsOf(old, client.job(old.id()).definition().keyGroups());
+    } catch (AdminException e) {
+      return Map.of(); // The submission reports what is wrong.
+    }
   }
 
   /** Returns a job's state, as the HTTP API names it. */

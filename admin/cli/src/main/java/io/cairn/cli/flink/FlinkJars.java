@@ -2,10 +2,12 @@ package io.cairn.cli.flink;
 
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.CliException;
+import io.cairn.cli.admin.FlinkSource;
 import io.cairn.cli.admin.LibraryJars;
 import io.cairn.process.ExitCode;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -40,7 +42,10 @@ final class FlinkJars implements Closeable {
    */
   private static final Pattern OF_CAIRN = Pattern.compile("cairn-(flink|job-api)-[0-9].*");
 
-  static final String ENTRY_CLASS = "io.cairn.flink.FlinkJob";
+  /** Matches the jar that shows that Flink needs the module {@code cairn-flink-1.20}. */
+  private static final Pattern FLINK_1_20 = Pattern.compile("flink-(dist|runtime)-1\\.20[.-].*");
+
+  static final String ENTRY_CLASS = FlinkSource.ENTRY_CLASS;
 
   private static final String ENTRY_FILE = ENTRY_CLASS.replace('.', '/') + ".class";
 
@@ -67,7 +72,8 @@ final class FlinkJars implements Closeable {
     try {
       List<Path> flink = jarsOfFlink(home);
       List<Path> own = LibraryJars.expand(libraries);
-      Path module = moduleForFlink(cairnHome);
+      boolean old = flink.stream().anyMatch(jar -> FLINK_1_20.matcher(name(jar)).matches());
+      Path module = moduleForFlink(cairnHome, old ? "-1.20" : "");
       FlinkJars jars = new FlinkJars(home, Files.createTempDirectory("cairn-flink-"));
       try {
         jars.framework.add(
@@ -117,17 +123,17 @@ final class FlinkJars implements Closeable {
   }
 
   /** Returns the jar or the directory with the classes of the module {@code cairn-flink}. */
-  private static Path moduleForFlink(String cairnHome) throws IOException {
+  private static Path moduleForFlink(String cairnHome, String variant) throws IOException {
     URL onClassPath = FlinkJars.class.getClassLoader().getResource(ENTRY_FILE);
     if (onClassPath != null) {
       return rootOf(onClassPath);
     }
-    Path built = Path.of(cairnHome, "flink", "runner", "target", "classes");
+    Path built = Path.of(cairnHome, "flink", "runner" + variant, "target", "classes");
     if (Files.exists(built.resolve(ENTRY_FILE))) {
       return built;
     }
     // The jar is not in lib, because that is the class path of coordinators and agents.
-    Path installed = Path.of(cairnHome, "repository", "io", "cairn", "cairn-flink");
+    Path installed = Path.of(cairnHome, "repository", "io", "cairn", "cairn-flink" + variant);
     return jarsIn(installed, true).stream()
         .findFirst()
         .orElseThrow(
@@ -183,8 +189,40 @@ final class FlinkJars implements Closeable {
   Optional<Path> configuration() {
     String named = System.getenv().getOrDefault("FLINK_CONF_DIR", "");
     return named.isBlank()
-        ? Optional.of(home.resolve("conf")).filter(dir -> Files.exists(dir.resolve("config.yaml")))
+        ? Optional.of(home.resolve("conf")).filter(dir -> configurationIn(dir).isPresent())
         : Optional.of(Path.of(named));
+  }
+
+  /** Returns the file with Flink's settings, if there is one. */
+  Optional<Path> configurationFile() {
+    return configuration().flatMap(FlinkJars::configurationIn);
+  }
+
+  /** Flink 1.20 prefers the file with its older name. */
+  private static Optional<Path> configurationIn(Path directory) {
+    return Stream.of("flink-conf.yaml", "config.yaml")
+        .map(directory::resolve)
+        .filter(Files::exists)
+        .findFirst();
+  }
+
+  /** Returns the jars of Flink and of the user. */
+  List<Path> withoutCairn() {
+    return forClient().stream().skip(1).toList();
+  }
+
+  /** Keeps the temporary files until the process ends, and returns this object. */
+  FlinkJars closedOnExit() {
+    Runnable close =
+        () -> {
+          try {
+            close();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(close, "delete-cairn-flink"));
+    return this;
   }
 
   /** Returns a directory for files that are needed until this object is closed. */

@@ -17,7 +17,7 @@ public final class FlinkOptions {
       paramLabel = "DIRECTORY",
       defaultValue = "${env:FLINK_HOME}",
       description =
-          "An installation of Flink 2.2 or 2.3, or a directory with Flink's jars (or set"
+          "An installation of Flink 1.20 or 2.1 to 2.3, or a directory with Flink's jars (or set"
               + " FLINK_HOME).")
   private @Nullable String home;
 
@@ -54,7 +54,7 @@ public final class FlinkOptions {
       throw new CliException(
           ExitCode.USAGE,
           "where is Flink? Give --flink-home DIRECTORY or set FLINK_HOME; Cairn uses the jars of"
-              + " your installation of Flink 2.2 or 2.3");
+              + " your installation of Flink 1.20 or 2.1 to 2.3");
     }
     // Flink's option -C takes a URL.
     List<Path> paths =

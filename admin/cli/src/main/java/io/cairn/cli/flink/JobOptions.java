@@ -93,6 +93,11 @@ final class JobOptions {
     return flink;
   }
 
+  /** Returns whether a job starts from the state of the last job with its name. */
+  boolean continues() {
+    return (continuing && !fresh) || older;
+  }
+
   Optional<String> name() {
     return Optional.ofNullable(name);
   }
@@ -154,7 +159,7 @@ final class JobOptions {
    * @param savepointOfCairn the job's savepoint, or an empty string
    */
   Restore restore(String savepointOfCairn) {
-    if ((continuing && !fresh) || older || !savepointOfCairn.isEmpty()) {
+    if (continues() || !savepointOfCairn.isEmpty()) {
       return new Restore(savepointOfCairn, dropState).withOlder(older);
     }
     if (!dropState.isEmpty()) {

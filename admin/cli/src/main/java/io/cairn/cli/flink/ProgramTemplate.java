@@ -97,7 +97,8 @@ public final class ProgramTemplate implements Closeable {
 
   private PlannedJob run(Map<String, String> arguments) {
     List<String> texts = source.texts().stream().map(text -> fill(text, arguments)).toList();
-    RecordingBridge bridge = new RecordingBridge(jars);
+    RecordingBridge bridge =
+        new RecordingBridge(jars, Map.of(), line -> {}); // It is planned many times.
     var unused =
         source.isSql()
             ? code.invoke(

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,18 +18,33 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordingBridge {
   private final FlinkJars jars;
+  private final Map<String, Integer> former;
+  private final Consumer<String> warnings;
   private @Nullable PlannedJob job;
+  private Map<String, Long> policy = Map.of();
 
-  RecordingBridge(FlinkJars jars) {
+  RecordingBridge(FlinkJars jars, Map<String, Integer> former, Consumer<String> warnings) {
+    this.former = former;
+    this.warnings = warnings;
     this.jars = jars;
   }
 
   /** Returns the job that the program has executed. */
   synchronized PlannedJob job() {
     if (job == null) {
-      throw new CliException(ExitCode.USAGE, "there is no job to test; add an INSERT statement");
+      throw new CliException(ExitCode.USAGE, "there is no job; add an INSERT statement");
     }
     return job;
+  }
+
+  /** Returns the settings of that job. */
+  synchronized Map<String, Long> policy() {
+    return policy;
+  }
+
+  /** Returns the chains of the version that the job replaces. */
+  public Map<String, Integer> formerChains(String name, String savepoint) {
+    return former;
   }
 
   /** Keeps a job. The parameters are those of {@link ClusterBridge#submit}. */
@@ -43,19 +59,24 @@ public final class RecordingBridge {
     if (collects) {
       throw new CliException(
           ExitCode.USAGE,
-          "a job under test cannot return records, as collect() and a plain SELECT do;"
+          "a job that is applied or tested cannot return records, as collect() and a plain"
+              + " SELECT do;"
               + " write them to a sink");
     }
     if (job != null) {
       throw new CliException(
           ExitCode.USAGE,
-          "the program executes a second job; test one job at a time, or use a statement set");
+          "the program executes a second job; give each job a file of its own, or use a"
+              + " statement set");
     }
     if (!savepoint.isEmpty()) {
       throw new CliException(
           ExitCode.USAGE,
-          "a test cannot read the savepoint " + savepoint + "; write it with 'cairn flink export'");
+          "only 'cairn flink' can read the savepoint "
+              + savepoint
+              + "; write it with 'cairn flink export'");
     }
+    this.policy = Map.copyOf(policy);
     Path directory = Files.createTempDirectory(jars.scratch(), "job-");
     job =
         new PlannedJob(
@@ -82,17 +103,26 @@ public final class RecordingBridge {
   @SuppressWarnings("DoNotCallSuggester") // The only call is made by reflection.
   public String savepoint(long id, boolean stop) {
     throw new CliException(
-        ExitCode.USAGE, "a program under test cannot take savepoints; leave that call out");
+        ExitCode.USAGE,
+        "a program that is only planned cannot take savepoints; leave that call out");
   }
 
-  /** Prints nothing, because a test plans the same program many times. */
-  public void ignored(List<String> settings) {}
+  /** Names the settings that have no effect. */
+  public void ignored(List<String> settings) {
+    if (!settings.isEmpty()) {
+      warn("these settings of Flink have no effect on Cairn: " + String.join(", ", settings));
+    }
+  }
 
-  /** Prints nothing, because a test plans the same program many times. */
-  public void note(String line) {}
+  /** Passes a note on as a warning. */
+  public void note(String line) {
+    warn(line);
+  }
 
-  /** Prints nothing, because a test plans the same program many times. */
-  public void warn(String line) {}
+  /** Passes a warning on. */
+  public void warn(String line) {
+    warnings.accept(line);
+  }
 
   /** Has no answer, because the job does not run yet. */
   public Optional<byte[]> request(long id, byte[] request) {
@@ -103,6 +133,7 @@ public final class RecordingBridge {
   @SuppressWarnings("DoNotCallSuggester") // The only call is made by reflection.
   public Optional<byte[]> result(long id) {
     throw new CliException(
-        ExitCode.USAGE, "a program under test cannot read accumulators; leave that call out");
+        ExitCode.USAGE,
+        "a program that is only planned cannot read accumulators; leave that call out");
   }
 }

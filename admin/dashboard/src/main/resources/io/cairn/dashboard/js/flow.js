@@ -52,6 +52,9 @@ const labelView = ({ edge, shape, to, rate }, small) => {
 
 const bars = (pace) => html`<span class="bars" aria-hidden="true">${pace.busy.length > 1 ? pace.busy.map((percent) => html`<i .style=${`height:${Math.max(6, percent)}%`}></i>`) : ''}</span>`;
 
+/** A Flink job's operators have the names of their chains in Flink. */
+export const titleOf = ({ id, description }) => description?.split('\n')[0] || id;
+
 const nodeView = (job, operator, box, { pace, sink, trouble, isBottleneck, selected, small }) => {
   // A sink shows the rate at which its store accepts records. The edge before it shows the rate at which it receives them.
   const delivered = sink?.deliveredPerSecond !== undefined;
@@ -67,9 +70,9 @@ const nodeView = (job, operator, box, { pace, sink, trouble, isBottleneck, selec
     isBottleneck && 'the other operators wait for it',
   ].filter(Boolean).join('; ');
   const link = job.id === undefined ? '#/submit' : selected ? `#/jobs/${job.id}` : `#/jobs/${job.id}/operators/${operator.id}`;
-  return html`<a class="operator ${tone} ${operator.kind.toLowerCase()} ${small ? 'small' : ''}" href=${link} aria-current=${selected ? 'true' : 'false'} title="${operator.id}: ${tooltip}" .style=${`left:${box.x}px;top:${box.y}px;width:${box.width}px;height:${box.height}px`}>
+  return html`<a class="operator ${tone} ${operator.kind.toLowerCase()} ${small ? 'small' : ''}" href=${link} aria-current=${selected ? 'true' : 'false'} title="${titleOf(operator)}: ${tooltip}" .style=${`left:${box.x}px;top:${box.y}px;width:${box.width}px;height:${box.height}px`}>
     <span class="fill" .style=${`width:${pace?.busyPercent ?? 0}%`}></span>
-    <span class="name">${operator.id}</span>
+    <span class="name">${titleOf(operator)}</span>
     <span class="share">${failing ? 'fails' : pace ? `${pace.busyPercent} %` : ''}</span>
     <span class="load"><span class="rate">${pace ? `${compact(rate)}/s${delivered ? ' delivered' : ''}` : ''} <span class="tasks">×${operator.parallelism}</span></span>${pace ? bars(pace) : ''}</span>
     ${lag ? html`<span class="watermark">${lag}</span>` : ''}

@@ -90,7 +90,9 @@ final class Echo extends AbstractStreamOperatorFactory<Long>
     private transient ListState<Long> stored;
 
     Asking(StreamOperatorParameters<Long> parameters, OperatorEventGateway coordinator) {
-      super(parameters);
+      // Flink 1.20, which runs this test too, has no constructor for this.
+      processingTimeService = parameters.getProcessingTimeService();
+      setup(parameters.getContainingTask(), parameters.getStreamConfig(), parameters.getOutput());
       this.coordinator = coordinator;
     }
 

@@ -71,7 +71,8 @@ final class SqlTest {
         query(
             """
             SELECT k, COUNT(*), MAX(total) FROM (
-              SELECT k, SUM(v) AS total FROM TUMBLE(TABLE t, DESCRIPTOR(ts), INTERVAL '1' SECOND)
+              SELECT k, SUM(v) AS total
+              FROM TABLE(TUMBLE(TABLE t, DESCRIPTOR(ts), INTERVAL '1' SECOND))
               GROUP BY k, window_start, window_end)
             GROUP BY k"""),
         Fault.FEW);

@@ -7,10 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.local.LocalJobException;
 import io.cairn.local.LocalSavepoint;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.flink.api.common.state.ValueState;
+import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeinfo.Types;
+import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.streaming.api.datastream.DataStream;
+import org.apache.flink.streaming.api.datastream.SingleOutputStreamOperator;
+import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
+import org.apache.flink.streaming.api.graph.StreamGraphHasherV2;
+import org.apache.flink.util.Collector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +73,7 @@ final class NewVersionTest {
   private void assertRefusedUnlessAllowed(Trip.Steps before, Trip.Steps after) throws Exception {
     LocalSavepoint saved = stoppedOnCairn(before);
     Trip.Leg changed = trip.leg(3, END).with(after);
-    assertRefused(changed, saved, "which is no longer in its chain");
+    assertRefused(changed, saved, "no operator of the job claims the state of");
     try (OnCairn cairn = OnCairn.start(changed.with(ALLOW, "true"), saved)) {
       assertEquals(onFlink(before, after), cairn.finish());
     }
@@ -87,13 +95,82 @@ final class NewVersionTest {
   }
 
   @Test
-  void stateFollowsItsOperatorIntoAnotherChainOnlyThroughAnExport() throws Exception {
-    Trip.Steps before = numbers -> Medley.held(numbers, true);
-    Trip.Steps after = numbers -> Medley.held(numbers, true).startNewChain();
+  void operatorStateFollowsItsOperatorIntoAnotherChain() throws Exception {
+    assertRestored(
+        numbers -> Medley.held(numbers, true),
+        numbers -> Medley.held(numbers, true).startNewChain(),
+        3);
+  }
+
+  @Test
+  void operatorStateFollowsItsOperatorOutOfAChainThatVanishes() throws Exception {
+    assertRestored(
+        numbers -> Medley.held(numbers, true).startNewChain(),
+        numbers -> Medley.held(numbers, true),
+        2);
+  }
+
+  @Test
+  void keyedStateFollowsAUidHashThroughARescale() throws Exception {
+    String oldId =
+        new OperatorID(StreamGraphHasherV2.generateUserSpecifiedHash("old")).toHexString();
+    assertRestored(
+        numbers -> sums(numbers).uid("old"),
+        numbers -> sums(numbers).uid("new").setUidHash(oldId),
+        3);
+  }
+
+  @Test
+  void aChainWithoutStateMayGetAnotherName() throws Exception {
+    assertRestored(
+        numbers ->
+            sums(numbers)
+                .uid("sums")
+                .rebalance()
+                .map(line -> line, Types.STRING)
+                .name("format")
+                .disableChaining(),
+        numbers ->
+            sums(numbers)
+                .uid("sums")
+                .rebalance()
+                .map(line -> line, Types.STRING)
+                .name("render")
+                .disableChaining(),
+        1);
+  }
+
+  @Test
+  void stateInAChainThatVanishesIsRefusedUnlessItMayBeDropped() throws Exception {
+    assertRefusedUnlessAllowed(
+        numbers -> sums(numbers).uid("old"), numbers -> sums(numbers).uid("new"));
+  }
+
+  /** Counts the numbers of each key, which gives the same lines in any order. */
+  private static SingleOutputStreamOperator<String> sums(DataStream<Long> numbers) {
+    return numbers.keyBy(number -> number % 7, Types.LONG).process(new Counting(), Types.STRING);
+  }
+
+  private static final class Counting extends KeyedProcessFunction<Long, Long, String> {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public void processElement(Long number, Context context, Collector<String> out)
+        throws IOException {
+      ValueState<Long> count =
+          getRuntimeContext().getState(new ValueStateDescriptor<>("count", Types.LONG));
+      count.update(count.value() == null ? 1 : count.value() + 1);
+      out.collect(context.getCurrentKey() + " " + count.value());
+    }
+  }
+
+  private void assertRestored(Trip.Steps before, Trip.Steps after, int parallelism)
+      throws Exception {
     LocalSavepoint saved = stoppedOnCairn(before);
-    Trip.Leg changed = trip.leg(3, END).with(after);
-    assertRefused(changed.with(ALLOW, "true"), saved, "has moved from the chain");
-    try (OnCairn cairn = OnCairn.start(changed.from(OnCairn.export(saved, trip.path("export"))))) {
+    try (OnCairn cairn = OnCairn.start(trip.leg(parallelism, END).with(after), saved)) {
+      cairn.readTo(CHANGED_AT);
+      cairn.job().checkpoint();
+      cairn.kill();
       assertEquals(onFlink(before, after), cairn.finish());
     }
   }

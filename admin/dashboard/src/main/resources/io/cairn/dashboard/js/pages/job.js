@@ -4,7 +4,7 @@ import * as commands from '../commands.js';
 import * as curves from '../curves.js';
 import { delivery, troubles } from '../delivery.js';
 import { failures } from '../failures.js';
-import { graph } from '../flow.js';
+import { graph, titleOf } from '../flow.js';
 import { plot } from '../plots.js';
 import { offered } from '../session.js';
 import { moving, standbys } from '../standbys.js';
@@ -155,6 +155,15 @@ const observe = (job, progress) => {
   curves.observe(job.id, { recent: progress.recent, recordsPerSecond: progress.recordsPerSecond, left: progress.input?.left, busyPercent: busy }, POINT_MILLIS);
 };
 
+/** Shows what the operators of a Flink job do. For SQL, these are the lines of its plan. */
+const plan = (operators) => {
+  const described = operators.filter(({ description }) => description);
+  return described.length === 0 ? '' : html`<section class="card"><h2>Operators</h2>
+    ${described.map((operator) => html`<h3>${titleOf(operator)} <span class="quiet">${operator.id}</span></h3>
+      ${operator.description.split('\n').slice(1).map((line) => html`<p><code .style=${'overflow-wrap:anywhere'}>${line}</code></p>`)}`)}
+  </section>`;
+};
+
 export const view = ({ job, list, progress }, { operator }) => {
   observe(job, progress);
   const chosen = job.operators.find(({ id }) => id === operator);
@@ -165,6 +174,7 @@ export const view = ({ job, list, progress }, { operator }) => {
     ${metrics(job, progress, list)}
     <section class="card flow">${graph(job, progress, operator)}</section>
     ${chosen ? tasksView(job, progress, chosen) : ''}
+    ${plan(chosen ? [chosen] : job.operators)}
     ${job.failing ? failures(job) : ''}
     ${delivery(progress)}
     ${standbys(job)}

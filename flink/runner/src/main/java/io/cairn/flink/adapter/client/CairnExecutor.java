@@ -1,8 +1,10 @@
 package io.cairn.flink.adapter.client;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.plan.CairnIds;
 import io.cairn.flink.adapter.plan.Consequences;
 import io.cairn.flink.adapter.plan.ExactRestore;
+import io.cairn.flink.adapter.plan.FormerChains;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.PlanFile;
 import io.cairn.flink.adapter.plan.Planner;
@@ -30,10 +32,6 @@ import org.apache.flink.streaming.api.graph.StreamGraph;
 
 /** Plans a job that a Flink program executes, and submits it. Any thread may use an instance. */
 public final class CairnExecutor implements PipelineExecutor {
-  /**
-   * The entry class of every Flink job. It is given by name, because this package must not depend
-   * on its parent package.
-   */
 
   /** Matches {@code JOB/NAME}, and the path that {@code cairn savepoint list} shows. */
   private static final Pattern SAVEPOINT_OF_CAIRN =
@@ -70,7 +68,9 @@ public final class CairnExecutor implements PipelineExecutor {
         graph.getJobConfiguration().removeConfig(StateRecoveryOptions.SAVEPOINT_PATH);
         graph.setSavepointRestoreSettings(SavepointRestoreSettings.none());
       }
-      plan = Planner.plan(graph, planned, withJars);
+      FormerChains former =
+          new FormerChains(cluster.formerChains(CairnIds.jobName(graph.getJobName()), savepoint));
+      plan = Planner.plan(graph, planned, withJars, former);
       secrets.finish(plan.submission().ignoredSettings());
     }
     Plan.Submission submission = plan.submission();
@@ -86,7 +86,9 @@ public final class CairnExecutor implements PipelineExecutor {
     }
     long job =
         cluster.submit(
-            submission.jobName(),
+            CairnIds.isAnonymous(plan.jobName())
+                ? cluster.freeName(submission.jobName())
+                : submission.jobName(),
             Map.of(PlanFile.RESOURCE, PlanFile.write(plan)),
             jars,
             submission.policy(),

@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.client;
 
 import io.cairn.flink.adapter.control.ClientRequest;
 import io.cairn.flink.adapter.control.Outcome;
+import io.cairn.flink.adapter.version.FlinkInterfaces;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +21,6 @@ import org.apache.flink.runtime.client.JobCancellationException;
 import org.apache.flink.runtime.client.JobExecutionException;
 import org.apache.flink.runtime.messages.FlinkJobNotFoundException;
 import org.apache.flink.runtime.operators.coordination.CoordinationRequest;
-import org.apache.flink.runtime.operators.coordination.CoordinationRequestGateway;
 import org.apache.flink.runtime.operators.coordination.CoordinationResponse;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.apache.flink.util.InstantiationUtil;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Lets a Flink program watch and control its job on Cairn. Each call has a daemon thread of its
  * own, because a call may wait for as long as the job runs. Any thread may use an instance.
  */
-final class CairnJobClient implements JobClient, CoordinationRequestGateway {
+final class CairnJobClient implements JobClient, FlinkInterfaces.Coordination {
 
   private final Cluster cluster;
   private final long job;
@@ -152,7 +152,7 @@ final class CairnJobClient implements JobClient, CoordinationRequestGateway {
   }
 
   @Override
-  public CompletableFuture<CoordinationResponse> sendCoordinationRequest(
+  public CompletableFuture<CoordinationResponse> askCoordinator(
       String uid, CoordinationRequest request) {
     return inBackground(
         () -> {

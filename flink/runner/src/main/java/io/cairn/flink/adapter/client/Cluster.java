@@ -40,6 +40,15 @@ public interface Cluster {
 
   Optional<byte[]> result(long job) throws InterruptedException;
 
+  default String freeName(String name) throws InterruptedException {
+    return name;
+  }
+
+  default Map<String, Integer> formerChains(String name, String savepoint)
+      throws InterruptedException {
+    return Map.of();
+  }
+
   void ignored(List<String> settings);
 
   void note(String line);
@@ -55,6 +64,8 @@ public interface Cluster {
                 .getClass()
                 .getMethod(method.getName(), method.getParameterTypes())
                 .invoke(bridge, arguments);
+          } catch (NoSuchMethodException e) {
+            return InvocationHandler.invokeDefault(proxy, method, arguments);
           } catch (InvocationTargetException e) {
             throw e.getTargetException();
           }

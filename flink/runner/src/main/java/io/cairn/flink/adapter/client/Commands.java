@@ -4,6 +4,7 @@ import io.cairn.api.JobDefinitionException;
 import io.cairn.api.bare.StoredJob;
 import io.cairn.flink.adapter.export.SavepointExport;
 import io.cairn.flink.adapter.plugin.FileSystems;
+import io.cairn.flink.adapter.plugin.HadoopLogin;
 import io.cairn.flink.adapter.secret.Secrets;
 import io.cairn.flink.adapter.sql.SqlSession;
 import java.io.IOException;
@@ -79,7 +80,11 @@ public final class Commands {
    */
   private static void initializeFileSystems(Configuration settings) throws IOException {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    FileSystems.initializeOnce(new Secrets(loader).resolveAvailable(settings), loader);
+    Configuration resolved = new Secrets(loader).resolveAvailable(settings);
+    if (HadoopLogin.isPossible(resolved)) {
+      HadoopLogin.logInOnce(resolved, end -> {});
+    }
+    FileSystems.initializeOnce(resolved, loader);
   }
 
   private static Method mainMethod(String mainClass) {

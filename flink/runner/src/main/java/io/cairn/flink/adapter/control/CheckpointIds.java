@@ -29,6 +29,10 @@ final class CheckpointIds {
     return cairnId + offset;
   }
 
+  boolean isOwn(long cairnId) {
+    return cairnId >= first;
+  }
+
   long offset() {
     return offset;
   }

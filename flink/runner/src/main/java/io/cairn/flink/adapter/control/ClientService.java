@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.control;
 import io.cairn.flink.adapter.control.Message.Kind;
 import io.cairn.flink.adapter.plan.ChainedOperator;
 import io.cairn.flink.adapter.plan.Plan;
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import org.apache.flink.api.common.accumulators.AccumulatorHelper;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.operators.coordination.CoordinationRequest;
 import org.apache.flink.runtime.operators.coordination.CoordinationResponse;
-import org.apache.flink.runtime.scheduler.CoordinatorNotExistException;
 import org.apache.flink.streaming.api.operators.collect.CollectCoordinationRequest;
 import org.apache.flink.util.FlinkException;
 import org.apache.flink.util.InstantiationUtil;
@@ -71,7 +71,10 @@ final class ClientService {
     OperatorID operator =
         plan.vertices().stream()
             .flatMap(vertex -> vertex.operators().stream())
-            .filter(chained -> chained.uid().equals(Optional.of(uid)))
+            .filter(
+                chained ->
+                    chained.uid().equals(Optional.of(uid))
+                        || chained.id().toHexString().equals(uid))
             .map(ChainedOperator::id)
             .findFirst()
             .orElseThrow(() -> new FlinkException("the job has no operator with the uid " + uid));
@@ -80,7 +83,7 @@ final class ClientService {
     }
     Integer port = collectPorts.get(operator);
     if (port == null) {
-      throw new CoordinatorNotExistException(operator); // Flink's client then asks again.
+      throw FlinkApi.notListening(operator);
     }
     byte[] payload = InstantiationUtil.serializeObject(new CollectedRows.Request(port, request));
     rows.cancel(false);

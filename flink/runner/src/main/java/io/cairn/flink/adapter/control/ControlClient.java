@@ -118,7 +118,7 @@ public final class ControlClient
    * the subtasks of the vertex. The state may have any size.
    */
   public void offer(byte[] state) {
-    send(Message.of(Kind.OFFER, 0, state));
+    send(Message.of(Kind.OFFER, context.restoredCheckpoint(), state));
   }
 
   /** Reports that the subtask's operators are open. */
@@ -183,9 +183,14 @@ public final class ControlClient
     return events.announcement(lastBarrier);
   }
 
-  /** Reports that the operators have taken their snapshots, and releases the held events. */
-  public void barrierPassed() {
-    send(Message.of(Kind.SNAPSHOT_TAKEN, lastBarrier));
+  /**
+   * Reports that the operators have taken their snapshots, and releases the held events.
+   *
+   * @param offer what the subtask would {@link #offer} after restoring this snapshot, if failover
+   *     regions of the job restart by themselves
+   */
+  public void barrierPassed(byte[] offer) {
+    send(Message.of(Kind.SNAPSHOT_TAKEN, lastBarrier, offer));
     events.release(id -> id == lastBarrier);
     listener.eventsArrived();
   }

@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.control;
 
+import io.cairn.api.bare.BareCheck;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BareFailure;
 import io.cairn.api.bare.BareOperator;
@@ -69,6 +70,16 @@ public final class ControlTask implements BareOperator {
   @Override
   public Optional<BareFailure> explain(Throwable thrown) {
     return Optional.of(Outcome.explain(thrown, restartable));
+  }
+
+  @Override
+  public Optional<String> preflight(BareCheck check) throws Exception {
+    return UpgradeCheck.run(plan, check, loader);
+  }
+
+  @Override
+  public void replaced(int outputEdge, int receiver, long attempt) throws Exception {
+    run(() -> control().replaced(outputEdge, receiver, attempt));
   }
 
   @Override

@@ -64,10 +64,10 @@ final class Coordinators {
     }
   }
 
-  void subtasksAreReady(Vertex vertex) {
-    all.values().stream()
+  List<HostedCoordinator> of(Vertex vertex) {
+    return all.values().stream()
         .filter(hosted -> hosted.vertex().index() == vertex.index())
-        .forEach(HostedCoordinator::subtasksAreReady);
+        .toList();
   }
 
   CompletableFuture<CoordinationResponse> handleRequest(

@@ -7,6 +7,7 @@ import io.cairn.flink.adapter.plan.FlinkIds;
 import io.cairn.flink.adapter.plan.Vertex;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,6 +79,12 @@ final class HostedCoordinator {
   private final AtomicLong waitingBytes = new AtomicLong();
   private final List<Runnable> heldEvents = new ArrayList<>();
 
+  /** The newest attempt of each subtask. */
+  private final List<ExecutionAttemptID> attempts = new ArrayList<>();
+
+  /** The subtasks whose newest attempt the coordinator knows. */
+  private final BitSet ready = new BitSet();
+
   /** The snapshot that was asked for last, until it is given up or its barrier has been sent. */
   private @Nullable CompletableFuture<byte[]> requested;
 
@@ -110,6 +117,9 @@ final class HostedCoordinator {
             .orElse(vertex.name());
     parallelism = services.outbox().parallelism(vertex);
     jobId = FlinkIds.jobId(services.task());
+    for (int subtask = 0; subtask < parallelism; subtask++) {
+      attempts.add(FlinkIds.attemptId(services.task(), vertex, subtask));
+    }
     // Flink wraps a source's coordinator to replace it after a failure, and that wrapper closes it
     // in the background. Here a failure replaces the whole task, which must leave no thread behind.
     coordinator =
@@ -137,13 +147,37 @@ final class HostedCoordinator {
   /** Tells the coordinator that it may send events to all its subtasks. */
   void subtasksAreReady() {
     for (int subtask = 0; subtask < parallelism; subtask++) {
-      ExecutionAttemptID attempt = FlinkIds.attemptId(services.task(), vertex, subtask);
-      coordinator.executionAttemptReady(subtask, attempt.getAttemptNumber(), new Gateway(attempt));
+      subtaskIsReady(subtask);
     }
   }
 
+  private void subtaskIsReady(int subtask) {
+    ExecutionAttemptID attempt = attempts.get(subtask);
+    ready.set(subtask);
+    coordinator.executionAttemptReady(subtask, attempt.getAttemptNumber(), new Gateway(attempt));
+  }
+
+  /**
+   * Tells the coordinator that a subtask has failed. Further events to that attempt are dropped.
+   */
+  void subtaskFailed(int subtask, long nextAttempt) {
+    ExecutionAttemptID old =
+        attempts.set(subtask, FlinkIds.attemptId(services.task(), vertex, subtask, nextAttempt));
+    if (ready.get(subtask)) {
+      ready.clear(subtask);
+      coordinator.executionAttemptFailed(
+          subtask, old.getAttemptNumber(), new FlinkException("its failover region restarts"));
+    }
+  }
+
+  /** Tells the coordinator that a subtask goes on from a checkpoint. */
+  void subtaskRestored(int subtask, long checkpointId) {
+    coordinator.subtaskReset(subtask, checkpointId);
+    subtaskIsReady(subtask);
+  }
+
   void handleEvent(int subtask, OperatorEvent event) throws Exception {
-    coordinator.handleEventFromOperator(subtask, FlinkIds.attemptNumber(services.task()), event);
+    coordinator.handleEventFromOperator(subtask, attempts.get(subtask).getAttemptNumber(), event);
   }
 
   /**
@@ -219,7 +253,7 @@ final class HostedCoordinator {
      * {@inheritDoc}
      *
      * <p>The result is complete when the event has its place in the order of the channel. From then
-     * on, the event either arrives or the whole job restarts.
+     * on, the event either arrives or the subtask restarts.
      */
     @Override
     public CompletableFuture<Acknowledge> sendEvent(OperatorEvent event) {
@@ -255,6 +289,12 @@ final class HostedCoordinator {
 
     private void send(
         Message message, boolean assignsSplits, CompletableFuture<Acknowledge> result) {
+      if (!attempt.equals(attempts.get(getSubtask()))) {
+        // The subtask's reset undoes all events since its checkpoint.
+        waitingBytes.addAndGet(-message.payload().length);
+        result.complete(Acknowledge.get());
+        return;
+      }
       if (assignsSplits && hasEnded.test(getSubtask())) {
         // Nobody would read these splits. Flink also restarts when it loses such an event.
         fail(
@@ -291,7 +331,7 @@ final class HostedCoordinator {
     private final OperatorCoordinatorMetricGroup metrics =
         new InternalOperatorCoordinatorMetricGroup(services.metrics());
 
-    @Override
+    @Override // since Flink 2
     public JobID getJobID() {
       return jobId;
     }

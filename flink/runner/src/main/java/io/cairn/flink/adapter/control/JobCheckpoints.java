@@ -73,6 +73,16 @@ final class JobCheckpoints {
     return lastBarrier;
   }
 
+  /** Returns whether a checkpoint was taken by this attempt of the control task. */
+  boolean isOwn(long checkpointId) {
+    return ids.isOwn(checkpointId);
+  }
+
+  /** Returns the id under which Flink's operators know a checkpoint of this attempt. */
+  long flinkId(long checkpointId) {
+    return ids.flinkId(checkpointId);
+  }
+
   /** Returns whether the job ends with the newest checkpoint whose barrier has been sent. */
   boolean endsJob() {
     return endsJob;

@@ -1,30 +1,32 @@
 package io.cairn.flink.adapter.control;
 
-import io.cairn.api.JobDefinitionException;
+import io.cairn.api.OperatorState;
+import io.cairn.api.Serializers;
 import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.flink.adapter.control.ControlState.Chain;
 import io.cairn.flink.adapter.control.Message.Kind;
 import io.cairn.flink.adapter.operatorstate.SnapshotSlot;
 import io.cairn.flink.adapter.plan.ChainedOperator;
-import io.cairn.flink.adapter.plan.Edge;
 import io.cairn.flink.adapter.plan.FlinkIds;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.Vertex;
 import io.cairn.flink.adapter.plugin.FileSystems;
 import io.cairn.flink.adapter.savepoint.FlinkSavepoint;
 import io.cairn.flink.adapter.secret.Secrets;
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.flink.metrics.groups.UnregisteredMetricsGroup;
-import org.apache.flink.runtime.OperatorIDPair;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.operators.coordination.AcknowledgeCheckpointEvent;
 import org.apache.flink.runtime.operators.coordination.CoordinatorStoreImpl;
@@ -44,9 +46,10 @@ import org.jspecify.annotations.Nullable;
  * receives its part (its share) and opens its operators. When all subtasks of the job are ready,
  * the sources may read, and checkpoints may begin.
  *
- * <p>The control task has an edge to every vertex, so a failure of any task restarts the whole job.
- * A coordinator therefore never sees a subtask fail or reset. The coordinator is restored together
- * with its subtasks.
+ * <p>If the job has several failover regions, this task outlives the restart of one. As on Flink,
+ * the coordinators then hear that its subtasks have failed, and are reset to the restored
+ * checkpoint. Those subtasks repeat the handshake. Any other failure restarts this task with all
+ * subtasks.
  */
 final class JobControl {
 
@@ -61,9 +64,15 @@ final class JobControl {
   private final Coordinators coordinators = new Coordinators();
   private final Requests requests;
   private final List<Subtasks> subtasks = new ArrayList<>();
+  private final List<Rejoins> rejoins = new ArrayList<>();
+  private final OperatorState<byte[]> layout;
   private final List<Formats> formats = new ArrayList<>();
   private final List<Subtasks> sources = new ArrayList<>();
   private final SnapshotSlot slot;
+
+  /** The checkpoints whose barriers have been sent, and whose end is not known. */
+  private final NavigableSet<Long> undecided = new TreeSet<>();
+
   private final Map<Object, CompletableFuture<byte[]>> unanswered = new ConcurrentHashMap<>();
 
   private final ClientService client;
@@ -74,6 +83,7 @@ final class JobControl {
 
   private boolean going;
   private boolean stopping;
+  private boolean exhausted;
 
   /** Whether the outputs have been finalized, so that the coordinators are being closed. */
   private boolean ending;
@@ -86,13 +96,17 @@ final class JobControl {
     outbox = new Outbox(context);
     requests = new Requests(coordinators, loader);
     slot = new SnapshotSlot(context.task());
+    layout =
+        context
+            .task()
+            .operatorState(
+                StoredLayout.STATE, Serializers.bytes(), OperatorState.Redistribution.SPLIT);
     client = new ClientService(plan, coordinators, outbox, loader);
   }
 
   /** Restores and starts the coordinators. */
   void open(Secrets secrets) throws Exception {
-    checkForwardEdges();
-    FileSystems.initializeOnce(secrets.resolveSettings(plan.jobConfiguration()), loader);
+    FileSystems.initializeOnce(secrets.resolveSettings(plan.jobConfiguration()), loader, context);
     Optional<ControlState> restored = restore();
     restoredId = restored.map(ControlState::checkpointId).orElse(Message.NO_CHECKPOINT);
     origin = restored.flatMap(ControlState::origin);
@@ -113,6 +127,7 @@ final class JobControl {
     for (Vertex vertex : plan.vertices()) {
       Subtasks heard = new Subtasks(outbox.parallelism(vertex));
       subtasks.add(heard);
+      rejoins.add(new Rejoins(outbox.parallelism(vertex)));
       if (plan.isSource(vertex)) {
         sources.add(heard);
       }
@@ -136,9 +151,8 @@ final class JobControl {
     List<byte[]> stored = slot.restored();
     hasState = !stored.isEmpty() && stored.get(0).length > 0;
     if (hasState) {
-      ControlState state = ControlState.decode(stored.get(0));
-      RestoreCheck.check(state, plan);
-      return Optional.of(state);
+      return Optional.of(
+          RestoreCheck.adopt(ControlState.decode(stored.get(0)), plan, context, loader));
     }
     return plan.savepoint().isPresent()
         ? Optional.of(importSavepoint(plan.savepoint().get().path()))
@@ -149,27 +163,13 @@ final class JobControl {
     return Objects.requireNonNull(checkpoints, "the control task is not open");
   }
 
-  private void checkForwardEdges() {
-    for (Edge edge : plan.edges()) {
-      Vertex from = plan.vertices().get(edge.from());
-      Vertex to = plan.vertices().get(edge.to());
-      if (edge.forward() && outbox.parallelism(from) != outbox.parallelism(to)) {
-        throw new JobDefinitionException(
-            ("%s forwards its records to %s, so both need the same parallelism;"
-                    + " rescale them together")
-                .formatted(from.id(), to.id()));
-      }
-    }
-  }
-
   private ControlState importSavepoint(String path) throws IOException {
     FlinkSavepoint savepoint = FlinkSavepoint.read(path, loader);
     Map<OperatorID, byte[]> states = new LinkedHashMap<>();
     for (Vertex vertex : plan.vertices()) {
       for (ChainedOperator operator : vertex.operators()) {
         byte[] state =
-            savepoint.coordinatorState(
-                OperatorIDPair.of(operator.id(), operator.uidHash().orElse(null), null, null));
+            savepoint.coordinatorState(FlinkApi.idPair(operator.id(), operator.uidHash()));
         if (state != null) {
           states.put(operator.id(), state);
         }
@@ -191,15 +191,20 @@ final class JobControl {
     Message message = whole.get();
     Vertex vertex = plan.vertices().get(vertexIndex);
     switch (message.kind()) {
-      case OFFER -> heard.offered(subtask, message.payload()).ifPresent(all -> share(vertex, all));
+      case OFFER -> offered(vertex, subtask, message);
       case READY -> {
         heard.ready(subtask);
-        if (!stopping) {
+        if (!stopping || going) {
           goIfReady();
         }
       }
       case EVENT -> handleEvent(subtask, message);
-      case SNAPSHOT_TAKEN -> heard.snapshotTaken(subtask, message.number());
+      case SNAPSHOT_TAKEN -> {
+        heard.snapshotTaken(subtask, message.number());
+        if (plan.restartsRegions()) {
+          rejoins.get(vertexIndex).snapshotTaken(subtask, message.number(), message.payload());
+        }
+      }
       case RESULT -> client.rowsArrived(message);
       case ACCUMULATORS -> client.accumulatorsArrived(vertexIndex, subtask, message.payload());
       case COORDINATION_REQUEST, AGGREGATE_REQUEST, SPLIT_REQUEST ->
@@ -248,22 +253,76 @@ final class JobControl {
     for (int subtask = 0; subtask < shares.size(); subtask++) {
       outbox.add(vertex, subtask, Message.of(kind, restoredId, shares.get(subtask)));
     }
-    coordinators.subtasksAreReady(vertex);
+    coordinators.of(vertex).forEach(HostedCoordinator::subtasksAreReady);
+    rejoins.get(vertex.index()).started(plan.restartsRegions() ? shares : List.of());
+  }
+
+  private void offered(Vertex vertex, int subtask, Message offer) throws IOException {
+    Rejoins restarts = rejoins.get(vertex.index());
+    if (!restarts.hasStarted()) {
+      subtasks
+          .get(vertex.index())
+          .offered(subtask, offer.payload())
+          .ifPresent(all -> share(vertex, all));
+    } else if (checkpoints().isOwn(offer.number())) {
+      checkpoints().completed(offer.number()); // This task may not have heard of that yet.
+      restarts.restored(subtask, offer.number());
+    } else {
+      restarts.restored(subtask, 0);
+    }
+  }
+
+  /** Handles the restart of a subtask whose failover region has failed. */
+  void replaced(int vertexIndex, int subtask, long attempt) throws FlinkException {
+    if (exhausted || stopping) {
+      // The job's last barrier would end the input that the subtask has to read again.
+      throw new FlinkException("a subtask has failed at the end of the job, so all tasks restart");
+    }
+    mainThread.runQueued();
+    Vertex vertex = plan.vertices().get(vertexIndex);
+    subtasks.get(vertexIndex).replaced(subtask);
+    rejoins.get(vertexIndex).replaced(subtask);
+    outbox.replaced(vertex, subtask, attempt);
+    coordinators.of(vertex).forEach(hosted -> hosted.subtaskFailed(subtask, attempt));
+  }
+
+  private void reopenSubtasks() throws FlinkException, IOException {
+    for (Vertex vertex : plan.vertices()) {
+      for (Rejoins.Share share : rejoins.get(vertex.index()).due()) {
+        boolean own = share.checkpointId() > 0;
+        long id = own ? checkpoints().flinkId(share.checkpointId()) : restoredId;
+        Kind kind = own || hasState ? Kind.OPEN : Kind.START;
+        outbox.add(vertex, share.subtask(), Message.of(kind, id, share.bytes()));
+        coordinators.of(vertex).forEach(hosted -> hosted.subtaskRestored(share.subtask(), id));
+      }
+    }
   }
 
   private void goIfReady() {
-    if (!going && subtasks.stream().allMatch(Subtasks::allReady)) {
-      going = true;
-      plan.vertices().forEach(vertex -> outbox.addForAll(vertex, Message.of(Kind.GO)));
+    if (!allReady()) {
+      return;
     }
+    going = true;
+    for (Vertex vertex : plan.vertices()) {
+      for (int subtask = 0; subtask < outbox.parallelism(vertex); subtask++) {
+        if (subtasks.get(vertex.index()).goes(subtask)) {
+          outbox.add(vertex, subtask, Message.of(Kind.GO));
+        }
+      }
+    }
+  }
+
+  private boolean allReady() {
+    return subtasks.stream().allMatch(Subtasks::allReady);
   }
 
   /**
    * Passes on what the coordinators have sent, and returns whether all of it is in the channels.
    */
-  boolean work() throws FlinkException {
+  boolean work() throws FlinkException, IOException {
     mainThread.runQueued();
     checkpoints().notifyCoordinators();
+    reopenSubtasks();
     return outbox.send();
   }
 
@@ -276,27 +335,35 @@ final class JobControl {
     stopping |= kind == BarrierKind.END_OF_INPUT;
     goIfReady();
     work();
-    return going && checkpoints().prepare(checkpointId, kind) && outbox.send();
+    return allReady() && checkpoints().prepare(checkpointId, kind) && outbox.send();
   }
 
   void beforeBarrier(long checkpointId, BarrierKind kind) throws IOException {
     Optional<ControlState> state = checkpoints().announce(checkpointId, kind, origin);
     slot.put(state.isPresent() ? state.get().encode() : new byte[0]);
+    layout.set(
+        state.isPresent() ? List.of(StoredLayout.of(state.get(), plan).encode()) : List.of());
+    undecided.add(checkpointId);
     outbox.send();
   }
 
-  void completed(long checkpointId) throws FlinkException {
+  void completed(long checkpointId) throws FlinkException, IOException {
+    undecided.headSet(checkpointId, true).clear();
+    rejoins.forEach(vertex -> vertex.completed(checkpointId));
     checkpoints().completed(checkpointId);
     work();
   }
 
-  void aborted(long checkpointId) throws FlinkException {
+  void aborted(long checkpointId) throws FlinkException, IOException {
+    undecided.remove(checkpointId);
+    rejoins.forEach(vertex -> vertex.retain(undecided::contains));
     checkpoints().aborted(checkpointId);
     work();
   }
 
   boolean isExhausted() {
-    return going && sources.stream().allMatch(Subtasks::allEnded);
+    exhausted |= going && allReady() && sources.stream().allMatch(Subtasks::allEnded);
+    return exhausted;
   }
 
   /**

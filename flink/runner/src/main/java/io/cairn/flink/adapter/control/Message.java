@@ -32,7 +32,10 @@ record Message(Kind kind, long number, OperatorID operator, byte[] payload) {
 
   /** The kinds of messages, roughly in the order in which they occur. */
   enum Kind {
-    /** From a subtask: its restored operator state, for redistribution. */
+    /**
+     * From a subtask: its restored operator state, for redistribution. The number is the job's own
+     * checkpoint that it has restored, or 0.
+     */
     OFFER,
     /**
      * To a subtask: the operator state assigned to it. The number is the restored checkpoint's id.

@@ -5,8 +5,12 @@ import io.cairn.api.bare.BareOutput;
 import io.cairn.flink.adapter.plan.Vertex;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.flink.util.FlinkRuntimeException;
 
 /**
@@ -35,6 +39,9 @@ final class Outbox {
   private long bytesWhileBlocked;
   private long postedBytes;
 
+  /** Identifies the present attempt of each subtask that has restarted, by vertex and index. */
+  private final Map<List<Integer>, Long> attempts = new HashMap<>();
+
   Outbox(BareContext context) {
     this.context = context;
   }
@@ -47,12 +54,6 @@ final class Outbox {
   /** Adds a message for the subtask's input channel, where it precedes the next barrier. */
   void add(Vertex vertex, int subtask, Message message) {
     messages.add(new Addressed(vertex, subtask, message, false));
-  }
-
-  void addForAll(Vertex vertex, Message message) {
-    for (int subtask = 0; subtask < parallelism(vertex); subtask++) {
-      add(vertex, subtask, message);
-    }
   }
 
   /** Adds a message that is sent as a reply. */
@@ -72,6 +73,20 @@ final class Outbox {
         post(vertex, subtask, message);
       }
     }
+  }
+
+  /** Drops what was meant for a subtask's old attempt. */
+  synchronized void replaced(Vertex vertex, int subtask, long attempt) {
+    attempts.put(List.of(vertex.index(), subtask), attempt);
+    Predicate<Addressed> old =
+        one -> one.vertex().index() == vertex.index() && one.subtask() == subtask;
+    if (!messages.isEmpty() && old.test(messages.element())) {
+      pieces.clear();
+    }
+    for (Addressed one : messages) {
+      postedBytes -= old.test(one) && one.asReply() ? one.message().payload().length : 0;
+    }
+    messages.removeIf(old);
   }
 
   boolean isEmpty() {
@@ -120,9 +135,13 @@ final class Outbox {
    */
   Consumer<Message> reply(Vertex vertex, int subtask) {
     BareOutput output = context.output(vertex.index());
+    List<Integer> key = List.of(vertex.index(), subtask);
+    Long attempt = attempts.get(key);
     return message -> {
       synchronized (this) {
-        message.encode().forEach(piece -> output.reply(subtask, piece));
+        if (Objects.equals(attempt, attempts.get(key))) {
+          message.encode().forEach(piece -> output.reply(subtask, piece));
+        }
       }
     };
   }

@@ -1,32 +1,91 @@
 package io.cairn.flink.adapter.control;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.api.bare.BareContext;
+import io.cairn.api.bare.StoredJob;
 import io.cairn.flink.adapter.control.ControlState.Chain;
+import io.cairn.flink.adapter.control.StateClaims.Claim;
+import io.cairn.flink.adapter.operatorstate.StoredSubtask;
 import io.cairn.flink.adapter.plan.ChainedOperator;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.Vertex;
+import io.cairn.flink.adapter.state.StoredKeyedState;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.flink.runtime.jobgraph.OperatorID;
 
 /**
- * Checks that a new version of a job fits the state of Cairn from which it starts.
- *
- * <p>Flink assigns state to operators, but Cairn assigns it to whole chains. The Cairn cluster
- * refuses a job that lacks a stored chain, unless the user drops that chain by name. A subtask
- * refuses state of an operator that is not in its chain. This class finds the remaining ways in
- * which state could get lost or go to the wrong task.
+ * Checks that a new version of a job fits the state of Cairn from which it starts. A subtask
+ * refuses unclaimed state in its own snapshot. This class finds the remaining ways in which state
+ * could get lost: that of coordinators, and that of chains which the job no longer has.
  */
 final class RestoreCheck {
-  private static final String EXPORT =
-      "write the savepoint with 'cairn flink export', and start the job from the result";
-
   private RestoreCheck() {}
 
   /**
-   * Checks a plan against a stored state.
+   * Checks a plan against a stored state, and returns that state under the plan's operator ids.
    *
    * @throws JobDefinitionException if the plan does not fit
    */
-  static void check(ControlState stored, Plan plan) {
+  static ControlState adopt(ControlState stored, Plan plan, BareContext context, ClassLoader loader)
+      throws IOException {
+    checkOrigin(stored, plan);
+    StateClaims claims = new StateClaims(plan, stored.chains(), context.droppedStates());
+    Optional<StoredJob> job = context.restoredJob();
+    Map<OperatorID, byte[]> coordinators = new LinkedHashMap<>();
+    for (Claim claim : claims.all()) {
+      if (claim.stays()) {
+        checkKeyGroups(claim.chain(), claim.vertex());
+      } else if (job.isEmpty()) {
+        throw new JobDefinitionException(
+            ("operator '%s' has moved from the chain %s to the chain %s, which needs format"
+                    + " level 13;"
+                    + " write the savepoint with 'cairn flink export', and start the job"
+                    + " from the result")
+                .formatted(claim.now().name(), claim.chain().id(), claim.vertex().id()));
+      }
+      Optional.ofNullable(stored.coordinators().get(claim.old().id()))
+          .ifPresent(state -> coordinators.put(claim.now().id(), state));
+    }
+    for (Chain chain : stored.chains()) {
+      boolean exists = plan.vertices().stream().anyMatch(vertex -> vertex.id().equals(chain.id()));
+      int tasks = job.map(all -> all.parallelism(chain.id())).orElse(0);
+      List<OperatorID> unclaimed =
+          chain.operators().stream().map(ChainedOperator::id).filter(claims::isUnclaimed).toList();
+      // A chain that is neither in the job nor in the checkpoint was dropped by the user.
+      if (exists || tasks > 0) {
+        refuse(unclaimed.stream().filter(stored.coordinators()::containsKey).toList(), claims);
+      }
+      for (int i = 0; !exists && !unclaimed.isEmpty() && i < tasks; i++) {
+        try (StoredJob.Task task = job.orElseThrow().open(chain.id(), i)) {
+          StoredSubtask subtask = StoredSubtask.read(task);
+          StoredKeyedState keyed = new StoredKeyedState(task.rows(), loader);
+          refuse(
+              unclaimed.stream()
+                  .filter(id -> keyed.hasStates(id) || subtask.hasStateOf(id))
+                  .toList(),
+              claims);
+        }
+      }
+    }
+    return new ControlState(
+        stored.checkpointId(),
+        stored.checkpointOffset(),
+        stored.origin(),
+        stored.chains(),
+        coordinators);
+  }
+
+  private static void refuse(List<OperatorID> unclaimed, StateClaims claims) {
+    if (!unclaimed.isEmpty()) {
+      throw new JobDefinitionException(claims.refusal(unclaimed));
+    }
+  }
+
+  static void checkOrigin(ControlState stored, Plan plan) {
     Optional<String> named = plan.savepoint().map(Plan.Savepoint::path);
     if (named.isPresent() && !named.equals(stored.origin())) {
       throw new JobDefinitionException(
@@ -34,58 +93,14 @@ final class RestoreCheck {
                   + " job of Cairn; give it another name, or leave the savepoint out")
               .formatted(named.get()));
     }
-    for (Chain chain : stored.chains()) {
-      Optional<Vertex> vertex =
-          plan.vertices().stream().filter(one -> one.id().equals(chain.id())).findFirst();
-      vertex.ifPresent(same -> checkKeyGroups(chain, same));
-      for (ChainedOperator operator : chain.operators()) {
-        boolean claimed = checkPlace(operator, chain, plan);
-        if (!claimed
-            && vertex.isPresent()
-            && stored.coordinators().containsKey(operator.id())
-            && !plan.allowsNonRestoredState()) {
-          throw new JobDefinitionException(
-              ("the job no longer has operator '%s', whose coordinator has state;"
-                      + " give the operator its former uid, or allow non-restored state")
-                  .formatted(operator.name()));
-        }
-      }
-    }
   }
 
-  private static void checkKeyGroups(Chain chain, Vertex vertex) {
+  static void checkKeyGroups(Chain chain, Vertex vertex) {
     if (chain.maxParallelism() != vertex.maxParallelism()) {
       throw new JobDefinitionException(
           ("operator '%s' has the maximum parallelism %d, but its state has %3$d"
                   + " key groups; set its maximum parallelism to %3$d")
               .formatted(vertex.name(), vertex.maxParallelism(), chain.maxParallelism()));
     }
-  }
-
-  /**
-   * Returns whether the plan still has a stored operator. Throws if that operator has moved to
-   * another chain, or if another operator claims its state with a uid hash.
-   */
-  private static boolean checkPlace(ChainedOperator stored, Chain chain, Plan plan) {
-    boolean claimed = false;
-    for (Vertex vertex : plan.vertices()) {
-      for (ChainedOperator operator : vertex.operators()) {
-        boolean same = operator.id().equals(stored.id());
-        if (same && !vertex.id().equals(chain.id())) {
-          throw new JobDefinitionException(
-              ("operator '%s' has moved from the chain %s to the chain %s, and its"
-                      + " state cannot follow; %s")
-                  .formatted(operator.name(), chain.id(), vertex.id(), EXPORT));
-        }
-        if (!same && operator.uidHash().equals(Optional.of(stored.id()))) {
-          throw new JobDefinitionException(
-              ("operator '%s' claims the state of operator '%s' with a uid hash,"
-                      + " which works only for a savepoint of Flink; %s")
-                  .formatted(operator.name(), stored.name(), EXPORT));
-        }
-        claimed |= same;
-      }
-    }
-    return claimed;
   }
 }

@@ -1,6 +1,6 @@
 package io.cairn.flink.adapter.control;
 
-import io.cairn.flink.adapter.operatorstate.OperatorStateExchange;
+import io.cairn.flink.adapter.operatorstate.MovedOperatorState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +19,7 @@ final class Subtasks {
   private final List<Message.Decoder> decoders = new ArrayList<>();
   private final SortedMap<Integer, byte[]> offers = new TreeMap<>();
   private final BitSet ready = new BitSet();
+  private final BitSet going = new BitSet();
   private final BitSet ended = new BitSet();
   private final BitSet closed = new BitSet();
 
@@ -54,11 +55,26 @@ final class Subtasks {
     }
     List<byte[]> all = List.copyOf(offers.values());
     offers.clear();
-    return Optional.of(OperatorStateExchange.shares(all));
+    return Optional.of(MovedOperatorState.shares(all));
   }
 
   void ready(int subtask) {
     ready.set(subtask);
+  }
+
+  /** Returns whether a subtask has yet to be told that it may read, and notes that it is told. */
+  boolean goes(int subtask) {
+    boolean first = !going.get(subtask);
+    going.set(subtask);
+    return first;
+  }
+
+  /** Forgets what a subtask has reported, because it restarts. */
+  void replaced(int subtask) {
+    decoders.set(subtask, new Message.Decoder());
+    offers.remove(subtask);
+    List.of(ready, going, ended, closed).forEach(set -> set.clear(subtask));
+    finished[subtask] = -1;
   }
 
   void ended(int subtask) {

@@ -7,6 +7,7 @@ import io.cairn.flink.adapter.operatorstate.StoredSubtask;
 import io.cairn.flink.adapter.plan.ChainedOperator;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.state.StoredKeyedState;
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.flink.runtime.checkpoint.FinishedOperatorSubtaskState;
-import org.apache.flink.runtime.checkpoint.FullyFinishedOperatorState;
 import org.apache.flink.runtime.checkpoint.OperatorState;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.runtime.jobgraph.OperatorID;
@@ -158,11 +158,10 @@ public final class SavepointExport {
     String uid = operator.uid().orElse(null);
     int parallelism = vertex.subtasks().size();
     int maxParallelism = vertex.chain().maxParallelism();
-    if (vertex.isClosed()) {
-      return new FullyFinishedOperatorState(name, uid, operator.id(), parallelism, maxParallelism);
-    }
-    OperatorState state = new OperatorState(name, uid, operator.id(), parallelism, maxParallelism);
-    for (int i = 0; i < parallelism; i++) {
+    OperatorState state =
+        FlinkApi.operatorState(
+            name, uid, operator.id(), parallelism, maxParallelism, vertex.isClosed());
+    for (int i = 0; i < parallelism && !vertex.isClosed(); i++) {
       Written subtask = vertex.subtasks().get(i);
       OperatorSubtaskState own = subtask.states().get(operator.id());
       if (subtask.isClosed() && marksClosed) {

@@ -36,6 +36,11 @@ public final class OperatorStateExchange {
    * @return the share of each subtask, in the same order
    */
   public static List<byte[]> shares(List<byte[]> offers) throws IOException {
+    return shares(offers, true);
+  }
+
+  /** Divides the state of one old chain, of which the subtasks may have kept their own parts. */
+  static List<byte[]> shares(List<byte[]> offers, boolean keepOwn) throws IOException {
     List<SubtaskSnapshot> old = new ArrayList<>();
     for (byte[] offer : offers) {
       old.addAll(SubtaskSnapshot.decode(offer));
@@ -47,7 +52,7 @@ public final class OperatorStateExchange {
     old.sort(Comparator.comparingInt(SubtaskSnapshot::subtask));
     checkComplete(old);
     Phase phase = Collections.min(old.stream().map(SubtaskSnapshot::phase).toList());
-    if (old.size() == parallelism) {
+    if (keepOwn && old.size() == parallelism) {
       List<Part> union = old.stream().flatMap(snapshot -> snapshot.parts().stream()).toList();
       return Collections.nCopies(parallelism, share(0, parallelism, phase, union));
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,11 @@ public final class SnapshotSlot {
     List<byte[]> arrays = new ArrayList<>(task.operatorState(SMALL, Serializers.bytes()));
     arrays.addAll(join(task.blocks(LARGE, SCHEMA), new TreeMap<>()));
     return arrays;
+  }
+
+  /** Returns the array of a task that does not run, unless it is too large to be in an outline. */
+  public static Optional<byte[]> readSmall(StoredJob.Task task) throws IOException {
+    return task.operatorState(SMALL, Serializers.bytes()).stream().findFirst();
   }
 
   /** Returns each series as one array, and notes the number of its last block. */

@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.operatorstate;
 import io.cairn.api.bare.StoredJob;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 
@@ -21,6 +22,24 @@ public final class StoredSubtask {
       throw new IOException("a task has " + stored.size() + " snapshots of Flink's operators");
     }
     return new StoredSubtask(SubtaskSnapshot.decode(stored.get(0)).get(0));
+  }
+
+  /** Reads the outline of a task. Returns nothing if its operator state is too large for that. */
+  public static Optional<StoredSubtask> readOutline(StoredJob.Task task) throws IOException {
+    Optional<byte[]> stored = SnapshotSlot.readSmall(task);
+    return stored.isEmpty()
+        ? Optional.empty()
+        : SubtaskSnapshot.decode(stored.get()).stream().findFirst().map(StoredSubtask::new);
+  }
+
+  /** Returns whether an operator has written operator state that a restore would give it. */
+  public boolean hasStateOf(OperatorID operator) {
+    return !isClosed()
+        && snapshot.parts().stream().anyMatch(part -> part.operator().equals(operator));
+  }
+
+  SubtaskSnapshot snapshot() {
+    return snapshot;
   }
 
   /** Returns whether the subtask had ended, so that it has nothing left to emit or to commit. */

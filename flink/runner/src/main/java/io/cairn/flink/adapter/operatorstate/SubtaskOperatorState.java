@@ -43,6 +43,20 @@ public final class SubtaskOperatorState {
    */
   private List<Part> finalParts = List.of();
 
+  /** The union state and the phase in the newest snapshot. */
+  private List<SubtaskSnapshot> newestUnion = List.of();
+
+  /** Decides about the state that a task has restored for one operator. */
+  public interface Claims {
+    /**
+     * Returns whether the state stays in this task under its id.
+     *
+     * @param matters whether dropping it would lose anything
+     * @throws IOException if no operator claims it, and it may not be dropped
+     */
+    boolean keeps(OperatorID stored, boolean matters) throws IOException;
+  }
+
   private SubtaskOperatorState(TaskContext task, List<OperatorID> operators) throws IOException {
     this.task = task;
     this.operators = operators;
@@ -58,23 +72,20 @@ public final class SubtaskOperatorState {
    * Declares the state in a task that is opening, and reads what Cairn has restored.
    *
    * @param operators the generated ids of all operators of the chain
-   * @param mayDrop whether to drop the state of an operator that is not in the chain
-   * @throws IOException if the checkpoint has such state, and it may not be dropped
+   * @param claims decides about the stored state of each operator
    */
   public static SubtaskOperatorState open(
-      TaskContext task, Collection<OperatorID> operators, boolean mayDrop) throws IOException {
+      TaskContext task, Collection<OperatorID> operators, Claims claims) throws IOException {
     SubtaskOperatorState state = new SubtaskOperatorState(task, List.copyOf(operators));
     List<SubtaskSnapshot> claimed = new ArrayList<>();
     for (SubtaskSnapshot snapshot : state.inherited) {
       List<Part> parts = new ArrayList<>();
       for (Part part : snapshot.parts()) {
-        if (operators.contains(part.operator())) {
+        if (claims.keeps(part.operator(), snapshot.phase() != Phase.CLOSED)) {
           // Flink drops the state of a closed subtask, whose results have all been emitted. Union
           // and broadcast state belong to the other subtasks too.
           boolean closed = snapshot.phase() == Phase.CLOSED;
           parts.add(closed ? part.with(part.stream().withoutSplitState()) : part);
-        } else if (!mayDrop) {
-          throw UnclaimedState.refusal(task.operatorId(), part.operator());
         }
       }
       claimed.add(snapshot.with(parts));
@@ -100,12 +111,20 @@ public final class SubtaskOperatorState {
     if (own == null) {
       return SubtaskSnapshot.encode(inherited);
     }
-    List<Part> union =
-        own.parts().stream()
+    return SubtaskSnapshot.encode(List.of(unionOf(own)));
+  }
+
+  /** Returns what the subtask would {@link #offer} after it has restored its newest snapshot. */
+  public byte[] nextOffer() throws IOException {
+    return SubtaskSnapshot.encode(newestUnion);
+  }
+
+  private static SubtaskSnapshot unionOf(SubtaskSnapshot snapshot) {
+    return snapshot.with(
+        snapshot.parts().stream()
             .filter(part -> part.stream().hasUnionState())
             .map(part -> part.with(part.stream().select(true)))
-            .toList();
-    return SubtaskSnapshot.encode(List.of(own.with(union)));
+            .toList());
   }
 
   /** Returns the subtask's own snapshot, or null if it has none or the parallelism has changed. */
@@ -198,12 +217,13 @@ public final class SubtaskOperatorState {
 
   /** Leaves the task's next snapshot without operator state. */
   public void clear() throws IOException {
+    newestUnion = List.of();
     slot.put(SubtaskSnapshot.encode(List.of()));
   }
 
   private void put(Phase phase, List<Part> parts) throws IOException {
-    slot.put(
-        SubtaskSnapshot.encode(
-            List.of(new SubtaskSnapshot(task.instance(), task.parallelism(), phase, parts))));
+    var snapshot = new SubtaskSnapshot(task.instance(), task.parallelism(), phase, parts);
+    newestUnion = List.of(unionOf(snapshot));
+    slot.put(SubtaskSnapshot.encode(List.of(snapshot)));
   }
 }

@@ -6,13 +6,13 @@ import java.util.Locale;
 /**
  * Derives the names that Cairn shows and stores from Flink's names.
  *
- * <p>Cairn stores a vertex's state under the vertex's id. The id must therefore change as rarely as
- * possible, and two different chains must never get the same one. The id is made from one operator
- * of the chain: the first one with a uid, or else the head. The id begins with the words of that
- * operator's uid, or of its name if it has no uid. The id ends with the first digits of the
- * operator's {@code OperatorID}.
+ * <p>Cairn stores a vertex's state under the vertex's id. State that gets another id must be copied
+ * entry by entry, so the id should change as rarely as possible. Two different chains must never
+ * get the same one. The id is made from one operator of the chain: the first one with a uid, or
+ * else the head. The id begins with the words of that operator's uid, or of its name if it has no
+ * uid. The id ends with the first digits of the operator's {@code OperatorID}.
  */
-final class CairnIds {
+public final class CairnIds {
   /** Cairn's limit for the id of an operator and for the name of a job. */
   private static final int MAX_LENGTH = 64;
 
@@ -44,8 +44,19 @@ final class CairnIds {
         + anchor.id().toHexString().substring(0, HASH_DIGITS);
   }
 
+  /** Returns whether the id of a chain was made from this operator. */
+  static boolean isNamedAfter(String vertexId, ChainedOperator operator) {
+    return vertexId.endsWith("-" + operator.id().toHexString().substring(0, HASH_DIGITS));
+  }
+
+  /** Returns whether other jobs are likely to get the same name, because Flink's says nothing. */
+  public static boolean isAnonymous(String flinkName) {
+    return flinkName.matches("Flink (Streaming|Exec Table) Job")
+        || flinkName.codePoints().anyMatch(c -> c > 'z' && Character.isLetterOrDigit(c));
+  }
+
   /** Returns a name of the job that Cairn accepts. */
-  static String jobName(String flinkName) {
+  public static String jobName(String flinkName) {
     return words(flinkName.replace("default_catalog.default_database.", ""), MAX_LENGTH, "flink");
   }
 

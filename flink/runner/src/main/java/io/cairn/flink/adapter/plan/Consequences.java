@@ -34,7 +34,7 @@ public final class Consequences {
           new Rule(
               "security\\.(kerberos|delegation)\\..*",
               value -> true,
-              "nothing logs the job in to Kerberos, or obtains delegation tokens"),
+              "a job logs in only to Hadoop and only with a keytab, and gets no delegation tokens"),
           new Rule(
               "restart-strategy\\..*(failure-rate-interval|reset-backoff-threshold)",
               value -> true,

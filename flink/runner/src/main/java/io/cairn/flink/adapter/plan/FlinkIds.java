@@ -22,7 +22,11 @@ public final class FlinkIds {
 
   /** Returns Flink's attempt number. Flink counts from 0, and Cairn from 1. */
   public static int attemptNumber(TaskContext task) {
-    return Math.toIntExact(Math.max(0, task.attempt() - 1));
+    return attemptNumber(task.attempt());
+  }
+
+  private static int attemptNumber(long cairnAttempt) {
+    return Math.toIntExact(Math.max(0, cairnAttempt - 1));
   }
 
   /**
@@ -31,9 +35,15 @@ public final class FlinkIds {
    * @param task any task of the same attempt of the job
    */
   public static ExecutionAttemptID attemptId(TaskContext task, Vertex vertex, int subtask) {
+    return attemptId(task, vertex, subtask, task.attempt());
+  }
+
+  /** Returns Flink's id of a subtask that starts in the given attempt of its job. */
+  public static ExecutionAttemptID attemptId(
+      TaskContext task, Vertex vertex, int subtask, long attempt) {
     return new ExecutionAttemptID(
         ExecutionGraphID.fromByteBuf(Unpooled.wrappedBuffer(jobId(task).getBytes())),
         new ExecutionVertexID(vertex.flinkId(), subtask),
-        attemptNumber(task));
+        attemptNumber(attempt));
   }
 }

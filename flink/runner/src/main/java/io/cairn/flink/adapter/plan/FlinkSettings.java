@@ -14,7 +14,9 @@ import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.ConfigOption;
 import org.apache.flink.configuration.ConfigOptions;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.JobManagerOptions;
 import org.apache.flink.configuration.RestartStrategyOptions;
+import org.apache.flink.configuration.SecurityOptions;
 import org.apache.flink.configuration.StateRecoveryOptions;
 import org.apache.flink.core.execution.CheckpointingMode;
 
@@ -103,6 +105,10 @@ public final class FlinkSettings {
     }
     translateRestarts(enablesCheckpoints);
     use(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS);
+    use(JobManagerOptions.EXECUTION_FAILOVER_STRATEGY);
+    use(SecurityOptions.KERBEROS_LOGIN_KEYTAB);
+    use(SecurityOptions.KERBEROS_LOGIN_PRINCIPAL);
+    use(SecurityOptions.KERBEROS_RELOGIN_PERIOD);
     use(StateRecoveryOptions.SAVEPOINT_PATH);
     use(StateRecoveryOptions.SAVEPOINT_IGNORE_UNCLAIMED_STATE);
     // Flink's client writes this option even if the user has not set it.
@@ -231,7 +237,11 @@ public final class FlinkSettings {
       seen.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, DEFAULT_INTERVAL);
     }
     doubt.ifPresent(why -> seen.setString(Plan.NO_CHECKPOINTS, why));
-    if (CheckpointingOptions.isUnalignedCheckpointInterruptibleTimersEnabled(given)) {
+    if (enablesCheckpoints
+        && given.get(CheckpointingOptions.CHECKPOINTING_CONSISTENCY_MODE)
+            == CheckpointingMode.EXACTLY_ONCE
+        && given.get(CheckpointingOptions.ENABLE_UNALIGNED)
+        && given.get(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS)) {
       seen.setString(Plan.INTERRUPTS_TIMERS, "true");
     }
     seen.set(CheckpointingOptions.CHECKPOINTING_CONSISTENCY_MODE, CheckpointingMode.EXACTLY_ONCE);

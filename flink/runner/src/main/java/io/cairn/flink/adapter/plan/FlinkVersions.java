@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.plan;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.version.SupportedVersions;
 import java.util.List;
 import org.apache.flink.runtime.util.EnvironmentInformation;
 
@@ -9,7 +10,7 @@ import org.apache.flink.runtime.util.EnvironmentInformation;
  * compatibility, so it refuses every minor version that it has not been tested with.
  */
 public final class FlinkVersions {
-  private static final List<String> SUPPORTED = List.of("2.2", "2.3");
+  private static final List<String> SUPPORTED = SupportedVersions.all();
 
   private FlinkVersions() {}
 
@@ -30,8 +31,9 @@ public final class FlinkVersions {
   public static String checked(String version) {
     if (!SUPPORTED.contains(minor(version))) {
       throw new JobDefinitionException(
-          "Flink %s is not supported; build and submit the job with Flink %s"
-              .formatted(version, String.join(" or ", SUPPORTED)));
+          ("Flink %s is not supported; use Flink 2.1, 2.2 or 2.3 with cairn-flink,"
+                  + " or 1.20 with cairn-flink-1.20")
+              .formatted(version));
     }
     return version;
   }

@@ -51,6 +51,18 @@ public record Plan(
   /** The key in the job's settings whose value says why the job gets no default checkpoints. */
   static final String NO_CHECKPOINTS = "cairn-runner.no-checkpoints";
 
+  /** The key in the job's settings with a larger number of key groups than the vertices need. */
+  static final String KEY_GROUPS = "cairn-runner.key-groups";
+
+  /** The key in the job's settings that says that a failover region may restart by itself. */
+  static final String REGIONS = "cairn-runner.regions";
+
+  /** The beginning of the keys in the job's settings that have the slot group of a vertex. */
+  static final String SLOT_GROUP = "cairn-runner.slot-group.";
+
+  /** The beginning of the keys in the job's settings that have the description of an operator. */
+  static final String DESCRIPTION = "cairn-runner.description.";
+
   /**
    * A savepoint that Flink has written.
    *
@@ -107,6 +119,21 @@ public record Plan(
     return jobConfiguration.containsKey(INTERRUPTS_TIMERS);
   }
 
+  /** Returns whether a failover region may restart while the control task keeps running. */
+  public boolean restartsRegions() {
+    return jobConfiguration.containsKey(REGIONS);
+  }
+
+  /** Returns the number of a vertex's slot sharing group, counted from 1. */
+  public int slotGroup(Vertex vertex) {
+    return Integer.parseInt(jobConfiguration.getString(SLOT_GROUP + vertex.index(), "1"));
+  }
+
+  /** Returns Flink's description of an operator. For SQL, that is its line in the query's plan. */
+  public String description(ChainedOperator operator) {
+    return jobConfiguration.getString(DESCRIPTION + operator.id().toHexString(), operator.name());
+  }
+
   /** Returns a new instance of the job's execution config. */
   public ExecutionConfig executionConfig(ClassLoader loader)
       throws IOException, ClassNotFoundException {
@@ -150,6 +177,7 @@ public record Plan(
       }
       groups = multiple * own;
     }
-    return groups;
+    int former = Integer.parseInt(jobConfiguration.getString(KEY_GROUPS, "0"));
+    return former > 0 && former % groups == 0 ? former : groups;
   }
 }

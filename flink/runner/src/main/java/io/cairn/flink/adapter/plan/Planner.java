@@ -3,9 +3,10 @@ package io.cairn.flink.adapter.plan;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.flink.adapter.savepoint.FlinkSavepoint;
 import io.cairn.flink.adapter.savepoint.SavepointRefusedException;
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.OperatorIDPair;
@@ -14,11 +15,12 @@ import org.apache.flink.runtime.jobgraph.InputOutputFormatVertex;
 import org.apache.flink.runtime.jobgraph.JobEdge;
 import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.jobgraph.JobVertex;
+import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.jobgraph.SavepointRestoreSettings;
-import org.apache.flink.runtime.state.KeyGroupRangeAssignment;
 import org.apache.flink.streaming.api.graph.NonChainedOutput;
 import org.apache.flink.streaming.api.graph.StreamConfig;
 import org.apache.flink.streaming.api.graph.StreamGraph;
+import org.apache.flink.streaming.api.graph.StreamNode;
 import org.apache.flink.util.TemporaryClassLoaderContext;
 
 /**
@@ -28,8 +30,12 @@ import org.apache.flink.util.TemporaryClassLoaderContext;
 public final class Planner {
   private final List<JobVertex> sorted;
   private final ClassLoader loader;
+  private final FormerChains former;
+  private final StreamGraph graph;
 
-  private Planner(JobGraph job, ClassLoader loader) {
+  private Planner(StreamGraph graph, JobGraph job, ClassLoader loader, FormerChains former) {
+    this.graph = graph;
+    this.former = former;
     this.sorted = job.getVerticesSortedTopologicallyFromSources();
     this.loader = loader;
   }
@@ -43,9 +49,15 @@ public final class Planner {
    *     Flink. The message names the operator, the cause and the way out.
    */
   public static Plan plan(StreamGraph graph, Configuration configuration, ClassLoader loader) {
+    return plan(graph, configuration, loader, FormerChains.NONE);
+  }
+
+  /** Makes the plan of a job that takes over the state of a job on Cairn. */
+  public static Plan plan(
+      StreamGraph graph, Configuration configuration, ClassLoader loader, FormerChains former) {
     TemporaryClassLoaderContext context = TemporaryClassLoaderContext.of(loader);
     try (context) {
-      return make(graph, configuration, loader);
+      return make(graph, configuration, loader, former);
     } catch (SavepointRefusedException e) {
       var refusal = new JobDefinitionException(String.valueOf(e.getMessage()));
       refusal.initCause(e);
@@ -53,15 +65,17 @@ public final class Planner {
     }
   }
 
-  private static Plan make(StreamGraph graph, Configuration configuration, ClassLoader loader)
+  private static Plan make(
+      StreamGraph graph, Configuration configuration, ClassLoader loader, FormerChains former)
       throws SavepointRefusedException {
     String flinkVersion = FlinkVersions.current();
     Configuration given = new Configuration(configuration);
-    given.addAll(graph.getJobConfiguration());
+    given.addAll(FlinkApi.settingsOf(graph));
     FlinkSettings settings = new FlinkSettings(given, () -> ExactRestore.doubt(graph));
     Refusals.check(graph, loader);
     GraphChanges.apply(graph, settings.takesCheckpoints());
-    JobGraph job = graph.getJobGraph(loader);
+    Configuration forOperators = settings.forOperators();
+    JobGraph job = FlinkApi.jobGraph(graph, forOperators, loader);
     Refusals.check(job, loader);
 
     SavepointRestoreSettings restore = SavepointRestoreSettings.fromConfiguration(given);
@@ -77,7 +91,9 @@ public final class Planner {
       origin = Optional.of(new Plan.Savepoint(savepoint.location()));
     }
 
-    Planner planner = new Planner(job, loader);
+    GraphTraits.addTo(forOperators, graph, job, loader);
+    forOperators.setString(Plan.KEY_GROUPS, Integer.toString(former.keyGroups()));
+    Planner planner = new Planner(graph, job, loader, former);
     List<Edge> edges = planner.edges();
     Plan plan =
         new Plan(
@@ -85,7 +101,7 @@ public final class Planner {
             job.getName(),
             planner.vertices(edges),
             edges,
-            settings.forOperators(),
+            forOperators,
             job.getSerializedExecutionConfig(),
             origin,
             mayDropState,
@@ -140,7 +156,7 @@ public final class Planner {
               fixed[vertices.size()],
               vertex.getMaxParallelism() > 0
                   ? vertex.getMaxParallelism()
-                  : KeyGroupRangeAssignment.computeDefaultMaxParallelism(parallelism)));
+                  : former.maxParallelism(operators, parallelism)));
     }
     return vertices;
   }
@@ -174,16 +190,20 @@ public final class Planner {
    * Returns the operators of a chain, beginning with the head. Flink lists them in the reverse
    * order.
    */
-  private static List<ChainedOperator> operatorsOf(JobVertex vertex) {
+  private List<ChainedOperator> operatorsOf(JobVertex vertex) {
+    Map<OperatorID, StreamNode> nodes = GraphTraits.nodesOf(vertex, graph, loader);
     List<ChainedOperator> operators = new ArrayList<>();
     for (OperatorIDPair ids : vertex.getOperatorIDs()) {
+      Optional<StreamNode> node = Optional.ofNullable(nodes.get(ids.getGeneratedOperatorID()));
       operators.add(
           0,
           new ChainedOperator(
               ids.getGeneratedOperatorID(),
               ids.getUserDefinedOperatorID(),
-              Optional.ofNullable(ids.getUserDefinedOperatorUid()),
-              Objects.requireNonNullElse(ids.getUserDefinedOperatorName(), vertex.getName())));
+              node.map(StreamNode::getTransformationUID).filter(uid -> !uid.isEmpty()),
+              node.map(StreamNode::getOperatorName)
+                  .filter(name -> !name.isEmpty())
+                  .orElse(vertex.getName())));
     }
     return operators;
   }

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.plan;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -17,8 +18,6 @@ import org.apache.flink.streaming.api.graph.StreamConfig;
 import org.apache.flink.streaming.api.graph.StreamGraph;
 import org.apache.flink.streaming.api.graph.StreamNode;
 import org.apache.flink.streaming.api.operators.InputSelectable;
-import org.apache.flink.streaming.api.operators.SourceOperatorFactory;
-import org.apache.flink.streaming.api.operators.StreamOperatorFactory;
 import org.apache.flink.streaming.api.operators.UdfStreamOperatorFactory;
 import org.apache.flink.streaming.runtime.operators.GenericWriteAheadSink;
 import org.apache.flink.streaming.runtime.operators.windowing.WindowOperator;
@@ -66,7 +65,7 @@ final class Refusals {
     refuseIf(
         !graph.getUserArtifacts().isEmpty(),
         job,
-        "it puts " + new TreeSet<>(graph.getUserArtifacts().keySet()) + " in the distributed cache",
+        "it puts " + new TreeSet<>(FlinkApi.cachedFiles(graph)) + " in the distributed cache",
         "read the files from a shared file system, or pack them into the job's jar");
     refuseIf(
         !graph.getJobStatusHooks().isEmpty(),
@@ -141,14 +140,8 @@ final class Refusals {
 
   private static void checkWatermarks(
       StreamGraph graph, StreamNode node, Class<?> code, String operator) {
-    if (graph.getSerializedWatermarkDeclarations() == null) {
-      return;
-    }
-    StreamOperatorFactory<?> factory = node.getOperatorFactory();
     refuseIf(
-        factory instanceof SourceOperatorFactory<?> source
-            ? !source.getSourceWatermarkDeclarations().isEmpty()
-            : code.getPackageName().startsWith("org.apache.flink.datastream."),
+        FlinkApi.usesV2Watermarks(graph, node, code),
         operator,
         "its job uses the watermarks of the DataStream V2 API",
         "use a WatermarkStrategy of the DataStream API instead");

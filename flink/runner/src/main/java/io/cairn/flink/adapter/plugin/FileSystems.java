@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.plugin;
 
+import io.cairn.api.bare.BareContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -45,6 +46,13 @@ public final class FileSystems {
       FileSystem.initialize(settings, plugins(settings, loader));
       initialized = true;
     }
+  }
+
+  /** Logs the job of a task in to Kerberos if it has a keytab, and configures its file systems. */
+  public static void initializeOnce(Configuration settings, ClassLoader loader, BareContext task)
+      throws IOException {
+    HadoopLogin.logInOnce(settings, end -> task.onRelease("cairn-kerberos-login", end));
+    initializeOnce(settings, loader);
   }
 
   /** Returns the plugins among the libraries of a job. */

@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.savepoint;
 
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -175,8 +176,8 @@ final class SavepointCheck {
   /** Names an operator by all that a savepoint knows of it. */
   static String describe(OperatorState state) {
     return "the operator "
-        + state.getOperatorName().map(name -> "'" + name + "' ").orElse("")
-        + state.getOperatorUid().map(uid -> "(uid " + uid + ", ").orElse("(")
+        + FlinkApi.nameOf(state).map(name -> "'" + name + "' ").orElse("")
+        + FlinkApi.uidOf(state).map(uid -> "(uid " + uid + ", ").orElse("(")
         + "id "
         + state.getOperatorID()
         + ")";

@@ -4,14 +4,19 @@ import io.cairn.api.JobDefinitionException;
 import io.cairn.flink.adapter.secret.PlainSecrets;
 import io.cairn.flink.adapter.sql.Statement.Token;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.ConfigurationUtils;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.table.api.EnvironmentSettings;
 import org.apache.flink.table.api.ResultKind;
@@ -71,10 +76,20 @@ public final class SqlSession {
   public void run(List<Map.Entry<String, String>> scripts) {
     // What can be checked without Flink is checked before the first job starts.
     List<Map.Entry<String, Statement>> statements = new ArrayList<>();
+    ClientStatements client = new ClientStatements(initial);
     for (Map.Entry<String, String> script : scripts) {
-      List<Statement> own = StatementSplitter.split(script.getKey(), script.getValue());
+      List<Statement> own =
+          StatementSplitter.split(script.getKey(), script.getValue()).stream()
+              .takeWhile(statement -> !ClientStatements.quits(statement))
+              .filter(statement -> !ClientStatements.isForTheTerminal(statement))
+              .toList();
       checkStatementSets(script.getKey(), own);
       for (Statement statement : own) {
+        Optional<String> refusal = client.refusal(statement);
+        if (refusal.isPresent()) {
+          throw new JobDefinitionException(
+              script.getKey() + ":" + statement.line() + ": " + refusal.get());
+        }
         checkSecrets(script.getKey(), statement);
         statements.add(Map.entry(script.getKey(), statement));
       }
@@ -123,7 +138,9 @@ public final class SqlSession {
   }
 
   private void execute(Statement statement) throws IOException {
-    if (statement.beginsWith("SET")) {
+    if (statement.is("SET")) {
+      printSettings();
+    } else if (statement.beginsWith("SET")) {
       set(statement);
     } else if (statement.beginsWith("RESET")) {
       reset(statement);
@@ -142,6 +159,15 @@ public final class SqlSession {
     } else {
       openSet.addInsertSql(statement.inPlace());
     }
+  }
+
+  /** Prints on standard output, as Flink prints the answers of the other statements. */
+  private void printSettings() {
+    new TreeMap<>(ConfigurationUtils.hideSensitiveValues(settings.toMap()))
+        .forEach(
+            (key, value) ->
+                new PrintWriter(System.out, true, StandardCharsets.UTF_8)
+                    .printf("'%s' = '%s'%n", key, value));
   }
 
   private void set(Statement statement) {

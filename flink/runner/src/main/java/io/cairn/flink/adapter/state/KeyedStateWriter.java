@@ -71,7 +71,10 @@ public final class KeyedStateWriter {
 
     /** Writes an entry, whose key begins with its key group. */
     public void add(byte[] key, byte[] value) throws IOException {
-      int group = CompositeKeySerializationUtils.extractKeyGroup(groupBytes, key);
+      int group = 0;
+      for (int i = 0; i < groupBytes; i++) {
+        group = group << Byte.SIZE | Byte.toUnsignedInt(key[i]);
+      }
       if (!isFormatRecorded && group != lastGroup) {
         catalog.setFormat(state, group, format);
         lastGroup = group;

@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.ByteRange;
 import io.cairn.api.bare.RowKey;
+import io.cairn.flink.adapter.version.ValueMigration;
 import java.io.IOException;
 import java.util.Arrays;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
@@ -9,7 +10,6 @@ import org.apache.flink.api.common.typeutils.base.ListSerializer;
 import org.apache.flink.api.common.typeutils.base.MapSerializer;
 import org.apache.flink.core.memory.DataInputDeserializer;
 import org.apache.flink.core.memory.DataOutputSerializer;
-import org.apache.flink.runtime.state.ttl.TtlAwareSerializer;
 import org.apache.flink.runtime.state.ttl.TtlTimeProvider;
 import org.apache.flink.util.StateMigrationException;
 
@@ -22,8 +22,7 @@ final class RowConversion {
   private final StateFormat.Layout layout;
   private final TypeSerializer<?> from;
   private final TypeSerializer<?> to;
-  private final TtlAwareSerializer<Object, ?> oldElements;
-  private final TtlAwareSerializer<Object, ?> newElements;
+  private final ValueMigration elements;
   private final TtlTimeProvider clock;
   private final DataInputDeserializer in = new DataInputDeserializer();
   private final DataOutputSerializer out = new DataOutputSerializer(RowState.USUAL_BYTES);
@@ -41,20 +40,16 @@ final class RowConversion {
     this.layout = layout;
     this.from = from;
     this.to = to;
-    this.oldElements = elementsOf(from);
-    this.newElements = elementsOf(to);
+    this.elements = new ValueMigration(elementsOf(from), elementsOf(to));
     this.clock = clock;
   }
 
-  @SuppressWarnings("unchecked") // Flink has found that the two serializers have the same type.
-  private TtlAwareSerializer<Object, ?> elementsOf(TypeSerializer<?> serializer) {
-    return (TtlAwareSerializer<Object, ?>)
-        TtlAwareSerializer.wrapTtlAwareSerializer(
-            switch (layout) {
-              case LIST -> ((ListSerializer<?>) serializer).getElementSerializer();
-              case MAP -> ((MapSerializer<?, ?>) serializer).getValueSerializer();
-              case VALUE, QUEUE -> serializer;
-            });
+  private TypeSerializer<?> elementsOf(TypeSerializer<?> serializer) {
+    return switch (layout) {
+      case LIST -> ((ListSerializer<?>) serializer).getElementSerializer();
+      case MAP -> ((MapSerializer<?, ?>) serializer).getValueSerializer();
+      case VALUE, QUEUE -> serializer;
+    };
   }
 
   /** Converts a row. The result is valid until the next call. */
@@ -103,15 +98,14 @@ final class RowConversion {
   }
 
   private void convertElement() throws IOException {
-    newElements.migrateValueFromPriorSerializer(
-        oldElements, () -> oldElements.deserialize(in), out, clock);
+    elements.migrate(in, out, clock);
   }
 
   /**
    * Checks that the new serializer writes the map key as the same bytes. The row keeps its stored
    * key, so a lookup would otherwise miss it.
    */
-  @SuppressWarnings("unchecked") // As above.
+  @SuppressWarnings("unchecked") // Flink has found that the serializers have the same type.
   private void checkMapKey(RowKey row) throws IOException {
     int start = row.offset() + row.prefixLength();
     int end = row.offset() + row.length();

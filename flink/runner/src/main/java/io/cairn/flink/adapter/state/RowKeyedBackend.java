@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.RowCursor;
+import io.cairn.flink.adapter.version.KeyedBackendBase;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,10 +20,8 @@ import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.java.tuple.Tuple2;
 import org.apache.flink.configuration.ReadableConfig;
 import org.apache.flink.runtime.checkpoint.CheckpointOptions;
-import org.apache.flink.runtime.state.AbstractKeyedStateBackend;
 import org.apache.flink.runtime.state.CheckpointStreamFactory;
 import org.apache.flink.runtime.state.DoneFuture;
-import org.apache.flink.runtime.state.InternalKeyContextImpl;
 import org.apache.flink.runtime.state.KeyExtractorFunction;
 import org.apache.flink.runtime.state.KeyGroupedInternalPriorityQueue;
 import org.apache.flink.runtime.state.Keyed;
@@ -42,8 +41,6 @@ import org.apache.flink.runtime.state.heap.KeyGroupPartitionedPriorityQueue;
 import org.apache.flink.runtime.state.internal.InternalKvState;
 import org.apache.flink.runtime.state.metainfo.StateMetaInfoSnapshot.BackendStateType;
 import org.apache.flink.runtime.state.metainfo.StateMetaInfoSnapshot.CommonSerializerKeys;
-import org.apache.flink.runtime.state.metrics.LatencyTrackingStateConfig;
-import org.apache.flink.runtime.state.metrics.SizeTrackingStateConfig;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.apache.flink.util.StateMigrationException;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * The keyed state backend of one operator in one task. It keeps each state and each timer queue in
  * a sorted table of key-value entries, called rows.
  */
-final class RowKeyedBackend<K> extends AbstractKeyedStateBackend<K> {
+final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
 
   /** The number of elements that a queue keeps in memory. A timer takes about 130 bytes there. */
   private static final int QUEUE_CAPACITY = 32 << 10;
@@ -79,22 +76,7 @@ final class RowKeyedBackend<K> extends AbstractKeyedStateBackend<K> {
       ReadableConfig settings,
       StateCatalog catalog,
       SerializerUpgrade upgrade) {
-    super(
-        parameters.getKvStateRegistry(),
-        keySerializer,
-        catalog.loader(),
-        parameters.getEnv().getExecutionConfig(),
-        parameters.getTtlTimeProvider(),
-        LatencyTrackingStateConfig.newBuilder()
-            .configure(settings)
-            .setMetricGroup(parameters.getMetricGroup())
-            .build(),
-        SizeTrackingStateConfig.newBuilder()
-            .configure(settings)
-            .setMetricGroup(parameters.getMetricGroup())
-            .build(),
-        parameters.getCancelStreamRegistry(),
-        new InternalKeyContextImpl<>(catalog.range(), catalog.maxParallelism()));
+    super(parameters, keySerializer, settings);
     this.catalog = catalog;
     this.upgrade = upgrade;
     this.keys = new KeyBuilder<>(keySerializer, catalog);
@@ -342,7 +324,7 @@ final class RowKeyedBackend<K> extends AbstractKeyedStateBackend<K> {
    * Returns the name of Flink's RocksDB backend. Some SQL operators choose their algorithm by this
    * name, and then rely on copied values and sorted maps.
    */
-  @Override
+  @Override // since Flink 2
   public String getBackendTypeIdentifier() {
     return StateBackendLoader.ROCKSDB_STATE_BACKEND_NAME;
   }

@@ -6,6 +6,7 @@ import io.cairn.api.bare.RowStore;
 import io.cairn.api.bare.Rows;
 import io.cairn.api.bare.TableMetadata;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.apache.flink.util.StringUtils;
  */
 final class StateCatalog {
   private static final String PREFIX = "flink/";
+  private static final int COPIED_ROWS = 4_096;
 
   /**
    * Matches the name of the table that holds an operator's key format. The names of the operator's
@@ -70,6 +72,38 @@ final class StateCatalog {
       }
     }
     return operators;
+  }
+
+  /** Returns whether an operator has declared a state or a queue. */
+  static boolean hasStates(RowStore store, OperatorID operator) {
+    return store.names().stream().anyMatch(name -> name.startsWith(tableOf(operator) + "/"));
+  }
+
+  /** Copies an operator's tables, as far as both stores own their key groups. */
+  static void copy(RowStore from, OperatorID old, RowStore to, OperatorID now) throws IOException {
+    int first = Math.max(from.firstKeyGroup(), to.firstKeyGroup());
+    int last = Math.min(from.lastKeyGroup(), to.lastKeyGroup());
+    for (String name : from.names()) {
+      if (!name.startsWith(tableOf(old))) {
+        continue;
+      }
+      Rows source = from.open(name);
+      Rows target = to.open(tableOf(now) + name.substring(tableOf(old).length()));
+      for (TableMetadata one : source.metadata()) {
+        if (one.firstKeyGroup() <= last && one.lastKeyGroup() >= first) {
+          int begin = Math.max(first, one.firstKeyGroup());
+          target.setMetadata(
+              new TableMetadata(begin, Math.min(last, one.lastKeyGroup()), one.bytes()));
+        }
+      }
+      for (RowCursor rows = source.cursor(RowKey.firstOf(first), last, COPIED_ROWS);
+          rows.next(); ) {
+        if (Thread.interrupted()) {
+          throw new InterruptedIOException("the task was stopped while it copied its state");
+        }
+        target.put(rows.key(), rows.value().array(), rows.value().offset(), rows.value().length());
+      }
+    }
   }
 
   /** Deletes all tables of an operator. */

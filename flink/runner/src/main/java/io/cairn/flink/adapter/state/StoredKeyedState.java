@@ -30,6 +30,18 @@ public final class StoredKeyedState {
     return StateCatalog.operators(store);
   }
 
+  /** Returns whether an operator has declared a state or timers. A keyed one may have neither. */
+  public boolean hasStates(OperatorID operator) {
+    return StateCatalog.hasStates(store, operator);
+  }
+
+  /**
+   * Copies the state that an old task has for this task's key groups, under the operator's new id.
+   */
+  public void copy(RowStore from, OperatorID old, OperatorID now) throws IOException {
+    StateCatalog.copy(from, old, store, now);
+  }
+
   /** Deletes the keyed state and the timers of an operator. */
   public void drop(OperatorID operator) {
     StateCatalog.drop(store, operator);

@@ -1,13 +1,13 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.flink.adapter.plan.ExactRestore;
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.apache.flink.api.common.ExecutionConfig;
 import org.apache.flink.streaming.api.functions.source.legacy.InputFormatSourceFunction;
 import org.apache.flink.streaming.api.functions.source.legacy.SourceFunction;
 import org.apache.flink.streaming.api.operators.StreamSource;
-import org.apache.flink.streaming.api.operators.StreamSourceContexts;
 import org.apache.flink.streaming.api.watermark.Watermark;
 import org.apache.flink.streaming.runtime.tasks.OperatorChain;
 import org.apache.flink.streaming.runtime.tasks.mailbox.Mail;
@@ -29,8 +29,6 @@ final class FunctionInput implements ChainInput {
 
   /** The shortest time over which the load of the function's thread is measured. */
   private static final Duration MEASUREMENT = Duration.ofMillis(500);
-
-  private static final long NO_IDLE_TIMEOUT = -1;
 
   private final StreamSource<Object, ?> source;
   private final OperatorChain<Object, ?> chain;
@@ -86,13 +84,7 @@ final class FunctionInput implements ChainInput {
       ExecutionConfig config = source.getExecutionConfig();
       if (source.getClass() == StreamSource.class && config.getLatencyTrackingInterval() <= 0) {
         SourceFunction.SourceContext<Object> flinks =
-            StreamSourceContexts.getSourceContext(
-                source.getProcessingTimeService(),
-                lock.monitor(),
-                output,
-                config.getAutoWatermarkInterval(),
-                NO_IDLE_TIMEOUT,
-                source.emitsProgressiveWatermarks());
+            FlinkApi.sourceContext(source, lock.monitor(), output);
         source.getUserFunction().run(output.gated(flinks));
       } else {
         source.run(lock.monitor(), output, chain);

@@ -1,8 +1,8 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
+import io.cairn.flink.adapter.version.FlinkInterfaces;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.flink.runtime.event.WatermarkEvent;
 import org.apache.flink.runtime.execution.CancelTaskException;
 import org.apache.flink.streaming.api.functions.source.legacy.SourceFunction;
 import org.apache.flink.streaming.api.operators.Output;
@@ -18,7 +18,7 @@ import org.apache.flink.util.OutputTag;
  * hold the checkpoint lock. The function waits here under backpressure, so nothing is queued.
  */
 @SuppressWarnings("deprecation") // SourceFunction is deprecated, but jobs and SQL still use it
-final class FunctionOutput implements Output<StreamRecord<Object>> {
+final class FunctionOutput implements FlinkInterfaces.SourceOutput<StreamRecord<Object>> {
   /** One of this many records is timed, because reading the clock costs as much as a record. */
   private static final int TIMED_EVERY = 16;
 
@@ -137,11 +137,6 @@ final class FunctionOutput implements Output<StreamRecord<Object>> {
   public void emitWatermark(Watermark watermark) {
     waitInside();
     chain.emitWatermark(watermark);
-  }
-
-  @Override
-  public void emitWatermark(WatermarkEvent watermark) {
-    throw SubtaskEnvironment.unavailable("a watermark of the DataStream V2 API");
   }
 
   @Override

@@ -1,12 +1,11 @@
 package io.cairn.flink.adapter.task;
 
+import io.cairn.flink.adapter.version.FlinkInterfaces;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.core.memory.DataInputView;
-import org.apache.flink.runtime.event.WatermarkEvent;
 import org.apache.flink.streaming.api.operators.Input;
 import org.apache.flink.streaming.api.operators.TwoInputStreamOperator;
 import org.apache.flink.streaming.api.watermark.Watermark;
-import org.apache.flink.streaming.runtime.io.PushingAsyncDataInput.DataOutput;
 import org.apache.flink.streaming.runtime.io.RecordAttributesCombiner;
 import org.apache.flink.streaming.runtime.io.RecordProcessorUtils;
 import org.apache.flink.streaming.runtime.streamrecord.LatencyMarker;
@@ -22,7 +21,7 @@ import org.apache.flink.util.function.ThrowingConsumer;
  * One input of an operator. Several edges can feed it, because a union has no operator of its own.
  * Flink's classes merge the watermarks, idleness and record attributes of all its channels.
  */
-final class InputPort implements DataOutput<Object> {
+final class InputPort implements FlinkInterfaces.OperatorInput<Object> {
   private final Methods operator;
   private final ThrowingConsumer<StreamRecord<Object>, Exception> records;
   private final StreamElementSerializer<Object> serializer;
@@ -129,11 +128,6 @@ final class InputPort implements DataOutput<Object> {
   public void emitWatermark(Watermark watermark) throws Exception {
     watermarkMillis = watermark.getTimestamp();
     operator.watermarks().accept(watermark);
-  }
-
-  @Override
-  public void emitWatermark(WatermarkEvent watermark) {
-    throw SubtaskEnvironment.unavailable("a watermark of the DataStream V2 API");
   }
 
   @Override

@@ -128,7 +128,7 @@ final class Lifecycle implements ControlClient.Listener {
     this.secrets = secrets;
     this.loader = loader;
     jobSettings = ChainSettings.ofJob(plan.jobConfiguration(), secrets);
-    FileSystems.initializeOnce(jobSettings, loader);
+    FileSystems.initializeOnce(jobSettings, loader, context);
     restore = new SubtaskRestore(plan, vertex, context, loader);
     state = restore.state();
     control = new ControlClient(context, loader, this);
@@ -138,7 +138,7 @@ final class Lifecycle implements ControlClient.Listener {
   }
 
   void offerState() throws IOException {
-    control.offer(state.offer());
+    control.offer(restore.offer());
   }
 
   @Override
@@ -389,7 +389,7 @@ final class Lifecycle implements ControlClient.Listener {
         state.closed();
       }
     }
-    control.barrierPassed();
+    control.barrierPassed(restore.nextOffer());
     context.takeSnapshot();
     suspended = kind == BarrierKind.SUSPEND;
     if (suspended && task != null) {

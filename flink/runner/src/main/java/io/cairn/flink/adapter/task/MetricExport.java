@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.task;
 import io.cairn.api.InputProgress;
 import io.cairn.api.TaskMetrics;
 import io.cairn.api.bare.BareStatus;
+import io.cairn.flink.adapter.version.FlinkInterfaces;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -15,17 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.flink.configuration.Configuration;
-import org.apache.flink.events.EventBuilder;
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.metrics.Gauge;
 import org.apache.flink.metrics.Histogram;
 import org.apache.flink.metrics.Meter;
 import org.apache.flink.metrics.Metric;
 import org.apache.flink.metrics.View;
-import org.apache.flink.runtime.metrics.MetricRegistry;
 import org.apache.flink.runtime.metrics.groups.AbstractMetricGroup;
 import org.apache.flink.runtime.metrics.scope.ScopeFormats;
-import org.apache.flink.traces.SpanBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * pendingRecords} is the lag of a source, and {@code numLateRecordsDropped} raises the alarm for
  * late records.
  */
-final class MetricExport implements MetricRegistry {
+final class MetricExport implements FlinkInterfaces.Metrics {
   /** The time between two calls of {@link #publish}, which Flink's meters rely on. */
   static final long INTERVAL_MILLIS = View.UPDATE_INTERVAL_SECONDS * 1_000L;
 
@@ -180,7 +178,8 @@ final class MetricExport implements MetricRegistry {
   }
 
   @Override
-  public void register(Metric metric, String name, AbstractMetricGroup<?> group) {
+  @SuppressWarnings("rawtypes") // as in Flink 1.20
+  public void register(Metric metric, String name, AbstractMetricGroup group) {
     String[] scope = group.getScopeComponents();
     List<String> path = new ArrayList<>(Arrays.asList(scope));
     path.subList(0, Math.min(SCOPE_COMPONENTS, scope.length)).clear();
@@ -200,7 +199,8 @@ final class MetricExport implements MetricRegistry {
   }
 
   @Override
-  public void unregister(Metric metric, String name, AbstractMetricGroup<?> group) {
+  @SuppressWarnings("rawtypes") // as in Flink 1.20
+  public void unregister(Metric metric, String name, AbstractMetricGroup group) {
     synchronized (candidates) {
       Candidate removed = candidates.remove(new Key(group, name));
       if (removed != null) {
@@ -344,10 +344,4 @@ final class MetricExport implements MetricRegistry {
   public int getNumberReporters() {
     return 0;
   }
-
-  @Override
-  public void addSpan(SpanBuilder span, AbstractMetricGroup<?> group) {}
-
-  @Override
-  public void addEvent(EventBuilder event, AbstractMetricGroup<?> group) {}
 }

@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.task;
 import io.cairn.api.bare.BareContext;
 import io.cairn.flink.adapter.control.Announcement;
 import io.cairn.flink.adapter.state.KeyedBackends;
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,7 +33,6 @@ import org.apache.flink.runtime.state.memory.MemCheckpointStreamFactory;
 import org.apache.flink.runtime.state.ttl.TtlTimeProvider;
 import org.apache.flink.streaming.api.checkpoint.ExternallyInducedSource;
 import org.apache.flink.streaming.api.operators.InternalTimeServiceManagerImpl;
-import org.apache.flink.streaming.api.operators.OperatorSnapshotFinalizer;
 import org.apache.flink.streaming.api.operators.OperatorSnapshotFutures;
 import org.apache.flink.streaming.api.operators.SourceOperator;
 import org.apache.flink.streaming.api.operators.StreamOperator;
@@ -361,8 +361,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     TaskStateSnapshot snapshot = new TaskStateSnapshot(begun.size(), finished);
     for (Map.Entry<OperatorID, OperatorSnapshotFutures> operator : begun.entrySet()) {
       snapshot.putSubtaskStateByOperatorID(
-          operator.getKey(),
-          OperatorSnapshotFinalizer.create(operator.getValue()).getJobManagerOwnedState());
+          operator.getKey(), FlinkApi.complete(operator.getValue()));
     }
     keyedState.flush();
     // A timer that has failed meanwhile may have left its operator's state half changed.

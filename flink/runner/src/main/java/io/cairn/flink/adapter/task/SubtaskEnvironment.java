@@ -290,10 +290,10 @@ final class SubtaskEnvironment implements Environment {
     return new IndexedInputGate[0];
   }
 
-  @Override
+  @Override // since Flink 2
   public void setChannelStateWriter(ChannelStateWriter writer) {}
 
-  @Override
+  @Override // since Flink 2
   public ChannelStateWriter getChannelStateWriter() {
     return ChannelStateWriter.NO_OP;
   }

@@ -1,19 +1,32 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
+import io.cairn.api.bare.RowStore;
+import io.cairn.api.bare.StoredJob;
 import io.cairn.flink.adapter.control.ControlClient;
+import io.cairn.flink.adapter.control.ControlState;
+import io.cairn.flink.adapter.control.StateClaims;
+import io.cairn.flink.adapter.operatorstate.MovedOperatorState;
+import io.cairn.flink.adapter.operatorstate.StoredSubtask;
 import io.cairn.flink.adapter.operatorstate.SubtaskOperatorState;
-import io.cairn.flink.adapter.operatorstate.UnclaimedState;
 import io.cairn.flink.adapter.plan.ChainedOperator;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.Vertex;
 import io.cairn.flink.adapter.savepoint.SubtaskImport;
+import io.cairn.flink.adapter.state.StoredKeyedState;
+import io.cairn.flink.adapter.version.FlinkApi;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
 import org.apache.flink.runtime.OperatorIDPair;
 import org.apache.flink.runtime.checkpoint.TaskStateSnapshot;
 import org.apache.flink.runtime.jobgraph.OperatorID;
+import org.apache.flink.runtime.state.KeyGroupRangeAssignment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +39,8 @@ final class SubtaskRestore {
   private final BareContext context;
   private final ClassLoader loader;
   private final SubtaskOperatorState state;
+  private final List<OperatorID> ids;
+  private final MovedOperatorState moved = new MovedOperatorState();
   private @Nullable SubtaskImport imported;
 
   /** Reads what Cairn has restored. If there is nothing, it imports the savepoint of Flink. */
@@ -35,12 +50,87 @@ final class SubtaskRestore {
     this.vertex = vertex;
     this.context = context;
     this.loader = loader;
-    List<OperatorID> ids = vertex.operators().stream().map(ChainedOperator::id).toList();
-    state = SubtaskOperatorState.open(context.task(), ids, plan.allowsNonRestoredState());
-    UnclaimedState.checkKeyed(context, ids, plan.allowsNonRestoredState(), loader);
-    if (!state.hasCheckpoint()) {
+    ids = vertex.operators().stream().map(ChainedOperator::id).toList();
+    Optional<StateClaims> found = StateClaims.of(plan, context);
+    // Without the old layout, the chain is taken to have had the operators that it has now.
+    StateClaims claims =
+        found.orElseGet(
+            () ->
+                new StateClaims(
+                    plan,
+                    List.of(
+                        new ControlState.Chain(
+                            vertex.id(), vertex.maxParallelism(), vertex.operators())),
+                    Set.of()));
+    state =
+        SubtaskOperatorState.open(context.task(), ids, (id, matters) -> keeps(claims, id, matters));
+    StoredKeyedState keyed = new StoredKeyedState(context.rows(), loader);
+    for (OperatorID owner : keyed.operators()) {
+      if (!keeps(claims, owner, keyed.hasStates(owner))) {
+        keyed.drop(owner);
+      }
+    }
+    if (found.isPresent()) {
+      takeOver(claims, context.restoredJob().orElseThrow(), keyed);
+    } else if (!state.hasCheckpoint()) {
       importSavepoint();
     }
+  }
+
+  private static boolean keeps(StateClaims claims, OperatorID stored, boolean matters)
+      throws IOException {
+    if (matters && claims.isUnclaimed(stored)) {
+      throw new IOException(claims.refusal(List.of(stored)));
+    }
+    return claims.on(stored).filter(StateClaims.Claim::stays).isPresent();
+  }
+
+  /** Copies the state of the operators that were in other chains, or had other ids. */
+  private void takeOver(StateClaims claims, StoredJob job, StoredKeyedState keyed)
+      throws IOException {
+    Map<String, Map<OperatorID, OperatorID>> chains = new TreeMap<>();
+    for (StateClaims.Claim claim : claims.all()) {
+      String chain = claim.chain().id();
+      if (claim.vertex().index() == vertex.index()
+          && !claim.stays()
+          && job.parallelism(chain) > 0) {
+        chains
+            .computeIfAbsent(chain, any -> new HashMap<>())
+            .put(claim.old().id(), claim.now().id());
+      }
+    }
+    RowStore own = context.rows();
+    for (Map.Entry<String, Map<OperatorID, OperatorID>> chain : chains.entrySet()) {
+      MovedOperatorState.Source source = moved.from(chain.getValue());
+      int tasks = job.parallelism(chain.getKey());
+      int last = ownerOf(own.lastKeyGroup(), tasks);
+      for (int old = ownerOf(own.firstKeyGroup(), tasks); old <= last; old++) {
+        try (StoredJob.Task task = job.open(chain.getKey(), old)) {
+          for (Map.Entry<OperatorID, OperatorID> operator : chain.getValue().entrySet()) {
+            keyed.copy(task.rows(), operator.getKey(), operator.getValue());
+          }
+          // Of the subtasks that read an old one, the first offers its operator state.
+          if (task.rows().firstKeyGroup() >= own.firstKeyGroup()) {
+            source.add(StoredSubtask.read(task));
+          }
+        }
+      }
+    }
+  }
+
+  private int ownerOf(int keyGroup, int tasks) {
+    return KeyGroupRangeAssignment.computeOperatorIndexForKeyGroup(
+        context.rows().keyGroups(), tasks, keyGroup);
+  }
+
+  /** Returns the restored operator state that the control task redistributes. */
+  byte[] offer() throws IOException {
+    return moved.offer(state.offer());
+  }
+
+  /** Returns what the control task needs to restart a subtask from the newest snapshot. */
+  byte[] nextOffer() throws IOException {
+    return plan.restartsRegions() ? MovedOperatorState.offerOf(state.nextOffer()) : new byte[0];
   }
 
   private void importSavepoint() throws IOException {
@@ -51,8 +141,7 @@ final class SubtaskRestore {
   }
 
   private static OperatorIDPair idsOf(ChainedOperator operator) {
-    return OperatorIDPair.of(
-        operator.id(), operator.uidHash().orElse(null), null, operator.uid().orElse(null));
+    return FlinkApi.idPair(operator.id(), operator.uidHash());
   }
 
   SubtaskOperatorState state() {
@@ -73,7 +162,7 @@ final class SubtaskRestore {
       List.copyOf(context.rows().names()).forEach(context.rows()::drop);
       importSavepoint();
     }
-    TaskStateSnapshot restored = state.restore(share);
+    TaskStateSnapshot restored = moved.restore(state, ids, share);
     SubtaskImport savepoint = imported;
     imported = null;
     return savepoint == null ? restored : savepoint.complete(restoredId.orElseThrow());

@@ -39,6 +39,22 @@ final class ControlStateTest {
   }
 
   @Test
+  void theFirstLayoutIsStillRead() throws IOException {
+    byte[] stored;
+    try (InputStream in = getClass().getResourceAsStream("/golden/layout-1.bin")) {
+      stored = in.readAllBytes();
+    }
+
+    StoredLayout layout = StoredLayout.decode(stored);
+
+    assertThat(layout.control().coordinators()).containsOnlyKeys(SOURCE);
+    assertThat(layout.descriptions())
+        .containsOnlyKeys(SOURCE)
+        .containsValue("TableSourceScan(table=[[orders]])");
+    assertThat(layout.encode()).isEqualTo(stored);
+  }
+
+  @Test
   void aNewerFormatIsRefused() {
     assertThatThrownBy(() -> ControlState.decode(new byte[] {0, 0, 0, 2}))
         .hasMessageContaining("has format 2");

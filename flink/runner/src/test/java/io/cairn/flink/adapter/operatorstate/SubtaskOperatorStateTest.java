@@ -163,13 +163,17 @@ class SubtaskOperatorStateTest {
   }
 
   @Test
-  void stateOfAnOperatorThatLeftTheChainIsRefused() throws Exception {
+  void stateOfAnOperatorThatLeftTheChainIsNotDroppedUnasked() throws Exception {
     restart(1);
     subtasks.get(0).save(snapshot(filled(0, false), false));
     StoredTasks.Task task = stores.restart(1).get(0);
 
-    assertThatThrownBy(() -> SubtaskOperatorState.open(task, List.of(STATELESS), false))
-        .hasMessageContaining("chain has state of the Flink operator " + OPERATOR);
+    SubtaskOperatorState.Claims none =
+        (stored, matters) -> {
+          throw new IOException(stored + " matters: " + matters);
+        };
+    assertThatThrownBy(() -> SubtaskOperatorState.open(task, List.of(STATELESS), none))
+        .hasMessage(OPERATOR + " matters: true");
   }
 
   @Test
@@ -216,7 +220,7 @@ class SubtaskOperatorStateTest {
     tasks = stores.restart(parallelism);
     for (StoredTasks.Task task : tasks) {
       SubtaskOperatorState subtask =
-          SubtaskOperatorState.open(task, List.of(OPERATOR, STATELESS), false);
+          SubtaskOperatorState.open(task, List.of(OPERATOR, STATELESS), (stored, matters) -> true);
       subtasks.add(subtask);
       offers.add(subtask.offer());
     }

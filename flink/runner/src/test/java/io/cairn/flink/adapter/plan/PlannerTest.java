@@ -121,7 +121,8 @@ final class PlannerTest {
   @Test
   void otherVersionsOfFlinkAreRefusedByName() {
     assertEquals("2.2.1", FlinkVersions.checked("2.2.1"));
-    for (String version : List.of("1.20.5", "2.1.0", "2.4.0", "2.30.0")) {
+    assertEquals("2.1.0", FlinkVersions.checked("2.1.0"));
+    for (String version : List.of("1.20.5", "2.0.1", "2.4.0", "2.30.0")) {
       assertRefused("Flink " + version + " is not supported", () -> FlinkVersions.checked(version));
     }
   }

@@ -1,0 +1,41 @@
+package io.cairn.flink.adapter.version;
+
+import java.util.concurrent.CompletableFuture;
+import org.apache.flink.runtime.jobgraph.OperatorID;
+import org.apache.flink.runtime.metrics.MetricRegistry;
+import org.apache.flink.runtime.operators.coordination.CoordinationRequest;
+import org.apache.flink.runtime.operators.coordination.CoordinationRequestGateway;
+import org.apache.flink.runtime.operators.coordination.CoordinationResponse;
+import org.apache.flink.streaming.api.operators.Output;
+import org.apache.flink.streaming.runtime.io.PushingAsyncDataInput;
+import org.apache.flink.traces.SpanBuilder;
+
+/** Flink's interfaces, with those of their methods implemented that depend on its version. */
+public final class FlinkInterfaces {
+  private FlinkInterfaces() {}
+
+  /** The output of a source. */
+  public interface SourceOutput<T> extends Output<T> {}
+
+  /** The input of an operator. */
+  public interface OperatorInput<T> extends PushingAsyncDataInput.DataOutput<T> {}
+
+  /** A registry that drops traces and events. */
+  public interface Metrics extends MetricRegistry {
+    @Override
+    default void addSpan(SpanBuilder span) {}
+  }
+
+  /** A client that can ask the coordinator of an operator. */
+  public interface Coordination extends CoordinationRequestGateway {
+    /** Asks the coordinator of the operator that has this uid, or this id in hexadecimal digits. */
+    CompletableFuture<CoordinationResponse> askCoordinator(
+        String operator, CoordinationRequest request);
+
+    @Override
+    default CompletableFuture<CoordinationResponse> sendCoordinationRequest(
+        OperatorID operator, CoordinationRequest request) {
+      return askCoordinator(operator.toHexString(), request);
+    }
+  }
+}

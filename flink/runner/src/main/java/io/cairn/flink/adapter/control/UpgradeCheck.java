@@ -1,0 +1,119 @@
+package io.cairn.flink.adapter.control;
+
+import io.cairn.api.CheckFinding;
+import io.cairn.api.JobDefinitionException;
+import io.cairn.api.bare.BareCheck;
+import io.cairn.api.bare.BareOperator;
+import io.cairn.api.bare.StoredJob;
+import io.cairn.flink.adapter.control.ControlState.Chain;
+import io.cairn.flink.adapter.control.StateClaims.Claim;
+import io.cairn.flink.adapter.operatorstate.StoredSubtask;
+import io.cairn.flink.adapter.plan.ChainedOperator;
+import io.cairn.flink.adapter.plan.Plan;
+import io.cairn.flink.adapter.state.StoredKeyedState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.flink.runtime.jobgraph.OperatorID;
+
+/**
+ * Tells a user, before an upgrade, what the new version would do with the stored state. It sees
+ * only the first subtask of each chain, so the restore checks all subtasks again.
+ */
+final class UpgradeCheck {
+  private final Plan plan;
+  private final BareCheck check;
+  private final StoredLayout layout;
+  private final StateClaims claims;
+  private final List<OperatorID> unclaimed = new ArrayList<>();
+  private int kept;
+
+  private UpgradeCheck(Plan plan, BareCheck check, StoredLayout layout) {
+    this.plan = plan;
+    this.check = check;
+    this.layout = layout;
+    claims = new StateClaims(plan, layout.control().chains(), check.droppedStates());
+  }
+
+  /** Implements {@link BareOperator#preflight}. */
+  static Optional<String> run(Plan plan, BareCheck check, ClassLoader loader) throws IOException {
+    StoredJob outline = check.outline();
+    if (outline.parallelism(Plan.CONTROL_ID) == 0) {
+      return Optional.of("the job starts without state");
+    }
+    Optional<StoredLayout> layout;
+    try (StoredJob.Task control = outline.open(Plan.CONTROL_ID, 0)) {
+      layout = StoredLayout.read(control);
+    }
+    return layout.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new UpgradeCheck(plan, check, layout.get()).run(outline, loader));
+  }
+
+  private String run(StoredJob outline, ClassLoader loader) throws IOException {
+    RestoreCheck.checkOrigin(layout.control(), plan);
+    for (Chain chain : layout.control().chains()) {
+      if (outline.parallelism(chain.id()) > 0) {
+        try (StoredJob.Task task = outline.open(chain.id(), 0)) {
+          checkChain(
+              chain, new StoredKeyedState(task.rows(), loader), StoredSubtask.readOutline(task));
+        }
+      }
+    }
+    if (!unclaimed.isEmpty()) {
+      throw new JobDefinitionException(claims.refusal(unclaimed));
+    }
+    return "the job keeps the state of " + kept + (kept == 1 ? " operator" : " operators");
+  }
+
+  private void checkChain(Chain chain, StoredKeyedState keyed, Optional<StoredSubtask> subtask) {
+    for (ChainedOperator old : chain.operators()) {
+      boolean hasKeys = keyed.hasStates(old.id());
+      boolean hasState =
+          hasKeys
+              || layout.control().coordinators().containsKey(old.id())
+              || subtask.filter(one -> one.hasStateOf(old.id())).isPresent();
+      Optional<Claim> claim = claims.on(old.id());
+      String name = claims.describe(old.id());
+      if (!hasState) {
+        if (subtask.isEmpty() && claims.isUnclaimed(old.id())) {
+          check.report(
+              CheckFinding.notChecked("the job lacks " + name + ", which may have operator state"));
+        }
+      } else if (claim.isPresent()) {
+        kept++;
+        checkClaim(claim.get(), hasKeys);
+      } else if (claims.isUnclaimed(old.id())) {
+        unclaimed.add(old.id());
+        check.report(new CheckFinding(CheckFinding.Kind.UNDECLARED, old.id().toHexString(), ""));
+      } else {
+        check.report(CheckFinding.irreversible("the state of " + name + " is dropped"));
+      }
+    }
+  }
+
+  private void checkClaim(Claim claim, boolean hasKeys) {
+    if (!hasKeys) {
+      return;
+    }
+    RestoreCheck.checkKeyGroups(claim.chain(), claim.vertex());
+    String name = claims.describe(claim.old().id());
+    if (!claim.stays()) {
+      check.report(
+          CheckFinding.note(
+              "the keyed state of "
+                  + name
+                  + " is copied to another chain while the output pauses"));
+    }
+    String now = plan.description(claim.now());
+    String before = layout.descriptions().getOrDefault(claim.old().id(), now);
+    if (!before.equals(now) && !now.equals(claim.now().name())) {
+      check.report(
+          CheckFinding.notChecked(
+              ("the plan of %s has changed, so its old state may be unreadable"
+                      + " or mean something else: %s -> %s")
+                  .formatted(name, before, now)));
+    }
+  }
+}
