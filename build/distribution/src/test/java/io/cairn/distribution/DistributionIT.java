@@ -100,13 +100,14 @@ class DistributionIT {
   }
 
   @Test
-  void itHasTheModuleForFlinkButNoJarOfFlink() throws IOException {
+  void itHasTheModulesForFlinkButNoJarOfFlink() throws IOException {
     try (Stream<Path> files = Files.walk(cairn.directory())) {
       assertEquals(
-          List.of("repository/cairn-flink"),
+          List.of("repository/io/cairn/cairn-flink", "repository/io/cairn/cairn-flink-1.20"),
           files
               .filter(file -> file.getFileName().toString().matches(".*flink.*\\.jar"))
-              .map(jar -> cairn.directory().relativize(jar).getName(0) + "/" + artifact(jar))
+              .map(jar -> cairn.directory().relativize(jar.getParent().getParent()).toString())
+              .sorted()
               .toList());
     }
   }
