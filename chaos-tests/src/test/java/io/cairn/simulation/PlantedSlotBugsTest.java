@@ -22,7 +22,7 @@ class PlantedSlotBugsTest {
         "slots are miscounted",
         Map.of(
             CHAINS,
-            MemberSubstitution.relaxed().method(named("unchained")).stub().on(named("of"))));
+            MemberSubstitution.relaxed().method(named("unchained")).stub().on(named("threads"))));
   }
 
   @Test
