@@ -1234,6 +1234,7 @@
         <module>flink/planner-tests</module>
         <module>flink/conformance</module>
         <module>flink/connector-tests</module>
+        <module>flink/tests-1.20</module>
       </modules>
       <properties>
         <cairn.full>true</cairn.full>

@@ -2162,6 +2162,16 @@ components:
               queuePercent: {type: integer, minimum: 0, maximum: 100, description: "The share of the input buffers of its tasks that are full"}
               busy: {type: array, description: "The busyPercent of each task. With more than 16 tasks, each value is the maximum of a group of adjacent tasks", items: {type: integer, minimum: 0, maximum: 100}}
               timeMillis: {type: integer, description: "The operator's watermark, in milliseconds since 1970. It is absent if there is none"}
+              endpoints:
+                type: array
+                description: The sources and sinks in a chain of a Flink job
+                items:
+                  type: object
+                  required: [name, sink, records]
+                  properties:
+                    name: {type: string}
+                    sink: {type: boolean}
+                    records: {type: integer, description: The records that it has read or written since its tasks last started}
         edges:
           type: array
           items:

@@ -323,6 +323,27 @@ class KubernetesIT {
 
   @Test
   @Order(10)
+  void aFlinkJarAndSqlAreInstalledChangedAndRolledBackByHelmAlone() throws Exception {
+    ChartFlinkJobs jobs = new ChartFlinkJobs(node.volume("cairn-shared"));
+    ChartFlinkJobs.writeImage(directory.resolve("flink"));
+    node.type(
+        "docker build -q -t flink:1 ../flink; docker save flink:1 | ctr -n k8s.io images import -");
+    List<Integer> versions = List.of(1, 2, 1);
+    for (int step = 0; step < versions.size(); step++) {
+      // Version 2 of the jar has added an operator with state, which the way back drops.
+      Files.writeString(
+          directory.resolve("flink.yaml"), ChartFlinkJobs.values(versions.get(step), step == 2));
+      node.type(UPGRADE + " --timeout 7m -f ../flink.yaml");
+      jobs.awaitMoreOf(versions.get(step));
+    }
+    node.type(UPGRADE);
+    assertEquals("FINISHED", job("tally").state());
+    assertEquals("FINISHED", job("counts").state());
+    table.add(jobs.assertExact() + " lines of Flink's jobs, all exact");
+  }
+
+  @Test
+  @Order(11)
   void aBackupIsMadeAndTheOutputIsExact() throws Exception {
     node.type(
         "kubectl create job backup --from=cronjob/cairn-backup; kubectl wait"
@@ -339,7 +360,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void aWrongFirstInstallIsCorrectedByAnUpgrade() throws Exception {
     String values = " deploy/helm -n second -f deploy/helm/one-node.yaml --set jobs.flights=null";
     node.type("helm install --create-namespace cairn" + values + " --set image.tag=wrong");

@@ -9,6 +9,7 @@ import io.cairn.api.bare.BareGraph;
 import io.cairn.api.bare.BareTraits;
 import io.cairn.flink.adapter.control.ControlTask;
 import io.cairn.flink.adapter.plan.ChainedOperator;
+import io.cairn.flink.adapter.plan.ChildFirst;
 import io.cairn.flink.adapter.plan.Edge;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.PlanFile;
@@ -35,7 +36,8 @@ public final class FlinkJob implements Job {
 
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
-    define(job, read(arguments), FlinkJob.class.getClassLoader());
+    Plan plan = read(arguments);
+    define(job, plan, ChildFirst.ofJob(FlinkJob.class.getClassLoader(), plan.jobConfiguration()));
   }
 
   static void define(JobBuilder job, Plan plan, ClassLoader loader) {

@@ -22,7 +22,7 @@ public final class ClassPaths {
    */
   private static final Pattern NEEDED_BY_FLINK =
       Pattern.compile(
-          "(kryo|minlog|reflectasm|objenesis|javassist|snappy-java|lz4-java|jsr305|icu4j"
+          "(kryo|chill-java|minlog|reflectasm|objenesis|javassist|snappy-java|lz4-java|jsr305|icu4j"
               + "|RoaringBitmap|snakeyaml-engine"
               + "|commons-(cli|codec|collections|compress|io|lang3|math3|text))-\\d.*");
 

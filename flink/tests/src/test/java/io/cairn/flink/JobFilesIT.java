@@ -57,6 +57,25 @@ final class JobFilesIT {
   }
 
   @Test
+  void anEarlierFileThatAllowsItDropsTheStateOfAnAddedOperator() throws Exception {
+    Path jar = JobJar.pack(directory.resolve("tally.jar"), ClassPaths.testClasses());
+    String file =
+        """
+        name: back
+        jar: %s
+        class: %s
+        flink: {home: %s, arguments: ["file://%s", VERSION], allowNonRestoredState: DROPS,
+          settings: {execution.checkpointing.interval: 500ms}}
+        """
+            .formatted(jar, Tally.class.getName(), home, output());
+    apply(file.replace("VERSION", "2").replace("DROPS", "false"));
+    awaitMoreOf("v2");
+    assertThat(apply(file.replace("VERSION", "1").replace("DROPS", "true"))).contains("is done");
+    awaitMoreOf("v1");
+    cluster.cairn("job", "cancel", "back", "--yes");
+  }
+
+  @Test
   void sqlIsUpgradedAndRolledBack() throws Exception {
     String counts = "COUNT(id) OVER (PARTITION BY MOD(id, 5) ORDER BY pt ROWS UNBOUNDED PRECEDING)";
     IntFunction<String> file =

@@ -153,6 +153,11 @@ public interface BareOperator {
     return BareStatus.NONE;
   }
 
+  /** Returns the operator's sources and sinks. Any thread may call this method. */
+  default List<BareEndpoint> endpoints() {
+    return List.of();
+  }
+
   /**
    * Returns the share of its limit of open asynchronous calls that the operator uses now, from 0 to
    * 1. That share of the time in which the task waits for input counts as busy.

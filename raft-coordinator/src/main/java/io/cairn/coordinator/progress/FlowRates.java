@@ -2,11 +2,13 @@ package io.cairn.coordinator.progress;
 
 import io.cairn.admin.answer.JobFlow;
 import io.cairn.admin.answer.JobFlow.EdgePace;
+import io.cairn.admin.answer.JobFlow.Endpoint;
 import io.cairn.admin.answer.JobFlow.OperatorPace;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +79,25 @@ public final class FlowRates {
         blocked,
         queued / tasks.size(),
         shown,
-        time);
+        time,
+        endpoints(tasks.values()));
+  }
+
+  /** Adds up the counts. Each task of an operator lists its sources and sinks in the same order. */
+  private static List<Endpoint> endpoints(Collection<TaskPace> tasks) {
+    List<Endpoint> sums = new ArrayList<>();
+    for (TaskPace task : tasks) {
+      List<Endpoint> own = task.now().health().endpoints();
+      for (int i = 0; i < own.size(); i++) {
+        Endpoint one = own.get(i);
+        if (i == sums.size()) {
+          sums.add(one);
+        } else {
+          sums.set(i, new Endpoint(one.name(), one.sink(), sums.get(i).records() + one.records()));
+        }
+      }
+    }
+    return sums;
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.cairn.coordinator.progress;
 
+import io.cairn.admin.answer.JobFlow.Endpoint;
 import io.cairn.process.UrlPasswords;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param bad the records that were skipped or written as dead letters
  * @param watermarkHeldMillis how long the watermark has not advanced although records were arriving
  *     or waiting
+ * @param endpoints the sources and sinks in a chain of a Flink job
  */
 public record TaskHealth(
     @Nullable Delivery delivery,
@@ -21,11 +24,12 @@ public record TaskHealth(
     Tally late,
     Tally future,
     Tally bad,
-    long watermarkHeldMillis) {
+    long watermarkHeldMillis,
+    List<Endpoint> endpoints) {
 
   /** The health of a task that has nothing to report. */
   public static final TaskHealth NONE =
-      new TaskHealth(null, null, Tally.NONE, Tally.NONE, Tally.NONE, 0);
+      new TaskHealth(null, null, Tally.NONE, Tally.NONE, Tally.NONE, 0, List.of());
 
   /**
    * How much output a sink has delivered to its external store, and how much is still waiting.

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.admin.answer.JobFlow.Endpoint;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
 import io.cairn.process.PrivateText;
@@ -20,6 +21,8 @@ final class ProgressReports {
    * memory must stay bounded even if an agent does.
    */
   private static final int MAX_CHARS = 300;
+
+  private static final int MAX_ENDPOINTS = 8;
 
   private ProgressReports() {}
 
@@ -70,9 +73,17 @@ final class ProgressReports {
             tally(task.getLate()),
             tally(task.getFuture()),
             tally(task.getBad()),
-            task.getWatermarkHeldMillis());
+            task.getWatermarkHeldMillis(),
+            endpoints(task));
     // Most tasks have no problems, so they share one instance to save memory.
     return health.equals(TaskHealth.NONE) ? TaskHealth.NONE : health;
+  }
+
+  private static List<Endpoint> endpoints(TaskActivity task) {
+    return task.getEndpointsList().stream()
+        .limit(MAX_ENDPOINTS)
+        .map(one -> new Endpoint(line(one.getName()), one.getSink(), one.getRecords()))
+        .toList();
   }
 
   private static TaskHealth.Delivery delivery(SinkDelivery message) {

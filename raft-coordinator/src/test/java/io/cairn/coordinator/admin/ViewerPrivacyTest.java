@@ -123,7 +123,8 @@ class ViewerPrivacyTest {
             none,
             none,
             none,
-            0);
+            0,
+            List.of());
     TaskCounters.Still still = new TaskCounters.Still(0, TaskCounters.Doing.IDLE, 0);
     for (int task = 0; task < 2; task++) {
       TaskCounters.Input input = task == 0 ? new TaskCounters.Input(9, 0) : null;

@@ -36,7 +36,7 @@ final class JobTroublesTest {
     TaskHealth.Tally none = TaskHealth.Tally.NONE;
     TaskHealth.Delivery delivery =
         new TaskHealth.Delivery(STORE, millis, millis, 2_048, 77, "Connection refused");
-    TaskHealth health = new TaskHealth(delivery, null, none, none, none, 0);
+    TaskHealth health = new TaskHealth(delivery, null, none, none, none, 0, List.of());
     return new TaskCounters(1, 0, 0, 0, 0, 1_000, TaskCounters.Still.NOT, null, null, 0, health);
   }
 

@@ -66,7 +66,13 @@ final class TroubleRulesTest {
   private void sinkSays(long waitingSeconds, long pausedSeconds, String error) {
     Delivery delivery =
         new Delivery("db:5432", waitingSeconds * 1_000, pausedSeconds * 1_000, 10, 5, error);
-    report(TABLE, 0, 0, null, null, new TaskHealth(delivery, null, none(), none(), none(), 0));
+    report(
+        TABLE,
+        0,
+        0,
+        null,
+        null,
+        new TaskHealth(delivery, null, none(), none(), none(), 0, List.of()));
   }
 
   private static Tally none() {
@@ -74,7 +80,7 @@ final class TroubleRulesTest {
   }
 
   private static TaskHealth held(long heldSeconds) {
-    return new TaskHealth(null, null, none(), none(), none(), heldSeconds * 1_000);
+    return new TaskHealth(null, null, none(), none(), none(), heldSeconds * 1_000, List.of());
   }
 
   @Test
@@ -133,7 +139,8 @@ final class TroubleRulesTest {
     Time time = new Time(NOON, -1, "orders-3");
     report(DAILY, 0, 0, null, new Time(NOON, ORDERS, ""), held(70));
     InputTrouble away = new InputTrouble("Kafka at k:9092 does not answer", 70_000);
-    report(ORDERS, 0, 0, null, time, new TaskHealth(null, away, none(), none(), none(), 0));
+    report(
+        ORDERS, 0, 0, null, time, new TaskHealth(null, away, none(), none(), none(), 0, List.of()));
     assertEquals("!! orders cannot read its input: Kafka at k:9092 does not answer", troubleText());
   }
 
@@ -173,7 +180,13 @@ final class TroubleRulesTest {
     assertEquals(
         "2027-01-15 08:04:00 UTC, 4 min ahead of the clock; held by orders/0: orders-3",
         WatermarkText.of(job(), NOON));
-    report(DAILY, 0, 0, null, null, new TaskHealth(null, null, new Tally(1, 0), none(), none(), 0));
+    report(
+        DAILY,
+        0,
+        0,
+        null,
+        null,
+        new TaskHealth(null, null, new Tally(1, 0), none(), none(), 0, List.of()));
     assertEquals("!! " + why, troubleText().lines().findFirst().orElseThrow());
   }
 
@@ -203,9 +216,14 @@ final class TroubleRulesTest {
     report(DAILY, 0, 0, null, null, TaskHealth.NONE);
     seconds += 10;
     report(
-        DAILY, 0, 0, null, null, new TaskHealth(null, null, new Tally(35, 0), none(), none(), 0));
+        DAILY,
+        0,
+        0,
+        null,
+        null,
+        new TaskHealth(null, null, new Tally(35, 0), none(), none(), 0, List.of()));
     Tally one = new Tally(1, 180_000);
-    report(ORDERS, 0, 0, null, null, new TaskHealth(null, null, none(), one, one, 0));
+    report(ORDERS, 0, 0, null, null, new TaskHealth(null, null, none(), one, one, 0, List.of()));
     assertEquals(
         """
         ! orders reads timestamps far ahead of the clock: 1 so far, the last 3 min ago
@@ -215,7 +233,7 @@ final class TroubleRulesTest {
     assertEquals("it keeps up", ProgressText.of(job(), judge()));
     seconds += 300;
     Tally old = new Tally(35, 300_000);
-    report(DAILY, 0, 0, null, null, new TaskHealth(null, null, old, none(), none(), 0));
+    report(DAILY, 0, 0, null, null, new TaskHealth(null, null, old, none(), none(), 0, List.of()));
     assertEquals("", troubleText());
   }
 

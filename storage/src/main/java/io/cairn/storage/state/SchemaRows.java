@@ -12,6 +12,9 @@ public final class SchemaRows {
   /** The prefix of the row that holds a state's schema. */
   public static final String SCHEMA = "schema/";
 
+  /** The prefix of the rows that hold the metadata of a table. */
+  public static final String TABLE_METADATA = "metadata/";
+
   /** The prefix of the row that holds a state's history. */
   public static final String HISTORY = "history/";
 

@@ -36,7 +36,7 @@ final class StoredSchemas {
   private static final byte[] KEY_GROUPS_ROW = utf8("key-groups");
   private static final byte[] KEY_ROW = utf8("key");
   private static final String STATE_PREFIX = SchemaRows.SCHEMA;
-  private static final String METADATA_PREFIX = "metadata/";
+  private static final String METADATA_PREFIX = SchemaRows.TABLE_METADATA;
 
   private final RocksDB db;
   private final ColumnFamilyHandle rows;

@@ -1,5 +1,6 @@
 package io.cairn.agent.app;
 
+import io.cairn.api.bare.GuardedClasses;
 import io.cairn.process.logging.JobCodeLoader;
 import java.io.IOException;
 import java.net.URL;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * two copies of its native library would crash the process. {@link ExitGuard} removes the calls
  * with which a job could end the process.
  */
-final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
+final class JobClassLoader extends URLClassLoader implements JobCodeLoader, GuardedClasses {
 
   static {
     registerAsParallelCapable();
@@ -48,6 +50,8 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
   private final long jobId;
   private final ClassFiles files = new ClassFiles();
   private final ClassLoader agent;
+  private final List<String> parentFirst;
+  private final AtomicReference<@Nullable JobClassLoader> child = new AtomicReference<>();
 
   /** Creates a loader for a job without libraries. */
   JobClassLoader(long jobId, URL jar, ClassLoader agent) {
@@ -60,10 +64,26 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
    * @param agent the loader of the shared classes
    */
   JobClassLoader(long jobId, List<URL> jars, ClassLoader agent) {
-    super("job", jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    this(jobId, jars, agent, ClassLoader.getPlatformClassLoader(), List.of());
+  }
+
+  private JobClassLoader(
+      long jobId, List<URL> jars, ClassLoader agent, ClassLoader parent, List<String> parentFirst) {
+    super("job", jars.toArray(URL[]::new), parent);
+    this.parentFirst = parentFirst;
     this.jobId = jobId;
     this.agent = agent;
     OPEN.add(this);
+  }
+
+  @Override
+  public ClassLoader child(List<URL> jars, ClassLoader parent, List<String> first) {
+    synchronized (child) {
+      if (child.get() == null) {
+        child.set(new JobClassLoader(jobId, jars, agent, parent, first));
+      }
+      return Objects.requireNonNull(child.get());
+    }
   }
 
   @Override
@@ -110,6 +130,13 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
   }
 
   private Class<?> own(String name) throws ClassNotFoundException {
+    if (parentFirst.stream().anyMatch(name::startsWith)) {
+      try {
+        return getParent().loadClass(name);
+      } catch (ClassNotFoundException e) {
+        return findClass(name);
+      }
+    }
     try {
       return findClass(name);
     } catch (ClassNotFoundException e) {
@@ -154,6 +181,10 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
 
   @Override
   public void close() throws IOException {
+    JobClassLoader second = child.getAndSet(null);
+    if (second != null) {
+      second.close();
+    }
     if (OPEN.remove(this)) {
       JobLibraries.release(this);
     }

@@ -25,6 +25,11 @@ final class ProgressMessages {
    */
   private static final int MAX_STORE_CHARS = 150;
 
+  /** A task with sources and sinks reports no store, so their names may take the same room. */
+  private static final int MAX_ENDPOINTS = 8;
+
+  private static final int MAX_ENDPOINT_CHARS = 50;
+
   private ProgressMessages() {}
 
   static TaskActivity of(io.cairn.agent.runtime.TaskActivity task, long attempt) {
@@ -63,6 +68,15 @@ final class ProgressMessages {
               .setIdle(time.reached().idle())
               .setFutureAllowed(time.reached().maxAheadMillis() == Long.MAX_VALUE));
     }
+    load.endpoints().stream()
+        .limit(MAX_ENDPOINTS)
+        .forEach(
+            one ->
+                message
+                    .addEndpointsBuilder()
+                    .setName(ShortLine.cut(one.name(), MAX_ENDPOINT_CHARS))
+                    .setSink(one.isSink())
+                    .setRecords(one.records()));
     add(task.health(), message);
     return message.build();
   }

@@ -92,7 +92,7 @@ public final class KeyLookup {
 
   private ObjectNode answer() throws IOException {
     StoredOperator operator = reader.operator();
-    int keyGroup = KeyGroups.ofKey(key, operator.keyGroups());
+    int keyGroup = reader.keyGroupOf(key);
     int instance = KeyGroups.ownerOf(keyGroup, operator.keyGroups(), operator.tasks().size());
     for (StateLayout state : reader.layouts(reader.task(instance).schemas())) {
       try {
@@ -145,12 +145,16 @@ public final class KeyLookup {
 
   private void read(StateLayout state) throws IOException {
     String schema = state.schema();
-    if (state.name().equals(TIMERS) || state.name().startsWith(TIMERS + ".")) {
+    if (state instanceof DecodedTable table && state.kind() == StateLayout.Kind.TIMERS) {
+      readFlinkTimers(table);
+    } else if (state.name().equals(TIMERS) || state.name().startsWith(TIMERS + ".")) {
       readTimers(state);
     } else if (schema.startsWith(PANE_TREE)) {
       readPaneTree(state);
     } else if (schema.startsWith(PANES) && !state.values().hasOpaqueParts()) {
       visit(state, entry -> addPanes(state, entry));
+    } else if (state.kind() == StateLayout.Kind.TABLE) {
+      notes.add(state.title() + " was not searched, because it cannot be decoded.");
     } else if (state.kind() != StateLayout.Kind.BLOCKS && !schema.equals(WINDOW_CUTS)) {
       readState(state);
     }
@@ -189,8 +193,9 @@ public final class KeyLookup {
     if (entries.isEmpty() && !cut[0]) {
       return;
     }
-    ObjectNode found = states.addObject().put("name", state.name());
-    found.put("kind", state.kind().word()).put("schema", state.schema());
+    ObjectNode found = states.addObject().put("name", state.title());
+    found.put("kind", state.hasTtl() ? state.kind().word() : state.kindForUsers());
+    found.put("schema", state.schema());
     found.set("value", state.kind() == StateLayout.Kind.VALUE ? entries.get(0) : entries);
     found.put("truncated", cut[0]);
     if (state.hasTtl()) {
@@ -209,7 +214,7 @@ public final class KeyLookup {
 
   private void noteCut(StateLayout state) {
     notes.add(
-        state.name() + " has more than is shown; 'cairn state export --key' writes all of it.");
+        state.title() + " has more than is shown; 'cairn state export --key' writes all of it.");
   }
 
   private boolean isSmall(StateLayout.Entry entry) {
@@ -241,6 +246,19 @@ public final class KeyLookup {
             String name = state.show(entry).path("key").asText();
             timers.add(new Timer(longAt(entry.value(), 0), time, name));
           }
+          return timers.size() - before <= limit;
+        });
+  }
+
+  /** The window of a timer takes the place of its name. */
+  private void readFlinkTimers(DecodedTable state) throws IOException {
+    String time = state.isInEventTime() ? "event" : "processing";
+    int before = timers.size();
+    visit(
+        state,
+        entry -> {
+          String window = state.show(entry).path("window").toString();
+          timers.add(new Timer(longAt(entry.number(), 0), time, window));
           return timers.size() - before <= limit;
         });
   }

@@ -38,7 +38,7 @@ public final class KeyRows implements RowCursor {
     StoredOperator operator = reader.operator();
     this.state = state;
     this.key = key;
-    this.keyGroup = KeyGroups.ofKey(key, operator.keyGroups());
+    this.keyGroup = reader.keyGroupOf(key);
     this.mayContinue = mayContinue;
     byte[] from = state.prefix(keyGroup, Long.MIN_VALUE, key);
     OperatorReader.Task task =
@@ -71,7 +71,7 @@ public final class KeyRows implements RowCursor {
       if (!state.isOrderedByTime()) {
         return true;
       }
-      long time = StateLayout.time(rows.key());
+      long time = state.time(rows.key());
       byte[] wanted = state.prefix(keyGroup, time, key);
       int order = state.compareKeys(rows.key(), wanted);
       if (order == 0) {

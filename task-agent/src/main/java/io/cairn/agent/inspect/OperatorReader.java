@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.cairn.agent.inspect.rows.RowCursor;
 import io.cairn.agent.inspect.rows.StoredRows;
 import io.cairn.agent.inspect.values.BadValueException;
+import io.cairn.agent.inspect.values.DecodedValues;
 import io.cairn.agent.inspect.values.ValueCodec;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.Serializer;
+import io.cairn.api.bare.TableDecoder;
 import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.BlockCopies;
@@ -16,6 +18,7 @@ import io.cairn.storage.state.SchemaRows;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,8 @@ public final class OperatorReader implements Closeable {
   private final SnapshotReader reader;
   private final Map<String, Serializer<?>> custom;
   private final Map<Integer, Task> tasks = new HashMap<>();
+  private TableDecoder.Tables decoded =
+      new TableDecoder.Tables(Optional.empty(), Map.of(), List.of(), List.of());
   private final SchemaVersions versions = new SchemaVersions(this);
 
   /**
@@ -64,6 +69,27 @@ public final class OperatorReader implements Closeable {
     this.operator = operator;
     this.reader = new SnapshotReader(store, operator.jobRoot(), copies);
     this.custom = custom;
+  }
+
+  /** Shows the tables of a Flink job as states from now on. Returns why some cannot be decoded. */
+  public List<String> decodeWith(TableDecoder decoder) throws IOException {
+    Map<String, List<byte[]>> metadata = new HashMap<>();
+    for (StateLayout state : keyedStates()) {
+      List<byte[]> all = new ArrayList<>();
+      for (int instance = 0; instance < operator.tasks().size(); instance++) {
+        all.addAll(task(instance).rows().tableMetadata(state.name()));
+      }
+      metadata.put(state.title(), all);
+    }
+    decoded = decoder.open(metadata, operator.keyGroups());
+    return decoded.problems();
+  }
+
+  /** Returns the key group of a serialized key. */
+  int keyGroupOf(byte[] key) throws IOException {
+    return decoded.keys().isPresent()
+        ? decoded.keys().get().keyGroup(key)
+        : KeyGroups.ofKey(key, operator.keyGroups());
   }
 
   /** Returns the operator. */
@@ -133,12 +159,14 @@ public final class OperatorReader implements Closeable {
         return Optional.of(schema);
       }
     }
-    return Optional.empty();
+    return decoded.keys().map(keys -> keys.type().name());
   }
 
   /** Returns the codec of the keys. It shows them as bytes if their schema is not recorded. */
   public ValueCodec keys() throws IOException {
-    return ValueCodec.of(keySchema().orElse("?"), custom);
+    return decoded.keys().isPresent()
+        ? DecodedValues.codec(decoded.keys().get().type())
+        : ValueCodec.of(keySchema().orElse("?"), custom);
   }
 
   /**
@@ -154,11 +182,13 @@ public final class OperatorReader implements Closeable {
           tables
               ? "only Flink can read the keys of "
                   + operator.id()
-                  + "; 'cairn state top', 'diff' and 'export' show them in hexadecimal"
+                  + "; 'cairn state get' decodes them with --flink-home and the job's --jar"
               : "the operator " + operator.id() + " has no keyed state");
     }
     try {
-      return keys().encode(TextNode.valueOf(typed));
+      return decoded.keys().isPresent()
+          ? write(decoded.keys().get(), typed)
+          : keys().encode(TextNode.valueOf(typed));
     } catch (BadValueException e) {
       throw new InspectException(
           "bad key%s: %s; the keys of %s are of type %s"
@@ -167,6 +197,14 @@ public final class OperatorReader implements Closeable {
                   e.getMessage(),
                   operator.id(),
                   schema.orElse("bytes")));
+    }
+  }
+
+  private static byte[] write(TableDecoder.Keys keys, String typed) {
+    try {
+      return keys.write(DecodedValues.typed(TextNode.valueOf(typed)));
+    } catch (IOException | RuntimeException e) {
+      throw new BadValueException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -197,7 +235,16 @@ public final class OperatorReader implements Closeable {
   List<StateLayout> layouts(SortedMap<String, String> schemas) {
     return schemas.entrySet().stream()
         .map(state -> new StateLayout(state.getKey(), state.getValue(), custom))
+        .filter(state -> !decoded.internal().contains(state.title()))
+        .map(this::decodedIfPossible)
         .toList();
+  }
+
+  private StateLayout decodedIfPossible(StateLayout state) {
+    TableDecoder.Table table = decoded.decoded().get(state.title());
+    return table == null
+        ? state
+        : new DecodedTable(state.name(), table, decoded.keys().orElseThrow().type());
   }
 
   /** Returns the size of the files that hold a state. */

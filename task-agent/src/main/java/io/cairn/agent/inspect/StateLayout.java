@@ -21,7 +21,7 @@ import java.util.function.Function;
  * Says how the rows of one keyed state are laid out, and converts them to entries and back. An
  * <em>entry</em> is a value, an element of a list, an entry of a map, or a timer.
  */
-public final class StateLayout {
+public sealed class StateLayout permits DecodedTable {
   private static final int GROUP_BYTES = Short.BYTES;
   private static final byte[] NOTHING = {};
   private static final String TABLE_SCHEMA = "rows of ";
@@ -100,6 +100,15 @@ public final class StateLayout {
     add(kind.number, kind == Kind.TIMERS ? "epoch-millis" : "long", custom, Entry::number);
     add(kind.subKey, subKey, custom, Entry::subKey);
     add(kind.value, content, custom, Entry::value);
+  }
+
+  /** Describes a state that has no schema of Cairn's. */
+  StateLayout(String name, String schema, Kind kind, List<Part> parts) {
+    this.name = name;
+    this.schema = schema;
+    this.kind = kind;
+    this.hasTtl = false;
+    this.parts.addAll(parts);
   }
 
   private Kind kindOf(String word) {
@@ -202,10 +211,11 @@ public final class StateLayout {
    * states, and their order is that of {@link #compareKeys}.
    */
   public byte[] owner(byte[] row) {
-    int length = keyEnd(row) - lengthAt();
-    return ByteBuffer.allocate(GROUP_BYTES + length)
+    byte[] key = key(row);
+    return ByteBuffer.allocate(GROUP_BYTES + Integer.BYTES + key.length)
         .put(row, 0, GROUP_BYTES)
-        .put(row, lengthAt(), length)
+        .putInt(key.length)
+        .put(key)
         .array();
   }
 
@@ -223,7 +233,7 @@ public final class StateLayout {
   }
 
   /** Returns the span or the time of a row of a state that is ordered by time. */
-  static long time(byte[] row) {
+  long time(byte[] row) {
     return ByteBuffer.wrap(row).getLong(GROUP_BYTES) ^ Long.MIN_VALUE;
   }
 
@@ -278,13 +288,17 @@ public final class StateLayout {
     return visitor.visit(new Entry(isOrderedByTime() ? bytes(time(row)) : number, rest, value));
   }
 
-  private static byte[] bytes(long number) {
+  static byte[] bytes(long number) {
     return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+  }
+
+  boolean showsOnlyValues() {
+    return kind == Kind.VALUE || kind == Kind.LIST || kind == Kind.BLOCKS;
   }
 
   /** Returns an entry for people: its value, or an object with its parts if it has several. */
   public JsonNode show(Entry entry) {
-    if (kind == Kind.VALUE || kind == Kind.LIST || kind == Kind.BLOCKS) {
+    if (showsOnlyValues()) {
       return values().show(entry.value());
     }
     ObjectNode object = JsonNodeFactory.instance.objectNode();

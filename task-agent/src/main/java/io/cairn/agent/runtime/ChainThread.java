@@ -142,7 +142,8 @@ final class ChainThread implements Runnable {
               all - own,
               read == null ? progressOfBareOperator() : read.progress(),
               clock(i),
-              i == 0 ? queuePercent() : 0));
+              i == 0 ? queuePercent() : 0,
+              bareOperator().map(BareOperator::endpoints).orElse(List.of())));
     }
     return loads;
   }

@@ -2,6 +2,8 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.task.ChainWatermark;
 import io.cairn.api.InputProgress;
+import io.cairn.api.bare.BareEndpoint;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param input how far a source has read, or null if that is not known
  * @param time the task's watermark, or null if its stream has none
  * @param queuePercent how full the task's input queues are, or 0 if it has no input channels
+ * @param endpoints the sources and sinks inside a bare operator
  */
 public record TaskLoad(
     long jobId,
@@ -32,7 +35,8 @@ public record TaskLoad(
     long idleNanos,
     @Nullable InputProgress input,
     @Nullable TaskWatermark time,
-    int queuePercent) {
+    int queuePercent,
+    List<BareEndpoint> endpoints) {
 
   /**
    * The watermark of a task.

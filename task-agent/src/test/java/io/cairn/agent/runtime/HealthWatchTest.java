@@ -3,6 +3,7 @@ package io.cairn.agent.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.agent.task.ChainWatermark;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,8 @@ class HealthWatchTest {
 
   private TaskHealth look(int second, long read, int queuePercent, ChainWatermark watermark) {
     TaskLoad.TaskWatermark time = new TaskLoad.TaskWatermark(watermark, 0);
-    TaskLoad load = new TaskLoad(1, 1, "daily/0", read, 0, 0, 0, 0, 0, null, time, queuePercent);
+    TaskLoad load =
+        new TaskLoad(1, 1, "daily/0", read, 0, 0, 0, 0, 0, null, time, queuePercent, List.of());
     return watch.look(
         load,
         name -> name.equals("late_records") ? lateRecords : 0,

@@ -28,9 +28,23 @@ final class ProgressTrackerTest {
     idle += doing == Doing.IDLE ? span : 0;
     // The second one does all the work; the first one waits for it meanwhile.
     TaskLoad read =
-        new TaskLoad(1, 0, "read/0", 0, records, calls, calls, blocked, busy + idle, null, null, 0);
+        new TaskLoad(
+            1,
+            0,
+            "read/0",
+            0,
+            records,
+            calls,
+            calls,
+            blocked,
+            busy + idle,
+            null,
+            null,
+            0,
+            List.of());
     TaskLoad call =
-        new TaskLoad(1, 1, "call/0", records, 0, busy, 0, blocked, calls + idle, null, null, 0);
+        new TaskLoad(
+            1, 1, "call/0", records, 0, busy, 0, blocked, calls + idle, null, null, 0, List.of());
     return tracker.look(List.of(read, call), inside, now);
   }
 

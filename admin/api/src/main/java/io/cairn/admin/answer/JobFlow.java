@@ -26,6 +26,7 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
    *     adjacent tasks are grouped and each value is the maximum of one group.
    * @param timeMillis the lowest watermark of the tasks in milliseconds since the epoch, or null if
    *     they have no watermark
+   * @param endpoints the sources and sinks in the operator, if it is a chain of a Flink job
    */
   @JsonInclude(NON_NULL)
   public record OperatorPace(
@@ -36,7 +37,15 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
       int blockedPercent,
       int queuePercent,
       List<Integer> busy,
-      @Nullable Long timeMillis) {}
+      @Nullable Long timeMillis,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Endpoint> endpoints) {}
+
+  /**
+   * A source or a sink in a chain of a Flink job.
+   *
+   * @param records how many records it has read or written since its tasks last started
+   */
+  public record Endpoint(String name, boolean sink, long records) {}
 
   /**
    * The rate of records on the edge between two operators.

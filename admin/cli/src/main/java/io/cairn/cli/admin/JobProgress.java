@@ -2,6 +2,7 @@ package io.cairn.cli.admin;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.JobFlow;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.ProgressInfo;
 import io.cairn.cli.terminal.Look;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the progress of a job's tasks, and renders it as the table of {@code cairn job show}. */
@@ -57,6 +59,21 @@ final class JobProgress {
       table.row(row);
     }
     return table.lines(look);
+  }
+
+  /** Renders a table of the sources and sinks of a Flink job. Other jobs get no lines. */
+  static List<String> endpoints(ProgressInfo progress, Look look) {
+    List<JobFlow.Endpoint> all =
+        progress.flow().operators().stream().flatMap(one -> one.endpoints().stream()).toList();
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    Table table = new Table("SOURCE OR SINK", "RECORDS SINCE THE LAST START");
+    for (JobFlow.Endpoint one : all) {
+      String verb = one.sink() ? "written" : "read";
+      table.row(one.name(), String.format(Locale.ROOT, "%,d %s", one.records(), verb));
+    }
+    return Stream.concat(Stream.of(""), table.lines(look).stream()).toList();
   }
 
   private static Object[] row(JobInfo.Task task, ProgressInfo.@Nullable Task pace) {

@@ -118,6 +118,7 @@ final class JobShowCommand implements Callable<Integer> {
     progress.ifPresent(known -> lines.addAll(progress(known)));
     lines.add("");
     lines.addAll(tables(job, progress, look));
+    progress.ifPresent(known -> lines.addAll(JobProgress.endpoints(known, look)));
     lines.addAll(descriptions(job));
     lines.addAll(FailureLines.history(job, look));
     return lines;

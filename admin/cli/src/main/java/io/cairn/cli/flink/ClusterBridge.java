@@ -128,7 +128,7 @@ public final class ClusterBridge {
     }
     JobSubmission submission =
         new JobSubmission(
-            Packing.entries(resources, jars.scratch().resolve("job-" + submitted.size() + ".jar")),
+            jars.packJob(resources, jars.scratch().resolve("job-" + submitted.size() + ".jar")),
             FlinkJars.ENTRY_CLASS,
             unique(
                 options

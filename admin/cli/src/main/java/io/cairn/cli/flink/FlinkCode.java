@@ -62,6 +62,10 @@ final class FlinkCode implements Closeable {
       Object commands =
           type.getConstructor(String.class, Map.class)
               .newInstance(jars.configuration().map(Path::toString).orElse(""), settings);
+      thread.setContextClassLoader(
+          (ClassLoader)
+              type.getMethod("userClasses", ClassLoader.class, int.class)
+                  .invoke(commands, loader, jars.firstUserJar()));
       Method method =
           Arrays.stream(type.getMethods())
               .filter(one -> one.getName().equals(name))

@@ -11,11 +11,14 @@ import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * The class path of a Flink job: Cairn's module for Flink, Flink itself, the program, and the
  * user's libraries, in this order. If Flink and the program contain the same class, Flink's version
- * is used.
+ * is used, unless the job asks for child-first class loading.
  *
  * <p>Some of the jars are temporary files, and {@link #close} deletes them. Once the program has
  * been added, any thread may use an instance.
@@ -180,9 +183,27 @@ final class FlinkJars implements Closeable {
    * @param added the jars that the program has named itself
    */
   List<Path> forAgents(List<Path> added) {
-    List<Path> flink =
-        framework.stream().filter(jar -> !PLANNER.matcher(name(jar)).matches()).toList();
-    return Stream.of(flink, program, added, libraries).flatMap(List::stream).distinct().toList();
+    return Stream.of(withoutPlanner(), program, added, libraries)
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  private List<Path> withoutPlanner() {
+    return framework.stream().filter(jar -> !PLANNER.matcher(name(jar)).matches()).toList();
+  }
+
+  /** Returns the position in {@link #forClient} at which the user's jars begin. */
+  int firstUserJar() {
+    return framework.size();
+  }
+
+  /** Writes a job's own jar. It also says how many of the libraries are Flink's. */
+  Path packJob(Map<String, byte[]> resources, Path jar) throws IOException {
+    Map<String, byte[]> entries = new HashMap<>(resources);
+    String count = Integer.toString(withoutPlanner().size());
+    entries.put("META-INF/cairn/flink-jars", count.getBytes(StandardCharsets.UTF_8));
+    return Packing.entries(entries, jar);
   }
 
   /** Returns the directory with Flink's {@code config.yaml}, if there is one. */

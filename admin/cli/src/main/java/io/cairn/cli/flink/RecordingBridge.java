@@ -80,7 +80,7 @@ public final class RecordingBridge {
     Path directory = Files.createTempDirectory(jars.scratch(), "job-");
     job =
         new PlannedJob(
-            Packing.entries(resources, directory.resolve("job.jar")),
+            jars.packJob(resources, directory.resolve("job.jar")),
             FlinkJars.ENTRY_CLASS,
             jars.forAgents(added),
             // The plan is the only resource of a job.

@@ -82,12 +82,12 @@ final class DiffCommand implements Callable<Integer> {
     ObjectNode answer;
     try (Workspace workspace = new Workspace(spec)) {
       answer =
-          options.open(
+          options.read(
               first,
               workspace,
               before -> {
                 before.keepCopies(readers(before));
-                return options.open(
+                return options.read(
                     second, workspace, after -> compare(before, after, workspace, most));
               });
     }

@@ -96,7 +96,7 @@ final class ExportCommand implements Callable<Integer> {
     try (Workspace workspace = new Workspace(spec)) {
       Path unfinished = unfinished(target);
       workspace.deleteAtEnd(unfinished);
-      answer = options.open(checkpoint, workspace, s -> write(s, workspace, kind, unfinished));
+      answer = options.read(checkpoint, workspace, s -> write(s, workspace, kind, unfinished));
       Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
       answer.put("file", target.toString()).put("bytes", Files.size(target));
     } catch (IOException e) {

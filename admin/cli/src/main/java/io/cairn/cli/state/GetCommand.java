@@ -75,7 +75,7 @@ final class GetCommand implements Callable<Integer> {
     ObjectNode answer;
     try (Workspace workspace = new Workspace(spec)) {
       answer =
-          options.open(
+          options.read(
               checkpoint,
               workspace,
               state -> wanted == null ? overview(state, most) : lookUp(state, wanted, most));

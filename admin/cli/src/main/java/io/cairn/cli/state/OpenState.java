@@ -8,6 +8,7 @@ import io.cairn.agent.inspect.InspectException;
 import io.cairn.agent.inspect.OperatorReader;
 import io.cairn.agent.inspect.StoredOperator;
 import io.cairn.agent.inspect.values.JsonText;
+import io.cairn.api.bare.TableDecoder;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.terminal.Look;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -32,11 +33,18 @@ final class OpenState implements Closeable {
   private final Map<String, OperatorReader> readers = new HashMap<>();
   private final Map<String, DeclaredState.OfOperator> declarations = new HashMap<>();
 
+  private @Nullable TableDecoder decoder;
+
   /** Takes over the job's code, which is null if the user has not given it. */
   OpenState(CheckpointAddress.Opened found, Workspace workspace, @Nullable DeclaredState code) {
     this.found = found;
     this.workspace = workspace;
     this.code = code;
+  }
+
+  /** Decodes the tables of the operators that are opened from now on. */
+  void decodeWith(TableDecoder ofFlink) {
+    decoder = ofFlink;
   }
 
   CheckpointAddress.Opened found() {
@@ -105,6 +113,13 @@ final class OpenState implements Closeable {
 
   OperatorReader operator(String typed) throws IOException {
     String id = JsonText.meant(typed, operatorIds());
+    if (id == null) { // The id of a chain of Flink ends with a hash, which nobody wants to type.
+      List<String> begun =
+          operatorIds().stream()
+              .filter(one -> one.replaceFirst("-[0-9a-f]{8}$", "").equals(typed))
+              .toList();
+      id = begun.size() == 1 ? begun.get(0) : null;
+    }
     if (id == null) {
       throw new InspectException(
           "the job has no operator '%s'; it has %s"
@@ -116,6 +131,11 @@ final class OpenState implements Closeable {
       reader =
           new OperatorReader(found.store(), stored, workspace.copies(), declared(id).serializers());
       reader.files().onProgress(workspace.progress()::add);
+      if (decoder != null) {
+        reader
+            .decodeWith(decoder)
+            .forEach(problem -> workspace.warn("in " + stored.id() + ", " + problem));
+      }
       readers.put(id, reader);
     }
     return reader;

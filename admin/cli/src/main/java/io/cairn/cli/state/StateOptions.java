@@ -5,6 +5,7 @@ import io.cairn.agent.app.JobClassPath;
 import io.cairn.agent.inspect.InspectException;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.LibraryJars;
+import io.cairn.cli.flink.FlinkStateCode;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.output.OutputOptions;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -42,6 +43,14 @@ final class StateOptions {
       description = "A library of the job, or a directory of them; may be repeated.")
   private List<Path> libraries = new ArrayList<>();
 
+  @Option(
+      names = "--flink-home",
+      paramLabel = "DIRECTORY",
+      defaultValue = "${env:FLINK_HOME}",
+      description =
+          "An installation of Flink, to decode the state of a Flink job (or set FLINK_HOME).")
+  private @Nullable String flinkHome;
+
   /** The work that a command does on a checkpoint. It may be begun again on a newer one. */
   interface Work<T> {
     T with(OpenState state) throws IOException, InterruptedException;
@@ -51,6 +60,27 @@ final class StateOptions {
    * Runs work on the checkpoint that the user named. If the user asked for the newest checkpoint,
    * and the job deletes it meanwhile, the work begins again. Calls may be nested.
    */
+  <T> T read(String typed, Workspace workspace, Work<T> work) throws InterruptedException {
+    return open(
+        typed,
+        workspace,
+        state -> {
+          if (!FlinkStateCode.isFlinkJob(state.metadata().spec().entryClass())) {
+            return work.with(state);
+          }
+          if (flinkHome == null || flinkHome.isBlank()) {
+            workspace.warn(
+                "the state of a Flink job is shown as bytes; give --flink-home to decode it");
+            return work.with(state);
+          }
+          try (FlinkStateCode flink = new FlinkStateCode(Path.of(flinkHome), jar, libraries)) {
+            state.decodeWith(flink.decoder());
+            return work.with(state);
+          }
+        });
+  }
+
+  /** Works like {@link #read}, but leaves the state of a Flink job as it is stored. */
   <T> T open(String typed, Workspace workspace, Work<T> work) throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
       boolean mayRepeat = attempt < MAX_ATTEMPTS;
@@ -85,6 +115,9 @@ final class StateOptions {
     }
     if (!Files.isRegularFile(jar)) {
       throw new CliException(ExitCode.USAGE, "there is no jar " + jar);
+    }
+    if (FlinkStateCode.isFlinkJob(found.checkpoint().metadata().spec().entryClass())) {
+      return null;
     }
     try {
       JobClassPath jars = new JobClassPath(jar, LibraryJars.expand(libraries));

@@ -68,7 +68,7 @@ final class TopCommand implements Callable<Integer> {
     int most = StateOptions.checkedLimit(limit, MAX_LIMIT);
     ObjectNode answer;
     try (Workspace workspace = new Workspace(spec)) {
-      answer = options.open(checkpoint, workspace, state -> measure(state, workspace, most));
+      answer = options.read(checkpoint, workspace, state -> measure(state, workspace, most));
     }
     options.output().show(spec, answer, TopCommand::lines);
     return ExitCode.OK;

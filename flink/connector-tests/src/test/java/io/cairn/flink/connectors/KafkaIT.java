@@ -6,12 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.flink.FlinkCluster;
+import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.connectors.RunningJob.Place;
+import io.cairn.localcluster.JobHandle;
 import io.cairn.servers.KafkaServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.serialization.SimpleStringSchema;
 import org.apache.flink.connector.base.DeliveryGuarantee;
@@ -21,6 +27,7 @@ import org.apache.flink.connector.kafka.sink.TransactionNamingStrategy;
 import org.apache.flink.connector.kafka.source.KafkaSource;
 import org.apache.flink.connector.kafka.source.KafkaSourceBuilder;
 import org.apache.flink.connector.kafka.source.enumerator.initializer.OffsetsInitializer;
+import org.apache.flink.streaming.api.datastream.DataStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +67,50 @@ class KafkaIT {
   @Test
   void isExactWithPooledTransactionalIds() throws Exception {
     check("pooled", Place.IN_PROCESS, TransactionNamingStrategy.POOLING);
+  }
+
+  @Test
+  void withoutAShuffleTheLossOfAnAgentRestartsNoTaskElsewhere() throws Exception {
+    String in = "regions";
+    String out = "regions-cairn";
+    Program program =
+        program(in, out, TransactionNamingStrategy.INCREMENTING, false, Attempts::appended);
+    try (Topics topics = new Topics(broker.address());
+        FlinkCluster cluster =
+            FlinkCluster.named(in)
+                .agents(2, 1)
+                .libraries(program.libraries().toArray(String[]::new))
+                .start()) {
+      topics.create(in, 2);
+      topics.create(out, 2);
+      Topics.Reader output = topics.reader(out, READ_COMMITTED);
+      JobHandle job = cluster.submit(in, program.configured());
+      AtomicInteger written = new AtomicInteger();
+      Feeder feeder =
+          Feeder.start(
+              Duration.ofMillis(40),
+              number -> {
+                topics.write(in, number % 2, Integer.toString(number));
+                written.incrementAndGet();
+              });
+      try (feeder) {
+        FlinkCluster.await(
+            () -> "both subtasks commit", () -> Attempts.in(output.values()).size() == 2);
+        cluster.killAgent(job, job.agentsOf(Plan.CONTROL_ID).contains("a1") ? "a2" : "a1");
+        FlinkCluster.await(
+            () -> "a new attempt commits", () -> Attempts.in(output.values()).size() > 2);
+        job.awaitNextCheckpoint();
+      }
+      FlinkCluster.await(
+          () -> "all output is committed", () -> output.values().size() >= written.get());
+      assertEquals(Set.of("0/0", "1/0", "1/1"), Attempts.in(output.values()));
+      assertEquals(
+          IntStream.range(0, written.get()).boxed().toList(),
+          output.values().stream()
+              .map(line -> Integer.valueOf(line.replaceFirst(",.*", "")))
+              .sorted()
+              .toList());
+    }
   }
 
   private void check(String in, Place place, TransactionNamingStrategy naming) throws Exception {
@@ -121,9 +172,18 @@ class KafkaIT {
     return written.get();
   }
 
-  /** The name of the output topic is also the consumer group and the transactional id prefix. */
   private static Program sums(
       String in, String out, TransactionNamingStrategy naming, boolean bounded) {
+    return program(in, out, naming, bounded, RunningSums::of);
+  }
+
+  /** The name of the output topic is also the consumer group and the transactional id prefix. */
+  private static Program program(
+      String in,
+      String out,
+      TransactionNamingStrategy naming,
+      boolean bounded,
+      UnaryOperator<DataStream<String>> steps) {
     KafkaSourceBuilder<String> source =
         KafkaSource.<String>builder()
             .setBootstrapServers(broker.address())
@@ -152,7 +212,8 @@ class KafkaIT {
             .build();
     return new Program(
         flink -> {
-          RunningSums.of(flink.fromSource(source.build(), WatermarkStrategy.noWatermarks(), "in"))
+          steps
+              .apply(flink.fromSource(source.build(), WatermarkStrategy.noWatermarks(), "in"))
               .sinkTo(sink);
           flink.execute("sums");
         },

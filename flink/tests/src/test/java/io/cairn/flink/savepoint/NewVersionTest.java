@@ -13,11 +13,9 @@ import java.util.List;
 import org.apache.flink.api.common.state.ValueState;
 import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeinfo.Types;
-import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.datastream.SingleOutputStreamOperator;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
-import org.apache.flink.streaming.api.graph.StreamGraphHasherV2;
 import org.apache.flink.util.Collector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,8 +110,7 @@ final class NewVersionTest {
 
   @Test
   void keyedStateFollowsAUidHashThroughARescale() throws Exception {
-    String oldId =
-        new OperatorID(StreamGraphHasherV2.generateUserSpecifiedHash("old")).toHexString();
+    String oldId = Savepoints.idOf("old").toHexString();
     assertRestored(
         numbers -> sums(numbers).uid("old"),
         numbers -> sums(numbers).uid("new").setUidHash(oldId),

@@ -5,13 +5,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.apache.flink.core.memory.DataInputViewStreamWrapper;
 import org.apache.flink.runtime.checkpoint.Checkpoints;
 import org.apache.flink.runtime.checkpoint.OperatorState;
 import org.apache.flink.runtime.checkpoint.metadata.CheckpointMetadata;
+import org.apache.flink.runtime.jobgraph.JobVertex;
+import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.state.KeyGroupsStateHandle;
 import org.apache.flink.runtime.state.KeyedBackendSerializationProxy;
+import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /** Looks into Flink's savepoints with Flink's own reader. */
 final class Savepoints {
@@ -25,9 +27,17 @@ final class Savepoints {
     }
   }
 
+  /** Returns the id that Flink derives from a uid. */
+  static OperatorID idOf(String uid) {
+    StreamExecutionEnvironment flink = new StreamExecutionEnvironment();
+    flink.fromSequence(1, 1).uid(uid).print();
+    JobVertex only = flink.getStreamGraph().getJobGraph().getVerticesAsArray()[0];
+    return OperatorID.fromJobVertexID(only.getID());
+  }
+
   static OperatorState operator(Path savepoint, String uid) throws IOException {
     return metadata(savepoint).getOperatorStates().stream()
-        .filter(state -> state.getOperatorUid().equals(Optional.of(uid)))
+        .filter(state -> state.getOperatorID().equals(idOf(uid)))
         .findFirst()
         .orElseThrow();
   }

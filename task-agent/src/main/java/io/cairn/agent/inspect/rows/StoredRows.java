@@ -1,10 +1,12 @@
 package io.cairn.agent.inspect.rows;
 
+import io.cairn.api.bare.Rows;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotReader;
 import io.cairn.storage.snapshot.StoredSnapshot;
+import io.cairn.storage.state.SchemaRows;
 import io.cairn.storage.state.TaskStateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +50,18 @@ public final class StoredRows {
       this.live = Map.of();
       this.small = taskState().families();
     }
+  }
+
+  /** Returns the metadata of a table of a bare operator, for each range of key groups. */
+  public List<byte[]> tableMetadata(String family) throws IOException {
+    String rows = SchemaRows.TABLE_METADATA + family;
+    byte[] from = (rows + '/').getBytes(StandardCharsets.UTF_8);
+    byte[] until = (rows + (char) ('/' + 1)).getBytes(StandardCharsets.UTF_8);
+    List<byte[]> all = new ArrayList<>();
+    for (RowCursor cursor = rows(METADATA, from, until, Rows.MAX_METADATA_BYTES); cursor.next(); ) {
+      all.add(cursor.value());
+    }
+    return all;
   }
 
   /** Reads the task's operator state. */

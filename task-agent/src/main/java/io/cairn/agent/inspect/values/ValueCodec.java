@@ -26,6 +26,13 @@ public final class ValueCodec {
     this.opaque = forms.hasOpaqueParts();
   }
 
+  ValueCodec(Form form) {
+    this.forms = new Forms(Map.of());
+    this.form = form;
+    this.reversible = true;
+    this.opaque = false;
+  }
+
   /** Returns the codec of a schema, as {@link Serializer#schema} gives it. */
   public static ValueCodec of(String schema) {
     return new ValueCodec(schema, Map.of());

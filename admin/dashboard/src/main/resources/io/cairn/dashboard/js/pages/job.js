@@ -156,10 +156,12 @@ const observe = (job, progress) => {
 };
 
 /** Shows what the operators of a Flink job do. For SQL, these are the lines of its plan. */
-const plan = (operators) => {
+const plan = (operators, progress) => {
+  const endpointsOf = (id) => progress?.flow?.operators.find((pace) => pace.id === id)?.endpoints ?? [];
   const described = operators.filter(({ description }) => description);
   return described.length === 0 ? '' : html`<section class="card"><h2>Operators</h2>
     ${described.map((operator) => html`<h3>${titleOf(operator)} <span class="quiet">${operator.id}</span></h3>
+      ${endpointsOf(operator.id).map(({ name, sink, records }) => html`<p><strong>${name}</strong> has ${sink ? 'written' : 'read'} ${records.toLocaleString('en')} records since its tasks last started.</p>`)}
       ${operator.description.split('\n').slice(1).map((line) => html`<p><code .style=${'overflow-wrap:anywhere'}>${line}</code></p>`)}`)}
   </section>`;
 };
@@ -174,7 +176,7 @@ export const view = ({ job, list, progress }, { operator }) => {
     ${metrics(job, progress, list)}
     <section class="card flow">${graph(job, progress, operator)}</section>
     ${chosen ? tasksView(job, progress, chosen) : ''}
-    ${plan(chosen ? [chosen] : job.operators)}
+    ${plan(chosen ? [chosen] : job.operators, progress)}
     ${job.failing ? failures(job) : ''}
     ${delivery(progress)}
     ${standbys(job)}

@@ -2,7 +2,10 @@ package io.cairn.flink.adapter.client;
 
 import io.cairn.api.JobDefinitionException;
 import io.cairn.api.bare.StoredJob;
+import io.cairn.api.bare.TableDecoder;
 import io.cairn.flink.adapter.export.SavepointExport;
+import io.cairn.flink.adapter.inspect.StateDecoder;
+import io.cairn.flink.adapter.plan.ChildFirst;
 import io.cairn.flink.adapter.plugin.FileSystems;
 import io.cairn.flink.adapter.plugin.HadoopLogin;
 import io.cairn.flink.adapter.secret.Secrets;
@@ -36,6 +39,16 @@ public final class Commands {
             ? new Configuration()
             : GlobalConfiguration.loadConfiguration(directory);
     settings.addAll(Configuration.fromMap(overrides));
+  }
+
+  /** Returns the loader for the user's code, whose jars begin at a position of the class path. */
+  public ClassLoader userClasses(ClassLoader all, int firstUserJar) {
+    return ChildFirst.of(all, firstUserJar, settings);
+  }
+
+  /** Returns the decoder for {@code cairn state}. */
+  public TableDecoder decoder() {
+    return new StateDecoder(Thread.currentThread().getContextClassLoader());
   }
 
   /**

@@ -39,6 +39,7 @@ public final class ControlTask implements BareOperator {
 
   @Override
   public void open(BareContext context) throws Exception {
+    Thread.currentThread().setContextClassLoader(loader);
     control = new JobControl(plan, context, loader);
     run(() -> control().open(secrets));
   }

@@ -23,10 +23,6 @@ public final class Consequences {
               value -> true,
               "the job takes a last checkpoint, so its sinks commit their remaining output"),
           new Rule(
-              "classloader\\.(resolve-order|parent-first-patterns.*)",
-              value -> !value.equalsIgnoreCase("parent-first"),
-              "a class in Flink's jars always hides one of the same name in the job's jars"),
-          new Rule(
               "env\\.java\\.opts.*",
               value -> value.contains("-D"),
               "the job sees the agents' system properties and time zone; set them in"

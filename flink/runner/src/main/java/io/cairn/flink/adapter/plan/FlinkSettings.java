@@ -14,6 +14,7 @@ import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.ConfigOption;
 import org.apache.flink.configuration.ConfigOptions;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.CoreOptions;
 import org.apache.flink.configuration.JobManagerOptions;
 import org.apache.flink.configuration.RestartStrategyOptions;
 import org.apache.flink.configuration.SecurityOptions;
@@ -106,6 +107,9 @@ public final class FlinkSettings {
     translateRestarts(enablesCheckpoints);
     use(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS);
     use(JobManagerOptions.EXECUTION_FAILOVER_STRATEGY);
+    use(CoreOptions.CLASSLOADER_RESOLVE_ORDER);
+    use(CoreOptions.ALWAYS_PARENT_FIRST_LOADER_PATTERNS);
+    use(CoreOptions.ALWAYS_PARENT_FIRST_LOADER_PATTERNS_ADDITIONAL);
     use(SecurityOptions.KERBEROS_LOGIN_KEYTAB);
     use(SecurityOptions.KERBEROS_LOGIN_PRINCIPAL);
     use(SecurityOptions.KERBEROS_RELOGIN_PERIOD);

@@ -38,7 +38,7 @@ final class StateCatalog {
    * Matches the name of the table that holds an operator's key format. The names of the operator's
    * other tables begin with this name.
    */
-  private static final Pattern OPERATOR = Pattern.compile(PREFIX + "([0-9a-f]{32})");
+  static final Pattern OPERATOR = Pattern.compile(PREFIX + "([0-9a-f]{32})");
 
   private final RowStore store;
   private final OperatorID operator;

@@ -12,13 +12,15 @@ final class Gauges {
 
   private volatile Supplier<BareStatus> status = () -> BareStatus.NONE;
   private volatile @Nullable List<BareTap> taps;
+  private volatile Endpoints endpoints = new Endpoints();
   private volatile OpenCalls calls = new OpenCalls();
 
   void opening(OpenCalls ofTheMailbox) {
     calls = ofTheMailbox;
   }
 
-  void opened(List<BareTap> outputs, Supplier<BareStatus> ofTheInput) {
+  void opened(Endpoints ofTheChain, List<BareTap> outputs, Supplier<BareStatus> ofTheInput) {
+    endpoints = ofTheChain;
     taps = outputs;
     status = ofTheInput;
   }
@@ -34,6 +36,10 @@ final class Gauges {
 
   BareStatus status() {
     return status.get();
+  }
+
+  Endpoints endpoints() {
+    return endpoints;
   }
 
   OpenCalls calls() {

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareTap;
+import io.cairn.flink.adapter.inspect.SqlRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -31,9 +32,6 @@ final class OutputTap implements BareTap {
 
   /** Larger records are not copied. The limit is the same as for the records of other jobs. */
   private static final int MAX_BYTES = 256 << 10;
-
-  private static final String ROW_SERIALIZER =
-      "org.apache.flink.table.runtime.typeutils.RowDataSerializer";
 
   private final PartitionWriter writer;
   private final String sideOutput;
@@ -123,9 +121,9 @@ final class OutputTap implements BareTap {
       TypeSerializer<?> serializer = serializers.get();
       try {
         Object record = serializer.deserialize(new DataInputDeserializer(bytes));
-        // The name is compared, because a job without SQL may lack the classes of rows.
-        return serializer.getClass().getName().equals(ROW_SERIALIZER)
-            ? RowText.of(record, serializer)
+
+        return serializer.getClass().getName().equals(SqlRows.SERIALIZER)
+            ? new SqlRows(serializer).text(record)
             : String.valueOf(record);
       } catch (IOException e) {
         throw new UncheckedIOException(e);

@@ -67,6 +67,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
   private final Mailbox mailbox;
   private final StreamTaskActionExecutor checkpointLock;
   private final KeyedBackends keyedState;
+  private final Endpoints endpoints = new Endpoints();
 
   /**
    * Measures the time during which the subtask may not read. Sources do not count that time towards
@@ -172,9 +173,10 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
   @Override
   @SuppressWarnings("unchecked") // the chain's output has the type of its first operator
   protected void init() throws Exception {
-    operatorChain
-        .getAllOperators()
-        .forEach(operator -> mailbox.calls().watch(operator.getStreamOperator()));
+    for (var operator : operatorChain.getAllOperators()) {
+      mailbox.calls().watch(operator.getStreamOperator());
+      endpoints.watch(operator.getStreamOperator());
+    }
     if (mainOperator instanceof SourceOperator<?, ?> source) {
       source.initReader();
       refuseIf(source.getSourceReader() instanceof ExternallyInducedSourceReader);
@@ -198,6 +200,10 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
           .wiring()
           .refusal("its source triggers checkpoints by itself", "run this job on Flink");
     }
+  }
+
+  Endpoints endpoints() {
+    return endpoints;
   }
 
   ChainInput input() {

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.task;
 
 import io.cairn.api.bare.BareContext;
+import io.cairn.api.bare.BareEndpoint;
 import io.cairn.api.bare.BareFailure;
 import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.BareStatus;
@@ -72,6 +73,7 @@ public final class Subtask implements BareOperator {
 
   @Override
   public void open(BareContext context) throws Exception {
+    Thread.currentThread().setContextClassLoader(loader);
     guarded(() -> lifecycle = new Lifecycle(plan, vertex, context, secrets, loader, gauges));
   }
 
@@ -148,6 +150,11 @@ public final class Subtask implements BareOperator {
   @Override
   public BareStatus status() {
     return gauges.status();
+  }
+
+  @Override
+  public List<BareEndpoint> endpoints() {
+    return gauges.endpoints().counts();
   }
 
   @Override

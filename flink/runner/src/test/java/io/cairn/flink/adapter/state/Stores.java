@@ -314,9 +314,9 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
       tested.setCurrentKey(key);
     }
 
-    @Override
+    @Override // since Flink 2
     public void setCurrentKeyAndKeyGroup(K key, int keyGroup) {
-      tested.setCurrentKeyAndKeyGroup(key, keyGroup);
+      ((RowKeyedBackend<K>) tested).setCurrentKeyAndKeyGroup(key, keyGroup);
     }
 
     @Override
@@ -366,9 +366,9 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
       return tested.isSafeToReuseKVState();
     }
 
-    @Override
+    @Override // since Flink 2
     public String getBackendTypeIdentifier() {
-      return tested.getBackendTypeIdentifier();
+      return ((RowKeyedBackend<K>) tested).getBackendTypeIdentifier();
     }
 
     @Override
