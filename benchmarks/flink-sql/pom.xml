@@ -15,6 +15,8 @@
   <description>Runs the queries of bin/bench nexmark --sql, on Apache Flink and on Cairn.</description>
 
   <properties>
+    <!-- The Kafka connector is built for this version, and uses its client by reflection. -->
+    <kafka.version>4.2.0</kafka.version>
     <!-- It depends on two builds of RocksDB. Each of its processes gets only one of them. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -71,6 +73,21 @@
       <groupId>org.apache.flink</groupId>
       <artifactId>flink-table-runtime</artifactId>
       <version>${flink.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-json</artifactId>
+      <version>${flink.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-statebackend-forst</artifactId>
+      <version>${flink.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-connector-kafka</artifactId>
+      <version>5.0.0-2.2</version>
     </dependency>
   </dependencies>
 

@@ -44,6 +44,8 @@ blobStore: hdfs://localhost:8020/cairn
 # it that write buffers may use.
 #  memoryBytes: 268435456
 #  writeBufferPercent: 50
+# The share of the Java heap in which Flink jobs keep state as objects.
+#  objectHeapPercent: 25
 
 # Enables TLS on every port and connection. Either all processes of a cluster use TLS, or none does.
 # 'cairn tls' creates the files. They are reloaded when they change.

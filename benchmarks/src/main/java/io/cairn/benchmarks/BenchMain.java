@@ -9,6 +9,7 @@ import io.cairn.benchmarks.release.FormsCommand;
 import io.cairn.benchmarks.release.ReleaseCommand;
 import io.cairn.benchmarks.runtime.BusyMachineCommand;
 import io.cairn.benchmarks.runtime.RuntimeCommand;
+import io.cairn.benchmarks.sqlcluster.PausesCommand;
 import io.cairn.benchmarks.storage.StorageCommand;
 import io.cairn.process.CommonPool;
 import picocli.CommandLine;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Command;
       StorageCommand.class,
       RuntimeCommand.class,
       NexmarkCommand.class,
+      PausesCommand.class,
       ReleaseCommand.class,
       BusyMachineCommand.class,
       AgeingCommand.class,

@@ -6,6 +6,7 @@ import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.report.WorkOptions;
+import io.cairn.benchmarks.sqlcluster.KafkaComparison;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,13 @@ public final class NexmarkCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     SqlComparison comparison = sql;
+    KafkaComparison cluster = comparison == null ? null : comparison.cluster;
+    if (cluster != null) {
+      BenchReport report = new BenchReport("nexmark --sql --cluster");
+      place.run(work -> cluster.measure(queries, events, perSecond, work, report));
+      output.publish(report);
+      return 0;
+    }
     Size size = comparison == null ? size(3_000_000, 2, 3) : size(SqlComparison.EVENTS, 1, 1);
     BenchReport report = new BenchReport(comparison == null ? "nexmark" : "nexmark --sql");
     report.setting("events", size.events());

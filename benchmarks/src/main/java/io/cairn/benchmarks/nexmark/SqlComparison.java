@@ -4,6 +4,7 @@ import io.cairn.benchmarks.nexmark.NexmarkCommand.Size;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.Worker;
+import io.cairn.benchmarks.sqlcluster.KafkaComparison;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
 /**
@@ -63,6 +66,9 @@ final class SqlComparison {
           "With --sql, add rounds until the runs of a query have taken this long in all (default"
               + " ${DEFAULT-VALUE}). Single short runs differ by half on the same engine.")
   private int leastSeconds;
+
+  @ArgGroup(exclusive = false)
+  @Nullable KafkaComparison cluster;
 
   /** What runs the SQL. */
   enum Engine {

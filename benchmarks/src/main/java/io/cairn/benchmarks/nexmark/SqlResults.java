@@ -24,8 +24,9 @@ final class SqlResults {
       query RocksDB   heap  Cairn    speed processor   speed processor   Rocks/heap/Cairn\
       """;
 
-  private static final Target MEAN_OVER_ROCKSDB = Target.atLeast(1.5);
-  private static final Target LOWEST_OVER_ROCKSDB = Target.atLeast(0.9);
+  private static final Target MEAN_OVER_ROCKSDB = Target.atLeast(2.2);
+  private static final Target MEAN_OVER_HEAP = Target.atLeast(1);
+  private static final Target LOWEST_OVER_HEAP = Target.atLeast(0.8);
 
   private final SortedMap<Integer, Map<Engine, List<Run>>> queries = new TreeMap<>();
 
@@ -87,14 +88,14 @@ final class SqlResults {
     Collection<Map<Engine, List<Run>>> all = queries.values();
     double lowest =
         all.stream()
-            .mapToDouble(runs -> mean(List.of(runs), Engine.ROCKSDB, Run::perSecond))
+            .mapToDouble(runs -> mean(List.of(runs), Engine.HEAP, Run::perSecond))
             .min()
             .orElse(Double.NaN);
     report.metric("speedOverRocksDb", mean(all, Engine.ROCKSDB, Run::perSecond), MEAN_OVER_ROCKSDB);
-    report.metric("lowestSpeedOverRocksDb", lowest, LOWEST_OVER_ROCKSDB);
+    report.metric("lowestSpeedOverHeap", lowest, LOWEST_OVER_HEAP);
     report.metric(
         "perProcessorSecondOverRocksDb", mean(all, Engine.ROCKSDB, Run::perProcessorSecond), null);
-    report.metric("speedOverHeap", mean(all, Engine.HEAP, Run::perSecond), null);
+    report.metric("speedOverHeap", mean(all, Engine.HEAP, Run::perSecond), MEAN_OVER_HEAP);
     report.metric(
         "perProcessorSecondOverHeap", mean(all, Engine.HEAP, Run::perProcessorSecond), null);
     queries.forEach((query, runs) -> report.detail("q" + query, runs));

@@ -61,6 +61,18 @@ public final class Contender {
    *     RocksDB have the same class names, so a process can have only one of them.
    */
   public static List<String> sql(String without, int heapMebibytes, Path work) throws IOException {
+    List<String> heap =
+        List.of("-Xms" + heapMebibytes + "m", "-Xmx" + heapMebibytes + "m", "-XX:+AlwaysPreTouch");
+    return sql("SqlWorker", without, heap, work);
+  }
+
+  /** Returns the command that runs a JobManager or a TaskManager for Flink SQL. */
+  public static List<String> sqlNode(List<String> jvm, Path work) throws IOException {
+    return sql("SqlNode", "rocksdbjni", jvm, work);
+  }
+
+  private static List<String> sql(String main, String without, List<String> jvm, Path work)
+      throws IOException {
     Path module = built("flink-sql");
     String path;
     try (Stream<Path> jars = Files.list(module.resolve("lib"))) {
@@ -71,9 +83,9 @@ public final class Contender {
               .collect(Collectors.joining(":", module.resolve("classes") + ":", ""));
     }
     List<String> options = new ArrayList<>(OPEN);
-    options.addAll(List.of("-Xms" + heapMebibytes + "m", "-Xmx" + heapMebibytes + "m"));
-    options.addAll(List.of("-XX:+AlwaysPreTouch", "-Dcairn.log.others=ERROR"));
-    return of(options, path, "io.cairn.benchmarks.sql.SqlWorker", work);
+    options.addAll(jvm);
+    options.add("-Dcairn.log.others=ERROR");
+    return of(options, path, "io.cairn.benchmarks.sql." + main, work);
   }
 
   private static Path built(String module) {

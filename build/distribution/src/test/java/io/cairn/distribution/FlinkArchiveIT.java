@@ -50,7 +50,7 @@ class FlinkArchiveIT {
       String printed = cluster.run("flink", "sql", script.toString(), "-p", "2");
 
       assertTrue(printed.contains("job-1 insert-into-squares is FINISHED"), printed);
-      assertTrue(printed.contains("no effect on Cairn: state.backend.type\n"), printed);
+      assertTrue(printed.contains("no effect on Cairn: rest.port\n"), printed);
       assertEquals(List.of("1,1,x", "2,4,x", "3,9,x"), lines(output));
     }
   }
@@ -62,7 +62,7 @@ class FlinkArchiveIT {
       Files.copy(jar, lib.resolve(name(jar)));
     }
     Path settings = Files.createDirectory(home.resolve("conf")).resolve("config.yaml");
-    Files.writeString(settings, "state:\n  backend:\n    type: rocksdb\n");
+    Files.writeString(settings, "rest:\n  port: 8081\n");
     return home;
   }
 

@@ -89,6 +89,13 @@ public record NexmarkSql(long events, long perSecond, Optional<ReleaseFile> rele
     return script(List.of(query), output, same -> "'connector' = 'nexmark-digest'" + columns);
   }
 
+  /** Returns a job for one query, whose table of events and whose result have the given options. */
+  public static Script between(String source, int query, String sink) {
+    List<String> all = new ArrayList<>(statements("tables", Map.of("source", source)));
+    all.addAll(statements("q" + query, Map.of("sink", sink)));
+    return new Script(all.subList(0, all.size() - 1), List.of(all.get(all.size() - 1)));
+  }
+
   private Script script(List<Integer> queries, String output, IntFunction<String> sink) {
     List<String> definitions = new ArrayList<>(tables());
     List<String> inserts = new ArrayList<>();

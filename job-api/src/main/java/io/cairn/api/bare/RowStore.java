@@ -47,4 +47,11 @@ public interface RowStore {
    * @return false if no table with this name was stored
    */
   boolean drop(String name);
+
+  /**
+   * Returns a new share for a cache of objects. Its memory counts as free when the store closes.
+   */
+  default HeapShare newHeapShare() {
+    return bytes -> 0;
+  }
 }

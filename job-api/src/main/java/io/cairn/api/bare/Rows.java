@@ -58,4 +58,7 @@ public interface Rows {
    * example their format. It is stored only once, but follows each key group through rescales.
    */
   void setMetadata(TableMetadata metadata);
+
+  /** Says that the caller caches what it reads, so that the table need only collect its writes. */
+  default void skipReadCache() {}
 }

@@ -39,6 +39,8 @@ final class PrefixCache {
   /** The number of the cache's flushes at the time when {@link #changed} was cleared. */
   private long changedSince;
 
+  private boolean keepsRows = true;
+
   /**
    * Creates an instance.
    *
@@ -48,6 +50,11 @@ final class PrefixCache {
     this.cache = cache;
     this.family = family;
     this.foundNothing = foundNothing;
+  }
+
+  /** Caches no further prefix. One that is cached is dropped when it gets another row. */
+  void keepNoMore() {
+    keepsRows = false;
   }
 
   /** Returns whether the prefix of a row is cached, so that {@link #get} may follow. */
@@ -180,7 +187,10 @@ final class PrefixCache {
   }
 
   private boolean fits(int rows, long bytes) {
-    return rows <= MAX_ROWS && bytes <= MAX_BYTES && TableCache.fits(prefix, (int) bytes);
+    return keepsRows
+        && rows <= MAX_ROWS
+        && bytes <= MAX_BYTES
+        && TableCache.fits(prefix, (int) bytes);
   }
 
   private int search(int entry, EncodedKey row) {

@@ -42,6 +42,7 @@ final class RowTable implements Rows {
   private final EncodedKey row = new EncodedKey();
   private final ByteRange found = new ByteRange();
   private boolean closed;
+  private boolean cachesReads = true;
 
   RowTable(String name, TableStore store, TableFamily family, AtomicLong cacheBudget) {
     this.name = name;
@@ -77,7 +78,7 @@ final class RowTable implements Rows {
   private @Nullable ByteRange read() {
     byte[] stored = family.read(row);
     byte[] value = stored == null ? NOTHING : stored;
-    if (TableCache.fits(row, value.length)) {
+    if (cachesReads && TableCache.fits(row, value.length)) {
       int at = cache.reserve(row, value.length);
       cache.entries().setValue(at, 0, value, 0, value.length);
       cache.entries().setMark(at, value.length);
@@ -210,6 +211,12 @@ final class RowTable implements Rows {
   public RowCursor cursor(RowKey from, int lastKeyGroup, int batchRows) {
     check(from.keyGroup(), lastKeyGroup);
     return new Cursor(from, StateFamily.groupPrefix(lastKeyGroup + 1), batchRows);
+  }
+
+  @Override
+  public void skipReadCache() {
+    cachesReads = false;
+    prefixes.keepNoMore();
   }
 
   @Override

@@ -6,8 +6,9 @@ package io.cairn.storage.state;
  * @param bytes the total memory that RocksDB may use for all tasks together. It covers the write
  *     buffers and the cached data blocks, filters and indexes.
  * @param writeBufferPercent the percentage of that total that the write buffers may use
+ * @param objectBytes the Java heap for the state that Flink jobs keep as objects, in addition
  */
-public record StateMemory(long bytes, int writeBufferPercent) {
+public record StateMemory(long bytes, int writeBufferPercent, long objectBytes) {
 
   /** The default of {@link #bytes}, 256 MiB. */
   public static final long DEFAULT_BYTES = 256L << 20;
@@ -30,6 +31,24 @@ public record StateMemory(long bytes, int writeBufferPercent) {
    */
   public static final int MAX_WRITE_BUFFER_PERCENT = 60;
 
+  /** The percentage of the heap that objects get by default. */
+  public static final int DEFAULT_OBJECT_PERCENT = 25;
+
+  /** The largest such percentage. The size of objects is only estimated. */
+  public static final int MAX_OBJECT_PERCENT = 60;
+
+  /**
+   * The default of {@link #objectBytes}. Tests set the system property, so that entries are evicted
+   * all the time.
+   */
+  public static final long DEFAULT_OBJECT_BYTES =
+      Long.getLong("cairn.state.objectBytes", shareOfHeap(DEFAULT_OBJECT_PERCENT));
+
+  /** Creates a budget with the default heap for objects. */
+  public StateMemory(long bytes, int writeBufferPercent) {
+    this(bytes, writeBufferPercent, DEFAULT_OBJECT_BYTES);
+  }
+
   /** Checks the ranges. */
   public StateMemory {
     if (bytes < MIN_BYTES
@@ -42,6 +61,11 @@ public record StateMemory(long bytes, int writeBufferPercent) {
               + writeBufferPercent
               + " % write buffers");
     }
+  }
+
+  /** Returns a percentage of the largest heap of this process, in bytes. */
+  public static long shareOfHeap(int percent) {
+    return Runtime.getRuntime().maxMemory() / 100 * percent;
   }
 
   /** Returns the default budget. */

@@ -176,12 +176,16 @@ public final class StateResources implements AutoCloseable {
   private final AtomicLong rowCacheBudget =
       new AtomicLong(
           Math.min(MAX_ROW_CACHE_BYTES, Runtime.getRuntime().maxMemory() / ROW_CACHE_HEAP_DIVISOR));
+  private final ObjectBudget objectBudget;
   private final AtomicLong activeBytes = new AtomicLong();
   private final AtomicInteger users = new AtomicInteger();
 
   /** Creates the resources for a memory budget. */
   public StateResources(StateMemory memory) {
-    this(memory.bytes() - memory.writeBufferBytes(), memory.writeBufferBytes());
+    this(
+        memory.bytes() - memory.writeBufferBytes(),
+        memory.writeBufferBytes(),
+        memory.objectBytes());
   }
 
   /**
@@ -192,6 +196,11 @@ public final class StateResources implements AutoCloseable {
    * @param writeBufferBytes the share of the write buffers
    */
   public StateResources(long blockCacheBytes, long writeBufferBytes) {
+    this(blockCacheBytes, writeBufferBytes, StateMemory.DEFAULT_OBJECT_BYTES);
+  }
+
+  private StateResources(long blockCacheBytes, long writeBufferBytes, long objectBytes) {
+    objectBudget = new ObjectBudget(objectBytes);
     if (blockCacheBytes <= 0 || writeBufferBytes <= 0) {
       throw new IllegalArgumentException(
           "sizes must be positive: block cache "
@@ -319,6 +328,10 @@ public final class StateResources implements AutoCloseable {
   /** Returns the counter of heap bytes that the row caches of all stores may still allocate. */
   AtomicLong rowCacheBudget() {
     return rowCacheBudget;
+  }
+
+  ObjectBudget objectBudget() {
+    return objectBudget;
   }
 
   void acquire() {

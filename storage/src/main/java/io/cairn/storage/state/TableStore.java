@@ -1,12 +1,14 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
+import io.cairn.api.bare.HeapShare;
 import io.cairn.api.bare.RowStore;
 import io.cairn.api.bare.Rows;
 import io.cairn.api.bare.TableMetadata;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +46,7 @@ final class TableStore implements RowStore {
   private final KeyGroupRange range;
   private final Supplier<@Nullable StateDatabase> existing;
   private final Supplier<StateDatabase> created;
+  private final List<HeapShare> shares = new ArrayList<>();
   private final Map<String, RowTable> open = new TreeMap<>();
 
   /**
@@ -136,6 +139,13 @@ final class TableStore implements RowStore {
     return database.drop(state);
   }
 
+  @Override
+  public HeapShare newHeapShare() {
+    HeapShare share = settings.resources().objectBudget().newShare();
+    shares.add(share);
+    return share;
+  }
+
   List<TableMetadata> metadata(String name) {
     StateDatabase database = existing.get();
     try {
@@ -184,6 +194,7 @@ final class TableStore implements RowStore {
   void close() {
     open.values().forEach(RowTable::close);
     open.clear();
+    shares.forEach(share -> share.use(0));
   }
 
   /**

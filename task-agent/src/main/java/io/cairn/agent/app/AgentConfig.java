@@ -190,7 +190,15 @@ public record AgentConfig(
                 "writeBufferPercent",
                 StateMemory.MIN_WRITE_BUFFER_PERCENT,
                 StateMemory.MAX_WRITE_BUFFER_PERCENT,
-                StateMemory.DEFAULT_WRITE_BUFFER_PERCENT));
+                StateMemory.DEFAULT_WRITE_BUFFER_PERCENT),
+        StateMemory.shareOfHeap(
+            state
+                .get()
+                .integer(
+                    "objectHeapPercent",
+                    0,
+                    StateMemory.MAX_OBJECT_PERCENT,
+                    StateMemory.DEFAULT_OBJECT_PERCENT)));
   }
 
   private static String id(ConfigSection top) {

@@ -165,7 +165,7 @@ final class ConformanceTest {
             "-Duser.country=US",
             "-Djava.io.tmpdir=" + scratch));
     System.getProperties().stringPropertyNames().stream()
-        .filter(name -> name.startsWith("cairn.conformance."))
+        .filter(name -> name.startsWith("cairn.conformance.") || name.startsWith("cairn.state."))
         .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
     command.addAll(
         List.of(

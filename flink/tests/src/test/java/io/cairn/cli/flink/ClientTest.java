@@ -204,11 +204,11 @@ class ClientTest {
   void whatCanChangeAResultIsAWarning() throws Exception {
     run(Map.of("state.backend.type", "rocksdb", "taskmanager.numberOfTaskSlots", "4"), "plain");
     assertEquals(List.of(), cluster.warnings);
-    run(Map.of("state.backend.type", "hashmap"), "plain");
+    run(Map.of("env.java.opts.all", "-Duser.timezone=UTC"), "plain");
     run(Map.of(), "count");
     assertLinesMatch(
         List.of(
-            "state.backend.type has no effect: keyed state is stored as with RocksDB, .*",
+            "env.java.opts.all has no effect: the job sees the agents' system properties .*",
             "the job takes no checkpoints, .* operator 'count' may keep data outside of state. .*"),
         cluster.warnings);
   }

@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.client;
 
 import io.cairn.api.JobDefinitionException;
 import io.cairn.flink.adapter.plan.FlinkSettings;
+import io.cairn.flink.adapter.state.KeyedBackends;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
@@ -49,7 +50,8 @@ final class Connections {
             (key, value) -> {
               if (key.startsWith(PREFIX)
                   && !key.equals(HOME)
-                  && !key.equals(FlinkSettings.FLINK_DEFAULTS)) {
+                  && !key.equals(FlinkSettings.FLINK_DEFAULTS)
+                  && !key.equals(KeyedBackends.OBJECTS.key())) {
                 options.add("--" + key.substring(PREFIX.length()) + "=" + value);
               }
             });

@@ -14,11 +14,6 @@ public final class Consequences {
   private static final List<Rule> RULES =
       List.of(
           new Rule(
-              "state\\.backend(\\.type)?",
-              value -> !value.matches("(?i)rocksdb|forst"),
-              "keyed state is stored as with RocksDB, so a changed object counts only after"
-                  + " update(), and the keys of a map are compared by their bytes"),
-          new Rule(
               "execution\\.checkpointing\\.checkpoints-after-tasks-finish(\\.enabled)?",
               value -> true,
               "the job takes a last checkpoint, so its sinks commit their remaining output"),

@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.plan;
 
 import io.cairn.api.JobDefinitionException;
+import io.cairn.flink.adapter.state.KeyedBackends;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.apache.flink.configuration.CoreOptions;
 import org.apache.flink.configuration.JobManagerOptions;
 import org.apache.flink.configuration.RestartStrategyOptions;
 import org.apache.flink.configuration.SecurityOptions;
+import org.apache.flink.configuration.StateBackendOptions;
 import org.apache.flink.configuration.StateRecoveryOptions;
 import org.apache.flink.core.execution.CheckpointingMode;
 
@@ -107,6 +109,7 @@ public final class FlinkSettings {
     translateRestarts(enablesCheckpoints);
     use(CheckpointingOptions.ENABLE_UNALIGNED_INTERRUPTIBLE_TIMERS);
     use(JobManagerOptions.EXECUTION_FAILOVER_STRATEGY);
+    use(StateBackendOptions.STATE_BACKEND);
     use(CoreOptions.CLASSLOADER_RESOLVE_ORDER);
     use(CoreOptions.ALWAYS_PARENT_FIRST_LOADER_PATTERNS);
     use(CoreOptions.ALWAYS_PARENT_FIRST_LOADER_PATTERNS_ADDITIONAL);
@@ -239,6 +242,10 @@ public final class FlinkSettings {
       seen.removeConfig(CheckpointingOptions.CHECKPOINTING_INTERVAL);
     } else if (!enablesCheckpoints) {
       seen.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, DEFAULT_INTERVAL);
+    }
+    if (given.get(StateBackendOptions.STATE_BACKEND).matches("(?i).*(rocksdb|forst).*")
+        && !given.contains(KeyedBackends.OBJECTS)) {
+      seen.set(KeyedBackends.OBJECTS, false);
     }
     doubt.ifPresent(why -> seen.setString(Plan.NO_CHECKPOINTS, why));
     if (enablesCheckpoints

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.StateBackendOptions;
 import org.apache.flink.runtime.OperatorIDPair;
 import org.apache.flink.runtime.jobgraph.DistributionPattern;
 import org.apache.flink.runtime.jobgraph.InputOutputFormatVertex;
@@ -71,6 +72,10 @@ public final class Planner {
     String flinkVersion = FlinkVersions.current();
     Configuration given = new Configuration(configuration);
     given.addAll(FlinkApi.settingsOf(graph));
+    // Up to Flink 1.20, a program can set its backend as an object.
+    Optional.ofNullable(graph.getStateBackend())
+        .ifPresent(
+            backend -> given.set(StateBackendOptions.STATE_BACKEND, backend.getClass().getName()));
     FlinkSettings settings = new FlinkSettings(given, () -> ExactRestore.doubt(graph));
     Refusals.check(graph, loader);
     GraphChanges.apply(graph, settings.takesCheckpoints());

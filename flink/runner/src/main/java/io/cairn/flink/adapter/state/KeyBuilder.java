@@ -21,6 +21,7 @@ final class KeyBuilder<K> {
   private final DataOutputSerializer out = new DataOutputSerializer(RowState.USUAL_BYTES);
   private final RowKey row = new RowKey();
   private int storedGroup;
+  private long changes;
 
   /** The length of the serialized key, or -1 if no key is set. */
   private int keyLength = -1;
@@ -34,6 +35,11 @@ final class KeyBuilder<K> {
     return serializer;
   }
 
+  /** Returns how often the key has been set. */
+  long changes() {
+    return changes;
+  }
+
   /** Returns a new builder for the given key, and leaves this builder unchanged. */
   KeyBuilder<K> forKey(K key, TypeSerializer<K> keys) {
     KeyBuilder<K> other = new KeyBuilder<>(keys, catalog);
@@ -44,6 +50,7 @@ final class KeyBuilder<K> {
   /** Serializes a key at once, because the operator may change the object later. */
   void setKey(K key, int keyGroup) {
     keyLength = -1;
+    changes++;
     out.clear();
     try {
       serializer.serialize(key, out);

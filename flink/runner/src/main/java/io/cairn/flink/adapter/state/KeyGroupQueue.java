@@ -4,9 +4,7 @@ import io.cairn.api.bare.RowCursor;
 import io.cairn.api.bare.RowKey;
 import io.cairn.api.bare.Rows;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -35,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The first elements of the queue are cached in memory. The <i>bound</i> is the key at which
  * this cache ends: all smaller elements are cached. The table is read only when the cache is empty,
  * and the read begins at the bound. So no read passes the tombstones of timers that have fired. A
- * new element below the bound is written at the next {@link #flush}, if it still exists then.
+ * new element below the bound is written at the next {@link #flush}, or when many newer ones wait,
+ * if it still exists then.
  */
 final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     implements InternalPriorityQueue<T> {
@@ -57,7 +56,8 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
   /** The smallest serialized element that may be only in the table, or null if there is none. */
   private byte @Nullable [] bound = NOTHING;
 
-  private boolean hasUnwritten;
+  /** The loaded elements that the table lacks, the oldest first. Some have been removed since. */
+  private final ArrayDeque<Element> unwritten = new ArrayDeque<>(1);
 
   /** The deserialized top of the heap, or null if it has not been needed yet. */
   private @Nullable T head;
@@ -66,7 +66,8 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
   static final class Shared<T> {
     private final Rows rows;
     private final TypeSerializer<T> serializer;
-    private final int capacity;
+    private final int leastCapacity;
+    private int capacity;
     private final DataInputDeserializer in = new DataInputDeserializer();
     private final DataOutputSerializer out = new DataOutputSerializer(RowState.USUAL_BYTES);
     private final RowKey row = new RowKey();
@@ -75,11 +76,12 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     /**
      * Creates an instance.
      *
-     * @param capacity the maximum number of elements in memory for each key group, at least 2
+     * @param capacity how many elements each key group may always keep in memory, at least 2
      */
     Shared(Rows rows, TypeSerializer<T> serializer, int capacity) {
       this.rows = rows;
       this.serializer = serializer;
+      this.leastCapacity = capacity;
       this.capacity = capacity;
     }
 
@@ -106,9 +108,6 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
 
   /** A serialized element. */
   private static final class Element implements Comparable<Element> {
-    private static final VarHandle LONGS =
-        MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
     private byte[] bytes = NOTHING;
     private int length;
@@ -119,15 +118,7 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     Element set(byte[] array, int used) {
       bytes = array;
       length = used;
-      long mixed = used;
-      int at = 0;
-      for (; at <= used - Long.BYTES; at += Long.BYTES) {
-        mixed = (Long.rotateLeft(mixed, 29) ^ (long) LONGS.get(array, at)) * MULTIPLIER;
-      }
-      for (; at < used; at++) {
-        mixed = mixed * 257 + array[at];
-      }
-      hash = (int) (((mixed ^ mixed >>> Integer.SIZE) * MULTIPLIER) >>> Integer.SIZE);
+      hash = ByteHash.of(array, 0, used);
       return this;
     }
 
@@ -199,7 +190,10 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     boolean isFirst = heap.isEmpty() || added.compareTo(heap.element()) < 0;
     loaded.put(added, added);
     heap.add(added);
-    hasUnwritten = true;
+    unwritten.add(added);
+    if (unwritten.size() > shared.leastCapacity) { // A snapshot must not have to write too many.
+      writeLoaded(unwritten.remove());
+    }
     if (loaded.size() > shared.capacity) {
       unloadHalf();
     }
@@ -286,9 +280,20 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
 
   /** Writes the elements that are only in memory. */
   void flush() {
-    if (hasUnwritten) {
-      loaded.keySet().forEach(this::writeLoaded);
-      hasUnwritten = false;
+    unwritten.forEach(this::writeLoaded);
+    unwritten.clear();
+  }
+
+  /** Returns the number of elements in memory. */
+  int loadedCount() {
+    return loaded.size();
+  }
+
+  /** Sets how many elements each key group of this queue may keep in memory, beyond the least. */
+  void allow(int capacity) {
+    shared.capacity = Math.max(shared.leastCapacity, capacity);
+    while (loaded.size() > shared.capacity) {
+      unloadHalf();
     }
   }
 
@@ -297,7 +302,7 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     if (bound == null) {
       return;
     }
-    int count = shared.capacity / 2;
+    int count = shared.leastCapacity / 2;
     RowCursor cursor = cursor(bound, count + 1);
     bound = null;
     while (bound == null && cursor.next()) {
@@ -328,7 +333,7 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
   }
 
   private void writeLoaded(Element element) {
-    if (!element.isWritten) {
+    if (!element.isWritten && !element.isRemoved) {
       write(element);
       element.isWritten = true;
     }

@@ -2,16 +2,22 @@ package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.RowStore;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
+import org.apache.flink.configuration.ConfigOption;
+import org.apache.flink.configuration.ConfigOptions;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.ReadableConfig;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.state.AbstractKeyedStateBackend;
 import org.apache.flink.runtime.state.StateBackend.KeyedStateBackendParameters;
+import org.apache.flink.streaming.api.operators.AbstractUdfStreamOperator;
+import org.apache.flink.streaming.api.operators.StreamOperator;
 import org.apache.flink.util.StateMigrationException;
 import org.apache.flink.util.StringUtils;
 
@@ -21,6 +27,14 @@ public final class KeyedBackends {
   /** Matches Flink's description of a subtask: the operator's class, its id and the index. */
   private static final Pattern DESCRIPTION = Pattern.compile(".*_([0-9a-f]{32})_\\(\\d+/\\d+\\)");
 
+  /** The setting that says whether state holds objects, as with Flink's heap backend, or copies. */
+  public static final ConfigOption<Boolean> OBJECTS =
+      ConfigOptions.key("cairn.state.objects").booleanType().noDefaultValue();
+
+  /** The package of the operators and functions of Flink's SQL. */
+  private static final String SQL = "org.apache.flink.table.runtime.";
+
+  private final Set<OperatorID> announcing = new HashSet<>();
   private final RowStore store;
   private final ReadableConfig settings;
   private final Map<OperatorID, RowKeyedBackend<?>> backends = new LinkedHashMap<>();
@@ -38,6 +52,21 @@ public final class KeyedBackends {
   public KeyedBackends(RowStore store, ReadableConfig settings) {
     this.store = store;
     this.settings = settings;
+  }
+
+  /**
+   * Looks at an operator before its backend is created. The operators of SQL also work with
+   * RocksDB, so they store each object that they change, and what they only read need not be
+   * watched.
+   */
+  public void watch(StreamOperator<?> operator) {
+    Object code =
+        operator instanceof AbstractUdfStreamOperator<?, ?> wrapper
+            ? wrapper.getUserFunction()
+            : operator;
+    if (code.getClass().getName().startsWith(SQL)) {
+      announcing.add(operator.getOperatorID());
+    }
   }
 
   /**
@@ -71,8 +100,13 @@ public final class KeyedBackends {
         new SerializerUpgrade(
             catalog, parameters.getOperatorIdentifier(), parameters.getTtlTimeProvider());
     TypeSerializer<K> keys = upgrade.keys(parameters.getKeySerializer());
+    CachedState.Caching caching =
+        settings.getOptional(OBJECTS).orElse(!catalog.expectsCopies())
+            ? new CachedState.Caching(
+                new ObjectCache(store.newHeapShare()), announcing.contains(operator))
+            : null;
     RowKeyedBackend<K> backend =
-        new RowKeyedBackend<>(parameters, keys, settings, catalog, upgrade);
+        new RowKeyedBackend<>(parameters, keys, settings, catalog, upgrade, caching);
     backends.put(operator, backend);
     return backend;
   }

@@ -42,6 +42,7 @@ public final class KeyedStateWriter {
     List<StateCatalog.Part> parts = catalog.parts(state.getName());
     if (catalog.keyFormats().isEmpty()) {
       catalog.setKeyFormat(keys);
+      catalog.allowObjects();
     }
     if (parts.isEmpty()) {
       catalog.setFormat(state.getName(), format);

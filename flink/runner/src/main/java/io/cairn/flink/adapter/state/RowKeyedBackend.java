@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.state;
 
+import io.cairn.api.bare.HeapShare;
 import io.cairn.api.bare.RowCursor;
 import io.cairn.flink.adapter.version.KeyedBackendBase;
 import java.io.IOException;
@@ -11,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RunnableFuture;
 import java.util.stream.Stream;
-import org.apache.flink.api.common.state.AggregatingStateDescriptor;
-import org.apache.flink.api.common.state.ReducingStateDescriptor;
 import org.apache.flink.api.common.state.State;
 import org.apache.flink.api.common.state.StateDescriptor;
 import org.apache.flink.api.common.state.StateTtlConfig;
@@ -43,6 +42,7 @@ import org.apache.flink.runtime.state.metainfo.StateMetaInfoSnapshot.BackendStat
 import org.apache.flink.runtime.state.metainfo.StateMetaInfoSnapshot.CommonSerializerKeys;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.apache.flink.util.StateMigrationException;
+import org.apache.flink.util.function.ThrowingConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +51,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
 
-  /** The number of elements that a queue keeps in memory. A timer takes about 130 bytes there. */
+  /** The heap that a timer takes. */
+  private static final int TIMER_BYTES = 130;
+
+  /** The number of elements that a queue may always keep in memory. */
   private static final int QUEUE_CAPACITY = 32 << 10;
 
   /** The minimum number of elements that a queue may keep in memory for each key group. */
@@ -62,6 +65,12 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private final StateCatalog catalog;
   private final SerializerUpgrade upgrade;
   private final KeyBuilder<K> keys;
+
+  /** How the states are kept as objects, or null if their values are copies. */
+  private final CachedState.@Nullable Caching caching;
+
+  private final @Nullable ObjectCache cache;
+  private final HeapShare ofTimers;
   private final Map<String, Declared> declared = new LinkedHashMap<>();
   private final List<KeyGroupQueue<?>> queues = new ArrayList<>();
   private final List<TtlSweep> sweeps = new ArrayList<>();
@@ -75,21 +84,27 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
       TypeSerializer<K> keySerializer,
       ReadableConfig settings,
       StateCatalog catalog,
-      SerializerUpgrade upgrade) {
+      SerializerUpgrade upgrade,
+      CachedState.@Nullable Caching caching) {
     super(parameters, keySerializer, settings);
     this.catalog = catalog;
     this.upgrade = upgrade;
+    this.caching = caching;
+    this.ofTimers = catalog.newHeapShare();
+    this.cache = caching == null ? null : caching.cache();
     this.keys = new KeyBuilder<>(keySerializer, catalog);
   }
 
   @Override
   public void setCurrentKey(K key) {
+    withCache(ObjectCache::trim);
     super.setCurrentKey(key);
     keys.setKey(key, getCurrentKeyGroupIndex());
   }
 
   @Override
   public void setCurrentKeyAndKeyGroup(K key, int keyGroup) {
+    withCache(ObjectCache::trim);
     super.setCurrentKeyAndKeyGroup(key, keyGroup);
     keys.setKey(key, keyGroup);
   }
@@ -120,25 +135,45 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
       sweep = new TtlSweep(catalog, name, format.layout(), values, ttlMillis, ttlTimeProvider);
       sweeps.add(sweep);
     }
+    var parts = new RowState.Parts<>(catalog.rows(name), keys, namespaces, values, sweep);
     return (I)
-        newState(
-            descriptor, new RowState.Parts<>(catalog.rows(name), keys, namespaces, values, sweep));
+        (caching == null
+            ? States.ofCopies(descriptor, parts)
+            : States.ofObjects(descriptor, parts, caching));
   }
 
-  @SuppressWarnings({"unchecked", "rawtypes"}) // The descriptor's type tells the type of V.
-  private <N, V> State newState(StateDescriptor<?, V> descriptor, RowState.Parts<K, N, V> parts) {
-    return switch (descriptor.getType()) {
-      case VALUE -> new RowValueState<>(parts, descriptor.getDefaultValue());
-      case LIST -> new RowListState(parts);
-      case MAP -> new RowMapState(parts);
-      case REDUCING ->
-          new RowAccumulatingState.Reducing<>(
-              parts, ((ReducingStateDescriptor<V>) descriptor).getReduceFunction());
-      case AGGREGATING ->
-          new RowAccumulatingState.Aggregating<>(
-              parts, ((AggregatingStateDescriptor<?, V, ?>) descriptor).getAggregateFunction());
-      default -> throw new IllegalStateException("no format has the kind " + descriptor.getType());
-    };
+  private void withCache(ThrowingConsumer<ObjectCache, IOException> action) {
+    try {
+      if (cache != null) {
+        action.accept(cache);
+      }
+    } catch (IOException e) {
+      throw new FlinkRuntimeException("cannot serialize a value of a state", e);
+    }
+  }
+
+  @Override
+  public void dispose() {
+    super.dispose();
+    withCache(ObjectCache::release);
+    var unused = ofTimers.use(0);
+  }
+
+  /**
+   * Divides the share among the key groups that have timers. Each may double until the next call.
+   */
+  private void limitTimers() {
+    long count = 0;
+    int groups = 0;
+    for (KeyGroupQueue<?> queue : queues) {
+      count += queue.loadedCount();
+      groups += Integer.signum(queue.loadedCount());
+    }
+    long allowed = ofTimers.use(count * TIMER_BYTES) / TIMER_BYTES;
+    long each =
+        Math.min(allowed, 2 * count + QUEUE_CAPACITY)
+            / Math.max(groups, keyGroupRange.getNumberOfKeyGroups());
+    queues.forEach(queue -> queue.allow((int) Math.min(each, Integer.MAX_VALUE)));
   }
 
   /**
@@ -191,16 +226,21 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private void recordKeyFormat() throws IOException {
     KeyFormat format = KeyFormat.of(numberOfKeyGroups, keySerializer.snapshotConfiguration());
     if (!Arrays.equals(format.snapshot(), recordedKeySnapshot)) {
+      if (caching != null || !catalog.expectsCopies()) {
+        catalog.allowObjects();
+      }
       catalog.setKeyFormat(format);
       recordedKeySnapshot = format.snapshot();
     }
   }
 
   /**
-   * Writes the timers that are only in memory, and the formats that have changed. The snapshot of a
-   * serializer can change with use, for example when a POJO serializer meets a new subclass.
+   * Writes the objects and timers that are only in memory, and the formats that have changed. The
+   * snapshot of a serializer can change with use, for example when a POJO serializer meets a new
+   * subclass.
    */
   void flush() throws IOException {
+    withCache(ObjectCache::flush);
     queues.forEach(KeyGroupQueue::flush);
     if (!declared.isEmpty()) {
       recordKeyFormat();
@@ -215,8 +255,13 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
     }
   }
 
-  /** Continues the search for expired rows by one step in each state that has a TTL sweep. */
+  /**
+   * Continues the search for expired rows by one step in each state that has a TTL sweep, and lets
+   * the cache give way to other tasks.
+   */
   void sweep() throws IOException {
+    withCache(ObjectCache::shrink);
+    limitTimers();
     for (TtlSweep sweep : sweeps) {
       sweep.step();
     }
@@ -242,6 +287,7 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
    * included even if the operator has not declared it.
    */
   private <N> Optional<KeyScan<K, N>> scan(List<String> states) {
+    withCache(ObjectCache::writeBack);
     List<String> existing = new ArrayList<>();
     TypeSerializer<N> common = null;
     for (String state : states) {
@@ -284,6 +330,7 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   @Override
   public int numKeyValueStateEntries() {
     queues.forEach(KeyGroupQueue::flush);
+    withCache(ObjectCache::writeBack);
     int count = 0;
     for (String state : catalog.states()) {
       for (RowCursor cursor = catalog.cursor(state, keyGroupRange, BATCH_ROWS); cursor.next(); ) {
@@ -314,18 +361,20 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   public void publishQueryableStateIfEnabled(
       StateDescriptor<?, ?> descriptor, InternalKvState<?, ?, ?> state) {}
 
-  /** Returns true, because the backend keeps no object that it is given. */
+  /** Returns whether the backend keeps no object that it is given. */
   @Override
   public boolean isSafeToReuseKVState() {
-    return true;
+    return caching == null;
   }
 
   /**
-   * Returns the name of Flink's RocksDB backend. Some SQL operators choose their algorithm by this
-   * name, and then rely on copied values and sorted maps.
+   * Returns the name of the backend of Flink that behaves like this one. Some SQL operators choose
+   * their algorithm by this name, and with RocksDB they rely on copied values and sorted maps.
    */
   @Override // since Flink 2
   public String getBackendTypeIdentifier() {
-    return StateBackendLoader.ROCKSDB_STATE_BACKEND_NAME;
+    return caching == null
+        ? StateBackendLoader.ROCKSDB_STATE_BACKEND_NAME
+        : StateBackendLoader.HASHMAP_STATE_BACKEND_NAME;
   }
 }

@@ -4,6 +4,7 @@ import io.cairn.api.bare.ByteRange;
 import io.cairn.api.bare.RowKey;
 import io.cairn.api.bare.Rows;
 import java.io.IOException;
+import java.util.Arrays;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.java.tuple.Tuple2;
 import org.apache.flink.core.memory.DataInputDeserializer;
@@ -76,6 +77,25 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
   public final void setCurrentNamespace(N namespace) {
     this.namespace = namespace;
   }
+
+  @SuppressWarnings("NullAway") // Flink sets a namespace before it uses a state.
+  final N namespace() {
+    return namespace;
+  }
+
+  /** Returns whether expired rows, and expired elements of lists, may vanish at any time. */
+  final boolean hasTtl() {
+    return sweep != null;
+  }
+
+  /** Returns whether {@link #out} holds these bytes. */
+  final boolean isOutput(byte @Nullable [] bytes) {
+    return bytes != null
+        && Arrays.equals(bytes, 0, bytes.length, out.getSharedBuffer(), 0, out.length());
+  }
+
+  /** Writes what the rows do not have yet. */
+  void beforeReadingRows() throws IOException {}
 
   @Override
   public void clear() {
@@ -151,6 +171,7 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
       TypeSerializer<N> namespaceSerializer,
       TypeSerializer<V> valueSerializer)
       throws IOException {
+    beforeReadingRows();
     Tuple2<K, N> wanted =
         KvStateSerializer.deserializeKeyAndNamespace(
             keyAndNamespace, keySerializer, namespaceSerializer);

@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.state;
 
+import io.cairn.api.bare.HeapShare;
 import io.cairn.api.bare.RowCursor;
 import io.cairn.api.bare.RowKey;
 import io.cairn.api.bare.RowStore;
@@ -32,6 +33,10 @@ import org.apache.flink.util.StringUtils;
  */
 final class StateCatalog {
   private static final String PREFIX = "flink/";
+
+  /** The end of the name of an empty table whose metadata marks key groups. */
+  private static final String OBJECTS = ".objects";
+
   private static final int COPIED_ROWS = 4_096;
 
   /**
@@ -131,8 +136,32 @@ final class StateCatalog {
     store.open(tableOf(operator)).setMetadata(forAll(format.encode()));
   }
 
+  /**
+   * Returns whether release 0.4.0 may have written the operator's state, and no job has asked for
+   * objects since. That release gave every operator copies, so a job may have come to rely on them.
+   */
+  boolean expectsCopies() throws IOException {
+    return !keyFormats().isEmpty()
+        && groupsOf(tableOf(operator) + OBJECTS) < groupsOf(tableOf(operator));
+  }
+
+  private int groupsOf(String table) {
+    return store.open(table).metadata().stream()
+        .mapToInt(one -> one.lastKeyGroup() - one.firstKeyGroup() + 1)
+        .sum();
+  }
+
+  /** Records that the operator does not {@linkplain #expectsCopies expect copies}. */
+  void allowObjects() {
+    store.open(tableOf(operator) + OBJECTS).setMetadata(forAll(new byte[] {1}));
+  }
+
   int maxParallelism() {
     return maxParallelism;
+  }
+
+  HeapShare newHeapShare() {
+    return store.newHeapShare();
   }
 
   ClassLoader loader() {

@@ -1,9 +1,10 @@
 /**
  * Keeps the keyed state and the timers of Flink's operators in the tables of a Cairn task. A table
  * is a sorted collection of key-value entries, called rows. The key of a row consists of a prefix
- * and a suffix. This package takes no snapshots, because Cairn's snapshots contain the tables. Its
- * backend behaves like Flink's RocksDB backend: values are copies, and a map is iterated in the
- * order of its serialized keys.
+ * and a suffix. This package takes no snapshots, because Cairn's snapshots contain the tables. The
+ * classes whose names begin with {@code Row} behave like Flink's RocksDB backend: values are
+ * copies, and a map is iterated in the order of its serialized keys. Those whose names begin with
+ * {@code Cached} behave like the heap backend, and write the same rows later.
  *
  * <p>Each state and each timer queue is one table. Its rows have the bytes of the entries of a
  * canonical savepoint, so that state can be imported and exported without deserializing values:

@@ -176,6 +176,7 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
     for (var operator : operatorChain.getAllOperators()) {
       mailbox.calls().watch(operator.getStreamOperator());
       endpoints.watch(operator.getStreamOperator());
+      keyedState.watch(operator.getStreamOperator());
     }
     if (mainOperator instanceof SourceOperator<?, ?> source) {
       source.initReader();

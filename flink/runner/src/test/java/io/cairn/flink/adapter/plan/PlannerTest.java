@@ -137,13 +137,13 @@ final class PlannerTest {
                 "restart-strategy.fixed-delay.attempts", "7",
                 "parallelism.default", "3",
                 "pipeline.max-parallelism", "24",
-                "state.backend.type", "hashmap"));
+                "taskmanager.numberOfTaskSlots", "4"));
 
     assertEquals(3000L, plan.submission().policy().get("intervalMillis"));
     assertEquals(7L, plan.submission().policy().get("maxRestarts"));
     assertEquals(List.of(3, 3), plan.vertices().stream().map(Vertex::parallelism).toList());
     assertEquals(24, plan.keyGroups());
-    assertEquals(List.of("state.backend.type"), plan.submission().ignoredSettings());
+    assertEquals(List.of("taskmanager.numberOfTaskSlots"), plan.submission().ignoredSettings());
   }
 
   @Test

@@ -86,6 +86,6 @@ public final class FlinkBackendSuiteTest extends StateBackendTestBase<AbstractSt
 
   @Override
   protected boolean isSafeToReuseKVState() {
-    return true;
+    return snapshots == Stores.Snapshots.COPIES;
   }
 }

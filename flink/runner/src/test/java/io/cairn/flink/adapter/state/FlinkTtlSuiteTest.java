@@ -16,8 +16,12 @@ import org.junit.jupiter.api.Tag;
  * tests the cleanup that Cairn has in their place.
  */
 @Tag("full")
-public final class FlinkTtlSuiteTest extends TtlStateTestBase {
-  private final Stores stores = new Stores(Stores.Snapshots.USUAL);
+public class FlinkTtlSuiteTest extends TtlStateTestBase {
+  private final Stores stores = new Stores(kind());
+
+  Stores.Snapshots kind() {
+    return Stores.Snapshots.USUAL;
+  }
 
   @AfterEach
   void closeStores() throws IOException {

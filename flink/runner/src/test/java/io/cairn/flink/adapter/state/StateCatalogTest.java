@@ -169,7 +169,9 @@ final class StateCatalogTest {
     queue.iterator().forEachRemaining(found::add);
     assertEquals(elements, found);
     assertEquals(KEYS.size(), queue.size());
-    assertEquals(2, task.store.rows().names().size(), "the scratch table is left");
+    assertEquals(
+        List.of(),
+        task.store.rows().names().stream().filter(name -> name.endsWith(".scratch")).toList());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.RescaleRequest;
+import io.cairn.storage.state.StateMemory;
 import io.cairn.storage.state.StatePart;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
@@ -79,7 +80,7 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
 
   private final Snapshots snapshots;
   private final Path directory;
-  private final StateResources resources = new StateResources(16 << 20, 16 << 20);
+  private final StateResources resources;
   private final List<KeyedStateStore> opened = new ArrayList<>();
   private final MockEnvironment environment = MockEnvironment.builder().build();
   private ReadableConfig settings = new Configuration();
@@ -95,10 +96,19 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
     /** Cairn's snapshots, always as files of RocksDB. */
     FILES,
     /** Canonical savepoints, through {@link StoredKeyedState}. */
-    CANONICAL
+    CANONICAL,
+    /** The usual snapshots, of a backend whose cache evicts all entries after each key. */
+    EVICTING,
+    /** The usual snapshots, of a backend whose values are copies. */
+    COPIES
   }
 
   Stores(Snapshots snapshots) {
+    this(snapshots, snapshots == Snapshots.EVICTING ? 0 : StateMemory.DEFAULT_OBJECT_BYTES);
+  }
+
+  Stores(Snapshots snapshots, long objectBytes) {
+    this.resources = new StateResources(new StateMemory(32 << 20, 50, objectBytes));
     this.snapshots = snapshots;
     try {
       this.directory = Files.createTempDirectory("cairn-flink-state");
@@ -145,7 +155,11 @@ final class Stores extends AbstractStateBackend implements ConfigurableStateBack
       throws IOException {
     KeyedStateStore store = restore(given);
     opened.add(store);
-    KeyedBackends backends = new KeyedBackends(store.rows(), settings);
+    Configuration own = Configuration.fromMap(settings.toMap());
+    if (snapshots == Snapshots.COPIES) {
+      own.set(KeyedBackends.OBJECTS, false);
+    }
+    KeyedBackends backends = new KeyedBackends(store.rows(), own);
     try {
       ClassLoader loader = given.getEnv().getUserCodeClassLoader().asClassLoader();
       for (KeyedStateHandle handle : given.getStateHandles()) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class TtlSweepTest {
   private static final int TTL_MILLIS = 100;
 
-  private final Stores stores = new Stores(Stores.Snapshots.USUAL);
+  private final Stores stores = new Stores(Stores.Snapshots.COPIES);
 
   @AfterEach
   void closeStores() throws IOException {
@@ -133,5 +133,19 @@ final class TtlSweepTest {
     stores.nowMillis = 10 * TTL_MILLIS;
     task.all.sweep();
     assertEquals(1, value.value());
+  }
+
+  @Test
+  void objectsThatHaveBeenWrittenBackAreSweptToo() throws Exception {
+    try (Stores objects = new Stores(Stores.Snapshots.USUAL)) {
+      Stores.Backend<String> task = objects.task(0, 1);
+      ValueState<Long> value = value(task, ttl());
+      fill(task, value, 0, 100);
+      task.all.flush();
+      objects.nowMillis = 2 * TTL_MILLIS;
+      fill(task, value, 0, 10); // Their rows are expired, but their objects are not.
+      task.all.sweep();
+      assertEquals(10, task.numKeyValueStateEntries());
+    }
   }
 }

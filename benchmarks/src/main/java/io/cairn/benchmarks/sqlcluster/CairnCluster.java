@@ -1,0 +1,153 @@
+package io.cairn.benchmarks.sqlcluster;
+
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.cli.CairnMain;
+import io.cairn.localcluster.ClusterPlan;
+import io.cairn.localcluster.JobHandle;
+import io.cairn.localcluster.LocalCluster;
+import io.cairn.localcluster.Loopback;
+import io.cairn.process.HostPort;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Three coordinators and some agents, which run one job that the commands of a user submit. */
+final class CairnCluster implements SqlEngine {
+  static final String JOB = "measured";
+
+  /** Matches the jars of the module {@code flink-sql} that a Flink job needs on Cairn. */
+  private static final Pattern FOR_JOBS =
+      Pattern.compile(
+          "(flink-(?!statebackend|rpc-akka)|kafka-clients|zstd-jni|jackson-|scala-|kryo"
+              + "|minlog|reflectasm|objenesis|javassist|snappy|lz4|icu4j"
+              + "|snakeyaml-engine|commons-).*");
+
+  private final LocalCluster processes;
+  private final Path flinkHome;
+
+  private CairnCluster(LocalCluster processes) throws IOException {
+    this.processes = processes;
+    this.flinkHome = Files.createDirectory(processes.directory().resolve("flink"));
+    Path lib = Path.of(System.getProperty("cairn.home"), "benchmarks/flink-sql/target/lib");
+    try (Stream<Path> jars = Files.list(lib)) {
+      for (Path jar : jars.toList()) {
+        String name = String.valueOf(jar.getFileName());
+        if (FOR_JOBS.matcher(name).matches()) {
+          Files.createSymbolicLink(flinkHome.resolve(name), jar);
+        }
+      }
+    }
+  }
+
+  static CairnCluster start(int agents, int slots, Memory memory)
+      throws IOException, InterruptedException {
+    List<String> ids = IntStream.rangeClosed(1, agents).mapToObj(number -> "a" + number).toList();
+    ClusterPlan plan =
+        ClusterPlan.small("cairn-bench", ClusterPlan.Store.FILE, false)
+            .withAgents(ids, slots, memory.jvm());
+    LocalCluster processes = LocalCluster.create(plan, new Zones(memory), step -> {});
+    try {
+      processes.start();
+      return new CairnCluster(processes);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      processes.close();
+      throw e;
+    }
+  }
+
+  /** Gives each agent an address, and so a zone, of its own. */
+  private static final class Zones extends Loopback {
+    private final Memory memory;
+
+    Zones(Memory memory) {
+      this.memory = memory;
+    }
+
+    @Override
+    public Address ofAgent(String id) {
+      HostPort address = new HostPort("127.0.0." + id.substring(1), 0);
+      return new Address(address, address);
+    }
+
+    @Override
+    public String agentSettings() {
+      int percent = 100 * memory.stateMebibytes() / memory.heapMebibytes();
+      return "state: {memoryBytes: %d, objectHeapPercent: %d}\n"
+          .formatted((long) memory.stateMebibytes() << 20, percent);
+    }
+
+    @Override
+    public Map<String, String> environment(String id) {
+      return Map.of("MALLOC_ARENA_MAX", "2"); // bin/cairn sets it too.
+    }
+  }
+
+  LocalCluster processes() {
+    return processes;
+  }
+
+  /** Submits a script with a parallelism of 2, or upgrades the job to it. */
+  void apply(String script) throws IOException {
+    Path sql = Files.writeString(processes.directory().resolve("job.sql"), script);
+    String yaml =
+        "name: %s\nsql: %s\nparallelism: 2\nflink: {home: %s}\n".formatted(JOB, sql, flinkHome);
+    Path file = Files.writeString(processes.directory().resolve("job.yaml"), yaml);
+    String coordinators =
+        processes.adminAddresses().stream().map(String::valueOf).collect(Collectors.joining(","));
+    StringWriter printed = new StringWriter();
+    PrintWriter both = new PrintWriter(printed, true);
+    int exit =
+        CairnMain.commandLine()
+            .setOut(both)
+            .setErr(both)
+            .execute("job", "apply", "-f", file.toString(), "--coordinators=" + coordinators);
+    if (exit != 0) {
+      throw new IOException("the job cannot be applied: " + printed);
+    }
+  }
+
+  JobHandle job() {
+    return JobHandle.of(() -> processes.admin().retryingFor(BOUND), JOB).within(BOUND);
+  }
+
+  @Override
+  public List<Long> pids() {
+    List<String> ids = new ArrayList<>(processes.agents());
+    ids.addAll(processes.coordinators());
+    return ids.stream().map(id -> processes.child(id).pid()).toList();
+  }
+
+  @Override
+  public List<Checkpoint> checkpoints() throws IOException, InterruptedException {
+    JobHandle job = job();
+    JobInfo info = job.info();
+    if (info.attempt() > 1 || info.hasEnded()) {
+      throw new IOException("the job has failed on Cairn: " + info.reason());
+    }
+    return job.checkpoints().stream()
+        .filter(one -> one.flink() != null && one.flink().status().equals("COMPLETED"))
+        .map(
+            one ->
+                new Checkpoint(
+                    one.id(),
+                    one.durationMillis(),
+                    one.uploadedBytes(),
+                    one.stateBytes(),
+                    one.maxLocalMillis()))
+        .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    processes.close();
+  }
+}

@@ -1,0 +1,114 @@
+package io.cairn.benchmarks.sqlcluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.agent.snapshot.Directories;
+import io.cairn.benchmarks.report.Contender;
+import io.cairn.process.FreePorts;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A JobManager and a TaskManager of Flink, which run one job. */
+final class FlinkCluster implements SqlEngine {
+  private static final String HOST = "127.0.0.1";
+  private static final int JOB_MANAGER_HEAP_MIB = 768;
+
+  private final Path directory;
+  private final List<String> settings = new ArrayList<>();
+  private final List<ChildProcess> processes = new ArrayList<>();
+  private final int restPort;
+  private String job = "";
+
+  /** Chooses the settings, without starting a process. */
+  FlinkCluster(String backend, Memory memory, Path work) throws IOException {
+    directory = Files.createTempDirectory(work, "flink-");
+    List<Integer> ports = FreePorts.find(2);
+    restPort = ports.get(1);
+    for (String key :
+        List.of(
+            "jobmanager.bind-host",
+            "taskmanager.bind-host",
+            "jobmanager.rpc.address",
+            "rest.address",
+            "rest.bind-address",
+            "taskmanager.host")) {
+      settings.add(key + "=" + HOST);
+    }
+    settings.addAll(
+        List.of(
+            "jobmanager.rpc.port=" + ports.get(0),
+            "rest.port=" + restPort,
+            "taskmanager.numberOfTaskSlots=2",
+            "parallelism.default=2",
+            "taskmanager.memory.managed.size=" + memory.stateMebibytes() + "m",
+            "state.backend.type=" + backend,
+            "execution.checkpointing.incremental=true",
+            "execution.checkpointing.dir=" + directory.resolve("checkpoints").toUri(),
+            "restart-strategy.type=none"));
+  }
+
+  /** Starts the processes, and returns when the script's job has been submitted. */
+  void start(String script, Memory memory) throws IOException {
+    Path file = Files.writeString(directory.resolve("job.sql"), script);
+    processes.add(launch(memory.jvm(), "taskmanager", "none"));
+    processes.add(launch(Jvm.quickStart(JOB_MANAGER_HEAP_MIB), "jobmanager", file.toString()));
+    job = processes.get(1).awaitReady(BOUND).replaceFirst(".* ", "");
+  }
+
+  private ChildProcess launch(List<String> options, String role, String script) throws IOException {
+    List<String> command = new ArrayList<>(Contender.sqlNode(options, directory));
+    command.addAll(List.of(role, script));
+    command.addAll(settings);
+    return Launch.of(command)
+        .endingWithParent(Signal.KILL)
+        .start(role, directory.resolve(role + ".log"));
+  }
+
+  @Override
+  public List<Long> pids() {
+    return processes.stream().map(ChildProcess::pid).toList();
+  }
+
+  private JsonNode get(String path) throws IOException {
+    URI uri = URI.create("http://" + HOST + ":" + restPort + "/jobs/" + job + path);
+    try (InputStream in = uri.toURL().openStream()) {
+      return new ObjectMapper().readTree(in);
+    }
+  }
+
+  /** Flink reports the pause only for single subtasks, so it is left out. */
+  @Override
+  public List<Checkpoint> checkpoints() throws IOException {
+    if (get("/status").path("status").asText().startsWith("FAIL")) {
+      throw new IOException("the job has failed on Flink: " + get("/exceptions"));
+    }
+    List<Checkpoint> completed = new ArrayList<>();
+    for (JsonNode one : get("/checkpoints").path("history")) {
+      if (one.path("status").asText().equals("COMPLETED")) {
+        completed.add(
+            new Checkpoint(
+                one.path("id").asLong(),
+                one.path("end_to_end_duration").asLong(),
+                one.path("checkpointed_size").asLong(),
+                one.path("state_size").asLong(),
+                0));
+      }
+    }
+    return completed;
+  }
+
+  @Override
+  public void close() throws IOException {
+    processes.forEach(ChildProcess::kill);
+    Directories.delete(directory);
+  }
+}

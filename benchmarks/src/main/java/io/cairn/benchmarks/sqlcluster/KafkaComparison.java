@@ -1,0 +1,224 @@
+package io.cairn.benchmarks.sqlcluster;
+
+import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.Contender;
+import io.cairn.benchmarks.report.Target;
+import io.cairn.benchmarks.sqlcluster.KafkaRun.Result;
+import io.cairn.process.launch.Launch;
+import io.cairn.servers.KafkaServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options and the measurement of {@code bin/bench nexmark --sql --cluster}. Each run starts new
+ * processes of one engine, which work off the same events from Kafka to Kafka, exactly once.
+ */
+public final class KafkaComparison {
+  private static final List<Integer> USUAL_QUERIES = List.of(0, 4, 5, 7, 9, 11, 16, 20);
+  private static final long USUAL_EVENTS = 2_000_000;
+
+  /** For each query with large state, a number of events that gives it at least 640 MiB. */
+  private static final Map<Integer, Long> LARGE_EVENTS =
+      new TreeMap<>(
+          Map.of(4, 12_000_000L, 9, 4_000_000L, 18, 8_000_000L, 19, 5_000_000L, 20, 4_000_000L));
+
+  /** The queries whose results Kafka gets as changes. */
+  private static final Set<Integer> UPDATING = Set.of(4, 6, 9, 15, 16, 17, 18, 19);
+
+  /** What a process with large state may use beyond its heap, including the page cache. */
+  private static final long LARGE_NATIVE_BYTES = 512L << 20;
+
+  private static final String SETTINGS =
+      "SET 'execution.checkpointing.interval' = '1 s';\nSET 'pipeline.object-reuse' = 'true';\n";
+
+  private static final String HEADER =
+      """
+                    thousand events/s    checkpoints     state  memory  latency
+      query engine   wall  processor      ms       MB       MB      MB       ms""";
+
+  @Option(
+      names = "--cluster",
+      required = true,
+      description = "With --sql, run each engine as real processes, from Kafka to Kafka.")
+  @SuppressWarnings("UnusedVariable") // Giving this option selects the group.
+  private boolean cluster;
+
+  @Option(
+      names = "--large",
+      description =
+          "With --cluster, give the state 64 MiB of memory, and make it ten times as large.")
+  private boolean large;
+
+  @Option(
+      names = "--engines",
+      split = ",",
+      paramLabel = "ENGINE",
+      description = "With --cluster, only these: ${COMPLETION-CANDIDATES}.")
+  private List<Engine> engines = new ArrayList<>();
+
+  @Option(
+      names = "--longest",
+      paramLabel = "SECONDS",
+      defaultValue = "270",
+      description =
+          "With --cluster, end a run at the first checkpoint after this time"
+              + " (default ${DEFAULT-VALUE}).")
+  private int longestSeconds;
+
+  @Option(
+      names = "--latency-seconds",
+      paramLabel = "N",
+      defaultValue = "10",
+      description =
+          "With --cluster, how long the latency at half load is measured"
+              + " (default ${DEFAULT-VALUE}).")
+  private int latencySeconds;
+
+  enum Engine {
+    HASHMAP,
+    ROCKSDB,
+    FORST,
+    CAIRN
+  }
+
+  /** Measures the queries, or the usual ones if the list is empty. */
+  public void measure(
+      List<Integer> chosen, @Nullable Long events, long perSecond, Path work, BenchReport report)
+      throws Exception {
+    List<Integer> usual = large ? List.copyOf(LARGE_EVENTS.keySet()) : USUAL_QUERIES;
+    report.setting("memory", memory());
+    report.setting("the page cache is limited", large && MemoryLimit.isPossible());
+    List<Map<Engine, Result>> all = new ArrayList<>();
+    try (KafkaServer broker = KafkaServer.start(work)) {
+      System.out.println(HEADER);
+      for (int query : chosen.isEmpty() ? usual : chosen) {
+        long count =
+            events != null
+                ? events
+                : large ? LARGE_EVENTS.getOrDefault(query, USUAL_EVENTS) : USUAL_EVENTS;
+        Map<Engine, Result> results = new EnumMap<>(Engine.class);
+        for (Engine engine : engines()) {
+          try (EventTopic topic =
+              new EventTopic(broker.address(), "q" + query + "-" + engine, perSecond)) {
+            topic.fillTo(count);
+            Result result = run(engine, script(query, topic, work), topic, work);
+            results.put(engine, result);
+            System.out.println(line(query, engine, result));
+          }
+        }
+        report.detail("q" + query, results);
+        all.add(results);
+      }
+    }
+    summarize(all, report);
+  }
+
+  private List<Engine> engines() {
+    List<Engine> all = List.of(Engine.values());
+    return !engines.isEmpty() ? engines : large ? all.subList(1, all.size()) : all;
+  }
+
+  private SqlEngine.Memory memory() {
+    return large ? new SqlEngine.Memory(768, 64) : new SqlEngine.Memory(2_048, 512);
+  }
+
+  private static String script(int query, EventTopic topic, Path work)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(Contender.sqlNode(List.of(), work));
+    command.addAll(
+        List.of(
+            "script",
+            "" + query,
+            topic.sourceOptions(),
+            topic.sinkOptions(UPDATING.contains(query))));
+    return SETTINGS + Launch.of(command).runWithErrorsApart(SqlEngine.BOUND).requireSuccess();
+  }
+
+  private Result run(Engine which, String script, EventTopic topic, Path work) throws Exception {
+    MemoryLimit limit = null;
+    try (SqlEngine engine =
+        which == Engine.CAIRN
+            ? CairnCluster.start(1, 2, memory())
+            : new FlinkCluster(which.name().toLowerCase(Locale.ROOT), memory(), work)) {
+      if (engine instanceof FlinkCluster flink) {
+        flink.start(script, memory());
+      } else if (engine instanceof CairnCluster cairn) {
+        cairn.apply(script);
+      }
+      limit = large ? new MemoryLimit(engine.pids().get(0), LARGE_NATIVE_BYTES) : null;
+      return new KafkaRun(engine, topic)
+          .measure(Duration.ofSeconds(longestSeconds), Duration.ofSeconds(latencySeconds));
+    } finally {
+      if (limit != null) {
+        limit.close();
+      }
+    }
+  }
+
+  private static String line(int query, Engine engine, Result run) {
+    return String.format(
+        Locale.ROOT,
+        "q%-4d %-7s %5.0f %10.0f %7.0f %8.1f %8.0f %7.0f %8.0f",
+        query,
+        engine.name().toLowerCase(Locale.ROOT),
+        run.perSecond() / 1e3,
+        run.perProcessorSecond() / 1e3,
+        run.checkpointMillis(),
+        run.checkpointBytes() / 1e6,
+        run.stateBytes() / 1e6,
+        run.residentBytes() / 1e6,
+        run.latencyMillis());
+  }
+
+  private void summarize(List<Map<Engine, Result>> all, BenchReport report) {
+    if (!engines().contains(Engine.CAIRN)) {
+      return;
+    }
+    for (Engine peer : engines()) {
+      if (peer != Engine.CAIRN) {
+        Target target = peer == Engine.HASHMAP && !large ? Target.atLeast(1) : null;
+        report.metric("speedOver" + peer, overPeer(all, results -> rate(results, peer)), target);
+      }
+    }
+    if (large) {
+      double ratio =
+          overPeer(
+              all, results -> Math.max(rate(results, Engine.ROCKSDB), rate(results, Engine.FORST)));
+      report.metric("speedOverTheBetterOnDisk", ratio, Target.atLeast(3));
+    }
+    List<Result> own = all.stream().map(results -> results.get(Engine.CAIRN)).toList();
+    List<Long> pauses = own.stream().flatMap(run -> run.pausesMillis().stream()).sorted().toList();
+    report.metric(
+        "snapshotPauseP99Millis", pauses.get((pauses.size() * 99 - 1) / 100), Target.atMost(100));
+    report.metric(
+        "agentResidentMegabytes",
+        own.stream().mapToLong(Result::residentBytes).max().orElse(0) / 1e6,
+        null);
+  }
+
+  private static double rate(Map<Engine, Result> results, Engine engine) {
+    Result run = results.get(engine);
+    return run == null ? 0 : run.perSecond();
+  }
+
+  /** Returns the geometric mean of Cairn's rate over another. */
+  private static double overPeer(
+      List<Map<Engine, Result>> all, ToDoubleFunction<Map<Engine, Result>> peer) {
+    return Math.exp(
+        all.stream()
+            .mapToDouble(one -> Math.log(rate(one, Engine.CAIRN) / peer.applyAsDouble(one)))
+            .average()
+            .orElse(Double.NaN));
+  }
+}

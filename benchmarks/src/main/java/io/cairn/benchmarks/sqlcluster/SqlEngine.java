@@ -1,0 +1,41 @@
+package io.cairn.benchmarks.sqlcluster;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** The processes of one engine, which run one job. */
+interface SqlEngine extends Closeable {
+
+  /** The longest wait for a process or a job to start. */
+  Duration BOUND = Duration.ofMinutes(3);
+
+  /**
+   * A completed checkpoint.
+   *
+   * @param pauseMillis the longest time for which a task stood still to take its snapshot
+   */
+  record Checkpoint(long id, long millis, long writtenBytes, long stateBytes, long pauseMillis) {}
+
+  /**
+   * The memory of the process that runs the tasks.
+   *
+   * @param stateMebibytes what the state may take outside the heap, and on Cairn also as objects
+   */
+  record Memory(int heapMebibytes, int stateMebibytes) {
+    List<String> jvm() {
+      return List.of(
+          "-Xms" + heapMebibytes + "m",
+          "-Xmx" + heapMebibytes + "m",
+          "-XX:+AlwaysPreTouch",
+          "-XX:+UseG1GC");
+    }
+  }
+
+  /** Returns the ids of all processes. The one that runs the tasks comes first. */
+  List<Long> pids();
+
+  /** Returns the latest checkpoints, and fails if the job has failed or restarted. */
+  List<Checkpoint> checkpoints() throws IOException, InterruptedException;
+}

@@ -1,0 +1,9 @@
+/**
+ * Measures jobs of Flink SQL on real processes of Cairn and of Flink. Begin reading at {@link
+ * io.cairn.benchmarks.sqlcluster.KafkaComparison} for {@code bin/bench nexmark --sql --cluster},
+ * and at {@link io.cairn.benchmarks.sqlcluster.PausesCommand} for {@code bin/bench flink-pauses}.
+ */
+@NullMarked
+package io.cairn.benchmarks.sqlcluster;
+
+import org.jspecify.annotations.NullMarked;

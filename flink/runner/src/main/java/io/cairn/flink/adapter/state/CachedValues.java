@@ -1,0 +1,107 @@
+package io.cairn.flink.adapter.state;
+
+import io.cairn.api.bare.ByteRange;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps one object for each key and namespace, for value, reducing and aggregating state. */
+abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K, N, V>.Value> {
+  private final boolean mayChangeUnseen;
+
+  CachedValues(Parts<K, N, V> parts, Caching caching) {
+    super(parts, caching);
+    this.mayChangeUnseen = isWatched && !serializer.isImmutableType();
+  }
+
+  final class Value extends ObjectCache.Entry {
+    private @Nullable V object;
+    private boolean isKnown;
+    private boolean mayBeStored = true;
+    private boolean isChanged;
+    private int size;
+
+    /** The row's value, if the object may change unseen. */
+    private byte @Nullable [] stored;
+
+    @Override
+    void writeBack() throws IOException {
+      if (object == null || !(isChanged || mayChangeUnseen)) {
+        return;
+      }
+      out.clear();
+      serializer.serialize(object, out);
+      if (isChanged || !isOutput(stored)) {
+        stored = mayChangeUnseen ? out.getCopyOfBuffer() : null;
+        setSize(out.length());
+        putOutput(row(view));
+        mayBeStored = true;
+        isChanged = false;
+      }
+    }
+
+    @Override
+    void settle() {}
+
+    private void setSize(int serializedBytes) {
+      size = serializedBytes;
+      cache.resize(this, heapBytes(1, size));
+    }
+
+    private void used(V current) {
+      if (isSampleDue()) {
+        setSize(measure(current, serializer));
+      } else if (size == 0) {
+        setSize(usualBytes());
+      }
+      cache.setPending(this, 1, size);
+    }
+  }
+
+  @Override
+  final Value newEntry() {
+    return new Value();
+  }
+
+  /** Returns the object of the current key and namespace, or null. */
+  final @Nullable V object() throws IOException {
+    Value entry = entry();
+    if (!entry.isKnown) {
+      ByteRange stored = rows.get(entry.row(view));
+      entry.mayBeStored = stored != null;
+      if (stored != null) {
+        entry.object = serializer.deserialize(input(stored));
+        entry.stored = mayChangeUnseen ? stored.toByteArray() : null;
+        entry.setSize(stored.length());
+      }
+      entry.isKnown = true;
+    }
+    if (mayChangeUnseen && entry.object != null) {
+      entry.used(entry.object);
+    }
+    return entry.object;
+  }
+
+  /** Sets the object of the current key and namespace. Null removes it. */
+  final void setObject(@Nullable V object) {
+    if (object == null) {
+      clear();
+      return;
+    }
+    Value entry = entry();
+    entry.object = object;
+    entry.isKnown = true;
+    entry.isChanged = true;
+    entry.used(object);
+  }
+
+  @Override
+  public final void clear() {
+    Value entry = entry();
+    if (entry.mayBeStored) {
+      rows.delete(entry.row(view));
+    }
+    entry.object = null;
+    entry.stored = null;
+    cache.remove(entry);
+  }
+}

@@ -1,0 +1,67 @@
+package io.cairn.flink.adapter.state;
+
+import java.util.Arrays;
+import org.apache.flink.api.common.state.AggregatingStateDescriptor;
+import org.apache.flink.api.common.state.ReducingStateDescriptor;
+import org.apache.flink.api.common.state.State;
+import org.apache.flink.api.common.state.StateDescriptor;
+import org.apache.flink.api.common.typeutils.CompositeTypeSerializerSnapshot;
+import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
+
+/** Creates the state that a descriptor asks for. */
+@SuppressWarnings({"unchecked", "rawtypes"}) // The descriptor's type tells the type of V.
+final class States {
+  private States() {}
+
+  /** Returns a state that behaves like one of Flink's RocksDB backend. */
+  static <K, N, V> State ofCopies(StateDescriptor<?, V> descriptor, RowState.Parts<K, N, V> parts) {
+    return switch (descriptor.getType()) {
+      case VALUE -> new RowValueState<>(parts, descriptor.getDefaultValue());
+      case LIST -> new RowListState(parts);
+      case MAP -> new RowMapState(parts);
+      case REDUCING ->
+          new RowAccumulatingState.Reducing<>(
+              parts, ((ReducingStateDescriptor<V>) descriptor).getReduceFunction());
+      case AGGREGATING ->
+          new RowAccumulatingState.Aggregating<>(
+              parts, ((AggregatingStateDescriptor<?, V, ?>) descriptor).getAggregateFunction());
+      default -> throw new IllegalStateException("no format has the kind " + descriptor.getType());
+    };
+  }
+
+  /** Returns a state that behaves like one of Flink's heap backend. */
+  static <K, N, V> State ofObjects(
+      StateDescriptor<?, V> descriptor,
+      RowState.Parts<K, N, V> parts,
+      CachedState.Caching caching) {
+    if (caching.announcesChanges()
+        && descriptor.getType() == StateDescriptor.Type.MAP
+        && hasRows(parts.serializer().snapshotConfiguration())) {
+      return ofCopies(descriptor, parts);
+    }
+    return switch (descriptor.getType()) {
+      case VALUE -> new CachedValueState<>(parts, caching, descriptor.getDefaultValue());
+      case LIST -> new CachedListState(parts, caching);
+      case MAP -> new CachedMapState(parts, caching);
+      case REDUCING ->
+          new CachedAccumulatingState.Reducing<>(
+              parts, caching, ((ReducingStateDescriptor<V>) descriptor).getReduceFunction());
+      case AGGREGATING ->
+          new CachedAccumulatingState.Aggregating<>(
+              parts,
+              caching,
+              ((AggregatingStateDescriptor<?, V, ?>) descriptor).getAggregateFunction());
+      default -> throw new IllegalStateException("no format has the kind " + descriptor.getType());
+    };
+  }
+
+  /**
+   * Returns whether a type contains rows of SQL. Serializing such a row only copies its bytes,
+   * which costs a join less than collecting the garbage of millions of cached ones.
+   */
+  private static boolean hasRows(TypeSerializerSnapshot<?> type) {
+    return type.getClass().getName().contains("RowDataSerializer")
+        || (type instanceof CompositeTypeSerializerSnapshot<?, ?> composite
+            && Arrays.stream(composite.getNestedSerializerSnapshots()).anyMatch(States::hasRows));
+  }
+}
