@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
@@ -7,7 +8,6 @@ import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
-import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,7 +177,7 @@ final class Jobs {
 
   /** The HTTP API, which is not simulated, holds the setting back below its format level. */
   private boolean allowsStandbys() {
-    return cluster.ledger().state().members().format() >= FormatLevel.STANDBY_COPIES;
+    return cluster.ledger().state().members().format() >= SinceLevel.STANDBY_COPIES;
   }
 
   /** Someone switches the job's standby copies on or off. */

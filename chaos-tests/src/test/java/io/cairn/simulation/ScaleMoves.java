@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -14,7 +15,6 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.protocol.FormatLevel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -135,7 +135,7 @@ final class ScaleMoves {
     boolean waiting = old.scale().wish() != null && old.status() == JobStatus.RUNNING;
     boolean prepares =
         waiting
-            && before.members().format() >= FormatLevel.STANDBY_COPIES
+            && before.members().format() >= SinceLevel.STANDBY_COPIES
             && kind != CheckpointKind.RELOCATION
             && old.unfinished().stream().noneMatch(open -> open.kind() == CheckpointKind.RESCALE);
     Violation.unless(

@@ -1,12 +1,12 @@
 package io.cairn.simulation;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.protocol.FormatLevel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class SlotCheck {
   private final Set<JobId> placedByTask = new HashSet<>();
 
   void observe(World world, ClusterState state) {
-    boolean byChain = state.members().format() >= FormatLevel.CHAIN_SLOTS;
+    boolean byChain = state.members().format() >= SinceLevel.CHAIN_SLOTS;
     Map<AgentId, Integer> slots = new TreeMap<>();
     Map<AgentId, Integer> tasks = new TreeMap<>();
     for (JobState job : state.jobs().values()) {

@@ -1,5 +1,6 @@
 package io.cairn.simulation;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
@@ -7,7 +8,6 @@ import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
-import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -32,7 +32,7 @@ final class Upgrades {
 
   /** Somebody upgrades the job. The HTTP API holds the command back below its format level. */
   void touch(@Nullable JobState job) {
-    if (job != null && cluster.ledger().state().members().format() >= FormatLevel.UPGRADES) {
+    if (job != null && cluster.ledger().state().members().format() >= SinceLevel.UPGRADES) {
       Version version = world.chance(0.5) ? Version.GOOD : any(world);
       // Where only coordinators fail, no task may fail after its upgrade is done.
       boolean late = version == Version.FAILS_SOON && cluster.faults().coordinatorsOnly;

@@ -30,12 +30,6 @@ final class PaneStore<T, A> {
   private static final String TREES = "pane-tree";
   private static final Pattern LIST_NAMES = Pattern.compile(LISTS + "(?:-([1-9][0-9]{0,8}))?");
 
-  /**
-   * The lowest format level at which trees may be written. A cluster's format level tells which
-   * storage formats all of its machines can read.
-   */
-  private static final int TREE_FORMAT_LEVEL = 8;
-
   /** Up to this number of panes, using a list costs about as much as using a tree. */
   private static final int MOST_PANES_IN_A_LIST = 16;
 
@@ -57,7 +51,8 @@ final class PaneStore<T, A> {
   PaneStore(KeyedContext context, PaneRules<T, A> rules, int generation, boolean hasTrees) {
     Serializer<A> accumulators = rules.accumulators();
     boolean usesTrees =
-        hasTrees || (hasManyPanes(rules.windows()) && context.formatLevel() >= TREE_FORMAT_LEVEL);
+        hasTrees
+            || (hasManyPanes(rules.windows()) && context.formatLevel() >= SinceLevel.PANE_TREES);
     this.rules = rules;
     this.name = numbered(LISTS, generation);
     this.lists = context.value(name, Pane.serializer(accumulators));

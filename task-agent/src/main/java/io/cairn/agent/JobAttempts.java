@@ -8,8 +8,7 @@ import io.cairn.protocol.v1.RegionAttempt;
  * effects.
  *
  * <p>A job view is the message in which the leading coordinator tells the agents the current state
- * of a job. An attempt is one run of the tasks of a job; each restart begins a new attempt with a
- * higher number. Several attempts may run at once, because failover regions restart independently.
+ * of a job. Several attempts may run at once, because failover regions restart independently.
  */
 public final class JobAttempts {
   private JobAttempts() {}

@@ -10,8 +10,7 @@ import java.util.Set;
  * Checks two invariants in the agents' histories, which are the files in which the agents record
  * their events. First, an agent process never sends a checkpoint ack again after the leader has
  * confirmed that ack. Second, a task takes at most one snapshot for each checkpoint within one
- * attempt. An attempt is one execution of a job, and each restart of the job begins a new one. This
- * class is not thread-safe.
+ * attempt. This class is not thread-safe.
  */
 public final class AckChecker {
   private record TaskCheckpoint(long job, long attempt, long checkpoint, long task) {

@@ -18,8 +18,7 @@ import java.util.TreeSet;
  * <p>Each record of that job is a unique number. The job counts the records of each key, and
  * commits one line {@code number key count} for each record. It also appends each processed number
  * to a <em>witness file</em>, outside any transaction, so the witness files show replays too. Each
- * attempt has its own witness files. An attempt is one execution of the job, and each restart
- * begins a new one.
+ * attempt has its own witness files.
  *
  * @param lines how often each number was committed
  * @param counts for each key, the counts in its lines, in no particular order

@@ -5,6 +5,7 @@ import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Preflight;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.connect.RunningConnector.TaskConfigs;
@@ -41,13 +42,6 @@ final class ConnectSource<T> implements Source<T>, Preflight {
    * The source counts as idle only if it last reached the end of its input at most this long ago.
    */
   private static final long OLDEST_PROOF_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-  /**
-   * The format level that introduced two features. From this level on, Cairn may add its own
-   * entries to a connector's offsets. A source that reports itself idle may also say how long ago
-   * it saw the end of its input.
-   */
-  private static final int LEVEL_OF_PROOF = 7;
 
   private final Connector connector;
   private final Conversion<T> conversion;
@@ -149,7 +143,10 @@ final class ConnectSource<T> implements Source<T>, Preflight {
     if (now.connector().readsPostgres()) {
       PostgresTask.Setup setup =
           new PostgresTask.Setup(
-              taskClass, safe, now.connector()::validate, now.formatLevel() >= LEVEL_OF_PROOF);
+              taskClass,
+              safe,
+              now.connector()::validate,
+              now.formatLevel() >= SinceLevel.CONNECT_OFFSET_ENTRIES);
       task = () -> new PostgresTask(setup, settings);
     }
     Failures failures = connector.failures(now.settings());
@@ -232,7 +229,7 @@ final class ConnectSource<T> implements Source<T>, Preflight {
     }
     if (age > OLDEST_PROOF_NANOS) {
       now.split().pause(true);
-    } else if (now.formatLevel() >= LEVEL_OF_PROOF) {
+    } else if (now.formatLevel() >= SinceLevel.CONNECT_OFFSET_ENTRIES) {
       now.split().idle(age);
     } else {
       now.split().idle();

@@ -1,6 +1,7 @@
 package io.cairn.kafka;
 
 import io.cairn.api.InputSplit;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskContext;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,9 +27,6 @@ final class Partitions {
    * is idle only while a recent list of partitions from Kafka confirms that the instance has none.
    */
   private static final String PLACEHOLDER = "no-partition";
-
-  /** From this format level on, every agent supports {@link InputSplit#idle(long)}. */
-  private static final int AGED_PROOF_LEVEL = 7;
 
   /**
    * How long a proof of idleness is valid if its age is reported to the runtime, which then takes
@@ -91,7 +89,7 @@ final class Partitions {
 
   Partitions(TaskContext context, EndOffsets ends) {
     this.context = context;
-    this.reportsAge = context.formatLevel() >= AGED_PROOF_LEVEL;
+    this.reportsAge = context.formatLevel() >= SinceLevel.IDLE_MARKERS;
     this.ends = ends;
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskContext;
 import io.cairn.formats.RegistryException;
 import java.io.IOException;
@@ -30,12 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class Staging<T> {
   /** The topic name of stand-in messages. It is not a legal name, so no real topic can have it. */
   static final String STAND_IN = "(not serializable)";
-
-  /**
-   * The cluster must have at least this format level before checkpoints may contain stand-ins.
-   * Releases that only support lower levels would try to send them to Kafka.
-   */
-  private static final int STAND_INS_SINCE_LEVEL = 7;
 
   /**
    * The limits on the number of headers and on the length of a topic or header name. {@link
@@ -110,7 +105,7 @@ final class Staging<T> {
             + (stack.length == 0 ? "" : " at " + stack[0]);
     // Failing here keeps the record out of the checkpoint, so corrected code will receive it again.
     new BadRecords(task, policy, true).check(position(task, records), reason, 1);
-    if (task.formatLevel() < STAND_INS_SINCE_LEVEL) {
+    if (task.formatLevel() < SinceLevel.KAFKA_STAND_INS) {
       throw new IllegalStateException(
           "bad record at %s: %s; it can be skipped only after the cluster's upgrade is complete"
               .formatted(position(task, records), reason));

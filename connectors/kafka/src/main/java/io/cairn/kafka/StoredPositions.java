@@ -3,6 +3,7 @@ package io.cairn.kafka;
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskContext;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +31,6 @@ final class StoredPositions {
   static final Serializer<PartitionIdentity> IDENTITY =
       Serializers.records(PartitionIdentity.class);
 
-  private static final int IDENTITIES_LEVEL = 7;
-
   private final OperatorState<PartitionOffset> offsets;
   private final @Nullable OperatorState<PartitionIdentity> identities;
 
@@ -51,7 +50,7 @@ final class StoredPositions {
             Serializers.records(PartitionOffset.class),
             OperatorState.Redistribution.UNION);
     identities =
-        context.formatLevel() < IDENTITIES_LEVEL
+        context.formatLevel() < SinceLevel.KAFKA_TOPIC_IDS
             ? null
             : context.operatorState(IDENTITIES, IDENTITY, OperatorState.Redistribution.UNION);
   }

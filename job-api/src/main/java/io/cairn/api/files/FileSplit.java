@@ -1,5 +1,6 @@
 package io.cairn.api.files;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.encoding.format.NewerFormat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -46,12 +47,6 @@ record FileSplit(
   /** The version of the encoding for a split that has a file name, but no fingerprint. */
   private static final byte WITHOUT_FINGERPRINT = 4;
 
-  /**
-   * The lowest format level at which fingerprints may be written. A cluster's format level tells
-   * which storage formats all of its machines can read.
-   */
-  private static final int FINGERPRINT_LEVEL = 6;
-
   private static final byte VERSION = 5;
   private static final int BYTES = 1 + 5 * Long.BYTES;
 
@@ -76,7 +71,7 @@ record FileSplit(
 
   /** Returns a copy that all agents can read at the given format level. */
   FileSplit ofLevel(int formatLevel) {
-    return formatLevel < FINGERPRINT_LEVEL ? withFingerprint(Fingerprint.UNKNOWN) : this;
+    return formatLevel < SinceLevel.FILE_FINGERPRINTS ? withFingerprint(Fingerprint.UNKNOWN) : this;
   }
 
   private byte version() {

@@ -1,11 +1,12 @@
 package io.cairn.api.files;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.storage.blob.ForeignFile;
 
 /**
  * Distinguishes a file in a watched directory from a later file with the same name. Checkpoints
  * store one version for each {@link SeenFile}, provided that the cluster's storage format level is
- * at least {@value #FORMAT_LEVEL}.
+ * at least {@value SinceLevel#FILE_VERSIONS}.
  *
  * @param id the {@link SeenFile#id} of the file
  * @param modifiedMicros the file's {@link ForeignFile#modifiedMicros}
@@ -15,7 +16,6 @@ import io.cairn.storage.blob.ForeignFile;
  *     of the directory
  */
 record FileVersion(long id, long modifiedMicros, long content, int laterFiles) {
-  static final int FORMAT_LEVEL = 7;
 
   /**
    * Returns a placeholder for a file that was found by an older release, which stored no versions.

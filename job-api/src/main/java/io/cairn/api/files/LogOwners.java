@@ -2,6 +2,7 @@ package io.cairn.api.files;
 
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskContext;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * know which log a dated file belongs to.
  */
 final class LogOwners {
-  private static final int FORMAT_LEVEL = 7;
 
   /**
    * This entry in the stored list means that the family rule applies. No file can have this name.
@@ -52,7 +52,7 @@ final class LogOwners {
   LogOwners(TaskContext context, boolean hasPositions) {
     this.context = context;
     this.kept =
-        context.formatLevel() < FORMAT_LEVEL
+        context.formatLevel() < SinceLevel.LOG_OWNERS
             ? null
             : context.operatorState(
                 "tailed-logs", Serializers.string(), OperatorState.Redistribution.UNION);

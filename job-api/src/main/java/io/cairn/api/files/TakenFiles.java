@@ -2,6 +2,7 @@ package io.cairn.api.files;
 
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskContext;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -72,7 +73,7 @@ final class TakenFiles {
             Serializers.records(SeenFile.class),
             OperatorState.Redistribution.UNION);
     this.keptVersions =
-        context.formatLevel() < FileVersion.FORMAT_LEVEL
+        context.formatLevel() < SinceLevel.FILE_VERSIONS
             ? null
             : context.operatorState(
                 "watched-versions",

@@ -3,6 +3,7 @@ package io.cairn.api.outbox;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.Internal;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
 import java.io.Closeable;
@@ -26,12 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class DeadLetterWriter implements Closeable {
-  /**
-   * The lowest storage format level of the cluster at which this writer may be used. The writer
-   * relies on a newer format of the delivery position, the fine {@link Mark}, which all machines
-   * must understand.
-   */
-  private static final int FORMAT_LEVEL = 7;
 
   /**
    * The suffix that turns an outbox name into the name of its series of dead letters. The names
@@ -71,7 +66,7 @@ public final class DeadLetterWriter implements Closeable {
             .orElse(true);
     return context
         .deadLetterSink()
-        .filter(sink -> wanted && context.formatLevel() >= FORMAT_LEVEL)
+        .filter(sink -> wanted && context.formatLevel() >= SinceLevel.FINE_MARKS)
         .map(sink -> new DeadLetterWriter(context, sink, hasOwnDestination));
   }
 

@@ -8,6 +8,7 @@ import io.cairn.api.OperatorState;
 import io.cairn.api.Preflight;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
@@ -83,12 +84,6 @@ public final class Outbox<T, R>
    * point into the middle of a block.
    */
   private static final String FINE_MARKS = "fine-marks/";
-
-  /**
-   * The lowest storage format level of the cluster at which this sink seals outboxes and stores the
-   * count of consecutive bad records.
-   */
-  private static final int SEAL_LEVEL = 7;
 
   /**
    * An outbox without output delivers an empty block at this interval, so that its mark keeps
@@ -237,7 +232,8 @@ public final class Outbox<T, R>
     Map<String, Long> removed = new ConcurrentHashMap<>();
     store.open(context);
     mayHaveFineMarks =
-        (context.deadLetterSink().isPresent() && context.formatLevel() >= SEAL_LEVEL)
+        (context.deadLetterSink().isPresent()
+                && context.formatLevel() >= SinceLevel.SEALED_OUTBOXES)
             || kept.get().stream().anyMatch(entry -> entry.getKey().equals(FINE_MARKS));
     Delivery<R> delivery =
         new Delivery<>(
@@ -261,7 +257,7 @@ public final class Outbox<T, R>
     // If the state was dropped, the blocks of older outboxes are gone and must not be waited for.
     List<Succession.Entry> before = kept.get().isEmpty() ? List.of() : order.get();
     Succession succession = new Succession(name, before, removed.keySet());
-    if (context.formatLevel() >= SEAL_LEVEL && store.keepsMarks()) {
+    if (context.formatLevel() >= SinceLevel.SEALED_OUTBOXES && store.keepsMarks()) {
       unsealed.addAll(toSeal(context, before, removed.keySet()));
     }
     stagedNanos = nanoClock.getAsLong();
@@ -434,7 +430,7 @@ public final class Outbox<T, R>
     finished.removeAll(done);
     marks.putIfAbsent(open.name(), NO_MARK);
     long bad = open.delivery().badInARow();
-    if (bad > 0 && open.context().formatLevel() >= SEAL_LEVEL) {
+    if (bad > 0 && open.context().formatLevel() >= SinceLevel.SEALED_OUTBOXES) {
       marks.put(BAD_IN_A_ROW + open.context().instance(), bad);
     }
     if (mayHaveFineMarks) {

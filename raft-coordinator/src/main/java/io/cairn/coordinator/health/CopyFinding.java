@@ -23,8 +23,7 @@ import java.util.stream.Stream;
  * A problem that a job's standbys or its move have at this moment. {@link CopyTroubles} raises an
  * alarm if the problem lasts. This class has no side effects.
  *
- * <p>A standby is an agent that keeps a copy of an operator chain's state, so that it can take the
- * chain over. A move is the relocation of tasks for a rescale or for the drain of an agent.
+ * <p>The table of words in docs/architecture.md defines standbys and moves.
  *
  * @param next the remedy
  * @param uncopiedBytes the bytes left to download if the finding is about a standby's initial

@@ -18,10 +18,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader knows about the standbys of one job, and about its move. A standby is an agent
- * that keeps a copy of an operator chain's state, so that it can take the chain over. A move is the
- * relocation of tasks for a rescale or for the drain of an agent. The API, the alarms and the
- * metrics all read this class, so that they agree.
+ * What the leader knows about the standbys of one job, and about its move. The table of words in
+ * docs/architecture.md defines standbys and moves. The API, the alarms and the metrics all read
+ * this class, so that they agree.
  *
  * <p>The leader renews the {@link CopyBoard} a moment after the replicated state has changed. So
  * the board may still describe the time before a takeover or a drain. The standbys on an outdated

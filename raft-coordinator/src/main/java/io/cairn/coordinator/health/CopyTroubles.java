@@ -18,8 +18,7 @@ import java.util.function.Function;
  * every takeover, so a {@link CopyFinding} becomes a warning only if it lasts. Only the leader has
  * these warnings. This class is not thread-safe.
  *
- * <p>A standby is an agent that keeps a copy of an operator chain's state, so that it can take the
- * chain over. A move is the relocation of tasks for a rescale or for the drain of an agent.
+ * <p>The table of words in docs/architecture.md defines standbys and moves.
  */
 public final class CopyTroubles {
   /** The kinds of alarm that this class raises. */

@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -22,9 +23,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the start of attempts. An attempt is one deployment of a job, and each restart begins a new
- * one. A waiting job gets a new attempt when four conditions hold: its restart delay is over, none
- * of its checkpoints is COMMITTING, no agent is in doubt, and there are enough slots.
+ * Plans the start of {@linkplain Attempt attempts}. A waiting job gets a new attempt when four
+ * conditions hold: its restart delay is over, none of its checkpoints is COMMITTING, no agent is in
+ * doubt, and there are enough slots.
  *
  * <p>An agent is in doubt if it is REGISTERED but this leader gets no messages from it. Waiting for
  * such an agent is worthwhile, because it may reconnect with its tasks' local state. The wait is

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.PendingStop;
@@ -10,7 +11,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
-import io.cairn.coordinator.checkpoint.state.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans the checkpoints of one job. It requests them when they are due, has their metadata written,
  * and aborts them when they time out.
- *
- * <p>An attempt is one deployment of a job, and each restart begins a new one.
  */
 final class CheckpointDuties {
   /**
@@ -116,7 +114,7 @@ final class CheckpointDuties {
           open.isAcked(task) ? "" : plan.view().troubles().trouble(job.id(), open.id(), task);
       if (!trouble.isEmpty()) {
         // The text is stored, and coordinators of older releases would show its marks.
-        boolean marks = plan.view().state().hasLevel(FailureHistory.LEVEL);
+        boolean marks = plan.view().state().hasLevel(SinceLevel.FAILURE_HISTORY);
         return job.graphOf(open).taskName(task)
             + " cannot upload its snapshot: "
             + (marks ? trouble : PrivateText.plain(trouble));

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The sessions read the board to tell agents what to follow, and the HTTP API reads it to show the
  * standbys. This class is thread-safe.
  *
- * <p>A standby is an agent that keeps a copy of an operator chain's state, so that it can take the
- * chain over. A move is the relocation of tasks for a rescale or for the drain of an agent.
+ * <p>The table of words in docs/architecture.md defines standbys and moves.
  */
 public final class CopyBoard {
   private volatile @Nullable Map<JobId, JobCopies> jobs;

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.rules.Slots;
@@ -7,7 +8,6 @@ import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.protocol.FormatLevel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +23,7 @@ import java.util.TreeMap;
  * the load evenly instead. The exception is a job whose files are missing from the blob store,
  * because a local copy of the state may then be the only copy.
  *
- * <p>A standby is an agent that keeps a copy of an operator chain's state, so that it can take the
- * chain over. A move is the relocation of tasks for a rescale or for the drain of an agent.
+ * <p>The table of words in docs/architecture.md defines standbys and moves.
  */
 final class Homes {
   /** How strongly a chain is tied to its home. Stronger ties get their slots first. */
@@ -59,7 +58,7 @@ final class Homes {
     boolean standbys = job.policy().hasStandbys();
     // Below this format level, each task counts as a chain of its own. A home could then separate a
     // task from the tasks that it is chained to.
-    boolean chained = view.state().members().format() >= FormatLevel.CHAIN_SLOTS;
+    boolean chained = view.state().members().format() >= SinceLevel.CHAIN_SLOTS;
     Map<TaskKey, AgentId> assigned = view.preparations().standbysOf(job.id());
     Map<Integer, Home> homes = new TreeMap<>();
     StateLocations.chainsOf(graph, Slots.chains(view.state(), graph))

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
@@ -14,7 +15,6 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
-import io.cairn.protocol.FormatLevel;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -92,7 +92,7 @@ record Move(
   static boolean needsPreparation(ClusterState state, JobState job) {
     JobChange change = wanted(state, job);
     return change != null
-        && state.members().format() >= FormatLevel.STANDBY_COPIES
+        && state.members().format() >= SinceLevel.STANDBY_COPIES
         && JobChange.pending(state, job).stream()
             .allMatch(each -> each.phase() == JobChange.Phase.REQUESTED)
         && (change instanceof PendingUpgrade || new NewestSnapshots(job).isLarge());

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.codec.RequiredLevel;
@@ -10,7 +11,6 @@ import io.cairn.process.Daemons;
 import io.cairn.process.Futures;
 import io.cairn.process.Repeated;
 import io.cairn.process.failpoint.Failpoint;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
@@ -191,7 +191,7 @@ public final class OrphanSweep implements AutoCloseable {
 
   private OrphanPlan planOf(StoreListing listing, ClusterState after) throws IOException {
     OrphanPlan plan = OrphanPlanner.plan(listing, after);
-    return after.members().format() < FormatLevel.LIBRARIES
+    return after.members().format() < SinceLevel.LIBRARIES
         ? plan
         : plan.plus(UnusedLibraries.plan(store, after));
   }

@@ -26,10 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps the leader's {@link Preparations} up to date during one term, and publishes them on the
  * {@link CopyBoard}. Only the leader's thread may use this class.
  *
- * <p>The preparations include standbys and moves. A standby is an agent that keeps a copy of an
- * operator chain's state, so that it can take the chain over. A move is the relocation of tasks for
- * a rescale, an upgrade or the drain of an agent. The agents that copy a job's state for either
- * purpose are the job's <em>followers</em>.
+ * <p>The preparations include standbys and moves. The table of words in docs/architecture.md
+ * defines standbys and moves. The agents that copy a job's state for either purpose are the job's
+ * <em>followers</em>.
  */
 final class Preparer {
   /**

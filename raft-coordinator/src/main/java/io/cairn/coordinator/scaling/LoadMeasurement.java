@@ -1,5 +1,6 @@
 package io.cairn.coordinator.scaling;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -45,7 +46,7 @@ final class LoadMeasurement {
     this.graph = graph;
     this.before = before;
     this.after = after;
-    this.chains = OperatorChains.threads(graph, OperatorChains.FORMAT_LEVEL);
+    this.chains = OperatorChains.threads(graph, SinceLevel.CHAIN_SLOTS);
     this.threads = new double[graph.taskCount()];
   }
 

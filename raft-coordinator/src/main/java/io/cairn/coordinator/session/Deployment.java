@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -11,7 +12,6 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.replication.Term;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.PackedPlaces;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobSpec;
@@ -78,8 +78,7 @@ final class Deployment {
             .setJobId(job.id().value())
             .setAttempt(attempt.number().value())
             .setSpec(RecordCodec.encode(job.spec(), JobSpec.parser()));
-    if (places.size() > MOST_PLAIN_PLACES
-        && state.members().format() >= FormatLevel.PACKED_PLACES) {
+    if (places.size() > MOST_PLAIN_PLACES && state.members().format() >= SinceLevel.PACKED_PLACES) {
       common.setPackedPlaces(PackedPlaces.pack(places));
     } else {
       common.addAllPlaces(places);

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -17,7 +18,6 @@ import io.cairn.coordinator.leader.NewestSnapshots;
 import io.cairn.coordinator.leader.StorePaths;
 import io.cairn.coordinator.leader.TaskKey;
 import io.cairn.coordinator.replication.Term;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.CoordinatorMessage;
 import io.cairn.protocol.v1.Follow;
@@ -99,7 +99,7 @@ final class FollowPush {
   /** Sends the message of a job, if it has changed. */
   void sync(JobId id, ClusterState state) {
     JobCopies copies = board.of(id).orElse(null);
-    if (copies == null || state.members().format() < FormatLevel.STANDBY_COPIES) {
+    if (copies == null || state.members().format() < SinceLevel.STANDBY_COPIES) {
       return;
     }
     JobState job = state.job(id);

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the newest deployment, and two values for each job: its view, and the set of agents on
  * which its tasks are placed. A job's view is the message that tells agents the job's current
- * attempt and the progress of its checkpoints. An attempt is one deployment of a job, and each
- * restart begins a new one.
+ * {@linkplain Attempt attempt} and the progress of its checkpoints.
  *
  * <p>Each term has its own cache. It saves time, because every session needs both values whenever
  * the job changes, and computing the set means scanning all tasks. Only the single thread that runs

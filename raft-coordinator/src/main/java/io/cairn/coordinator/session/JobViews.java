@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
@@ -11,7 +12,6 @@ import io.cairn.coordinator.checkpoint.state.SavepointName;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.replication.Term;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RegionAttempt;
 import io.cairn.protocol.v1.RunningCheckpoint;
@@ -52,7 +52,7 @@ final class JobViews {
               .setBaseCheckpoint(open.base().value())
               .setAcksWanted(open.status().wantsAcks());
       long timeout = job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS);
-      if (formatLevel >= FormatLevel.UNALIGNED_CHECKPOINTS
+      if (formatLevel >= SinceLevel.UNALIGNED_CHECKPOINTS
           && open.kind().mayBeUnaligned()
           && timeout != CheckpointPolicy.NEVER) {
         running.setUnalignAfterMillis(timeout);

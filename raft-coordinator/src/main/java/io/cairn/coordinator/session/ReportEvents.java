@@ -1,9 +1,9 @@
 package io.cairn.coordinator.session;
 
 import com.google.protobuf.ByteString;
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.codec.AckRunCodec;
@@ -62,7 +62,7 @@ final class ReportEvents {
    */
   private static Event.TaskStatusUpdate marked(
       Event.TaskStatusUpdate event, TaskStatusUpdate status, int formatLevel) {
-    return formatLevel < FailureHistory.LEVEL
+    return formatLevel < SinceLevel.FAILURE_HISTORY
         ? event.withTexts(event.reason(), "")
         : event.withTexts(
             AgentTexts.error(status.getReason(), status.getPublicRangesList()),

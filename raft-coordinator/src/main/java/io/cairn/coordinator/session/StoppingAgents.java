@@ -1,12 +1,12 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.protocol.FormatLevel;
 
 /**
  * Decides how long an agent that has been told to stop should keep running. It stays while a job
@@ -19,7 +19,7 @@ final class StoppingAgents {
   /** Returns whether the log has yet to record that this agent is stopping. */
   static boolean isUnrecorded(ClusterState state, AgentId id) {
     AgentState agent = state.agent(id);
-    return state.members().format() >= FormatLevel.STOPPING_AGENTS
+    return state.members().format() >= SinceLevel.STOPPING_AGENTS
         && agent != null
         && !agent.stopping();
   }

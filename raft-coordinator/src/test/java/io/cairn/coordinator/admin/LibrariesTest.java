@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -24,7 +25,6 @@ import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.replication.Await;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobOutput;
 import java.io.IOException;
@@ -59,13 +59,13 @@ class LibrariesTest {
 
   @Test
   void aClusterBelowLevel10RefusesBeforeAnythingIsUploaded() throws Exception {
-    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.LIBRARIES - 1)));
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(SinceLevel.LIBRARIES - 1)));
     JsonNode refusal = admin.post("libraries/missing", "{" + field("a") + "}").json();
     assertEquals("format-level", refusal.path("code").asText());
     String detail = refusal.path("detail").asText();
     assertTrue(detail.startsWith("a job with libraries needs format level 10, but"), detail);
     Event event = new Event.SubmitJob("r", stored(0, "a"));
-    assertEquals(FormatLevel.LIBRARIES, RequiredLevel.of(event).level());
+    assertEquals(SinceLevel.LIBRARIES, RequiredLevel.of(event).level());
   }
 
   @Test
@@ -216,7 +216,7 @@ class LibrariesTest {
   }
 
   private void raise() {
-    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.LIBRARIES)));
+    admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(SinceLevel.LIBRARIES)));
   }
 
   private static String hash(String content) {

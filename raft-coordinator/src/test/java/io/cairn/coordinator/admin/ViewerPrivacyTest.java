@@ -8,10 +8,10 @@ import io.cairn.admin.Answers;
 import io.cairn.admin.answer.FailureInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.LogLine;
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
@@ -99,7 +99,7 @@ class ViewerPrivacyTest {
   /** Lets a job decline a checkpoint, fail three times, and run again with an upload that fails. */
   private void plant(int level) throws Exception {
     apply(new MemberEvent.FormatRaised(level));
-    boolean marks = level >= FailureHistory.LEVEL;
+    boolean marks = level >= SinceLevel.FAILURE_HISTORY;
     UnaryOperator<String> stored = marks ? PrivateText::ofError : text -> text;
     String marked = PrivateText.ofError(ERROR);
     Event checkpoint = new Event.CheckpointRequest(JOB, CheckpointKind.PERIODIC, "");

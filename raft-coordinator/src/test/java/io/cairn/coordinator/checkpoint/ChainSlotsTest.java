@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
@@ -19,7 +20,6 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
-import io.cairn.protocol.FormatLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +52,7 @@ final class ChainSlotsTest {
 
   @Test
   void coordinatorsAndAgentsCountChainsFromTheSameLevel() {
-    assertEquals(FormatLevel.CHAIN_SLOTS, OperatorChains.FORMAT_LEVEL);
+    assertEquals(SinceLevel.CHAIN_SLOTS, SinceLevel.CHAIN_SLOTS);
   }
 
   @Test

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.rules.StopRules;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -34,7 +34,7 @@ class StopTest {
 
   private static Scenario stopping() {
     return Scenario.running(JOB)
-        .then(new MemberEvent.FormatRaised(StopRules.LEVEL))
+        .then(new MemberEvent.FormatRaised(SinceLevel.REPEATED_STOPS))
         .completed(1, 1)
         .then(stop(StopMode.SAVEPOINT, "s"))
         .then(request(1, CheckpointKind.FINAL_SAVEPOINT, ""));

@@ -3,6 +3,7 @@ package io.cairn.coordinator.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
@@ -49,10 +50,10 @@ class JobViewsTest {
   @Test
   void checkpointsMayBeUnalignedOnceAllProcessesKnowSuchSnapshots() {
     JobState job = job(Samples.request(1, CheckpointKind.MANUAL, "one"));
-    assertFalse(told(job, FormatLevel.UNALIGNED_CHECKPOINTS - 1).hasUnalignAfterMillis());
+    assertFalse(told(job, SinceLevel.UNALIGNED_CHECKPOINTS - 1).hasUnalignAfterMillis());
     assertEquals(
         Setting.ALIGNMENT_TIMEOUT_MILLIS.usual(),
-        told(job, FormatLevel.UNALIGNED_CHECKPOINTS).getUnalignAfterMillis());
+        told(job, SinceLevel.UNALIGNED_CHECKPOINTS).getUnalignAfterMillis());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.alarm.Ages;
 import io.cairn.coordinator.alarm.StateAlarms;
 import io.cairn.coordinator.checkpoint.Samples;
@@ -101,7 +102,7 @@ class StoppingAgentsTest {
 
   @Test
   void beforeTheFormatLevelAllowsItNothingIsLoggedAndNobodyWaits() {
-    runAJobOnA1(FormatLevel.STOPPING_AGENTS - 1);
+    runAJobOnA1(SinceLevel.STOPPING_AGENTS - 1);
     apply(Samples.register("a2", "n2", 1));
 
     assertFalse(StoppingAgents.isUnrecorded(state, A1));

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param jobRoot the job's directory in the blob store, such as {@code jobs/7}
  * @param checkpointId the id of the checkpoint, which must be positive
- * @param attempt the number of the job attempt that took the snapshot. An attempt is one run of a
- *     job between two restarts. The number must be positive.
+ * @param attempt the number of the job attempt that took the snapshot. The number must be positive.
  * @param agentId the id of the agent, which is the process that runs the task. The id must match
  *     {@code [a-z0-9][a-z0-9-]{0,31}}.
  * @param task the task's name for error messages, such as {@code count/3}

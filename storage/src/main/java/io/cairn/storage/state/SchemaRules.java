@@ -18,8 +18,6 @@ import java.util.function.Consumer;
  * @param findings gets what users should know. It decides whether a loss has their consent.
  */
 public record SchemaRules(boolean keepsVersions, Consumer<CheckFinding> findings) {
-  /** The format level from which the values of a state may have versions. */
-  public static final int FORMAT_LEVEL = 13;
 
   /** The rules outside a job, which allow every change that can be made. */
   static final SchemaRules PERMISSIVE = new SchemaRules(true, finding -> {});

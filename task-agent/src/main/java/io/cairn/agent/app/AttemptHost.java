@@ -37,8 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the tasks that one failover region has on this agent, for the duration of one attempt. An
- * attempt is one run of the tasks of a job; each restart begins a new attempt with a higher number.
+ * Runs the tasks that one failover region has on this agent, for the duration of one attempt.
  *
  * <p>The state of a host normally goes from PREPARING to RUNNING to STOPPED. A failure during
  * PREPARING or RUNNING leads to FAILED.

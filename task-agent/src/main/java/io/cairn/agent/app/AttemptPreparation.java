@@ -45,9 +45,6 @@ import org.slf4j.MDC;
  * Does the work that must precede the start of an attempt's tasks. It loads the job's code, lets
  * that code define the job's graph, and restores the state. The work blocks, so it runs on a worker
  * thread.
- *
- * <p>An attempt is one run of the tasks of a job; each restart begins a new attempt with a higher
- * number.
  */
 final class AttemptPreparation {
 

@@ -1,6 +1,6 @@
 package io.cairn.agent.app;
 
-import io.cairn.protocol.FormatLevel;
+import io.cairn.api.SinceLevel;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.Edge;
 import io.cairn.protocol.v1.JobGraph;
@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * Counts the slots that a deployment takes on one agent, by the same rule as the coordinators. From
- * format level {@value FormatLevel#CHAIN_SLOTS} on, an operator chain takes one slot. Below that
+ * format level {@value SinceLevel#CHAIN_SLOTS} on, an operator chain takes one slot. Below that
  * level, every task takes one. This class has no side effects.
  *
  * <p>The format level is the version of the data formats and rules that the cluster currently uses.
@@ -38,7 +38,7 @@ final class DeploymentSlots {
               .filter(edge -> edge.getTo().equals(operator.getId()))
               .toList();
       boolean chained =
-          deploy.getFormatLevel() >= FormatLevel.CHAIN_SLOTS
+          deploy.getFormatLevel() >= SinceLevel.CHAIN_SLOTS
               && inputs.size() == 1
               && allowsChaining(inputs.get(0));
       int first = firstTasks.getOrDefault(operator.getId(), 0);

@@ -29,8 +29,7 @@ import org.slf4j.LoggerFactory;
  * missing region that should run.
  *
  * <p>A job view is the message in which the leading coordinator tells the agents the current state
- * of a job. An attempt is one run of the tasks of a job; each restart begins a new attempt with a
- * higher number.
+ * of a job.
  *
  * <p>Only the agent's decision thread may use this class.
  */

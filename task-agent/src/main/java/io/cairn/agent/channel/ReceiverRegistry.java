@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  * Holds the input channels of this agent's tasks, so that incoming connections can find them by
  * key. It also remembers the newest attempt of each job that was deployed here, so that senders of
  * older attempts are refused. This class is thread-safe.
- *
- * <p>An attempt is one run of the tasks of a job; each restart begins a new attempt with a higher
- * number.
  */
 public final class ReceiverRegistry {
   /** The number of jobs whose newest attempt is remembered. Each takes about 100 bytes. */

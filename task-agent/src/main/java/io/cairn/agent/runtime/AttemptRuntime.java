@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the tasks that one attempt of a job has on this agent, with one thread for each operator
- * chain. An attempt is one run of the tasks of a job; each restart begins a new attempt with a
- * higher number.
+ * chain.
  *
  * <p>Only {@link #start} and {@link #stop} do any work. The other methods just record or report
  * something, so any thread may call them at any time, and repeating a call does no harm.

@@ -1,7 +1,7 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.task.TaskIdentity;
-import io.cairn.protocol.FormatLevel;
+import io.cairn.api.SinceLevel;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
 import java.util.Map;
@@ -33,7 +33,7 @@ record ChainServices(
     StateSettings settings =
         new StateSettings(stateResources, task.plan().keyGroups(), task.keyGroups());
     // Paced compactions need more levels in RocksDB than older releases can open.
-    return task.spec().formatLevel() >= FormatLevel.STANDBY_COPIES
+    return task.spec().formatLevel() >= SinceLevel.STANDBY_COPIES
         ? settings
         : settings.withPacedFileBytes(0);
   }

@@ -31,9 +31,6 @@ import java.util.List;
  * passes the leader's messages to this listener, and asks it for the content of each heartbeat. All
  * methods are called on the session's thread and must not block. Messages from an older term are
  * never passed on.
- *
- * <p>An attempt is one run of the tasks of a job; each restart begins a new attempt with a higher
- * number.
  */
 public interface SessionListener {
 

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Describes one attempt of a job: everything that an agent needs to know to run the job's tasks. An
- * attempt is one run of the tasks of a job; each restart begins a new attempt with a higher number.
+ * Describes one attempt of a job: everything that an agent needs to know to run the job's tasks.
  *
  * @param clusterId the id of the cluster that runs the job; a local run without a cluster has an id
  *     of its own

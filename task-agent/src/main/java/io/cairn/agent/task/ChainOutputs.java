@@ -3,6 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.agent.channel.ChannelException;
 import io.cairn.agent.channel.ChannelLimits;
 import io.cairn.agent.channel.OutputChannel;
+import io.cairn.api.SinceLevel;
 import io.cairn.protocol.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -197,7 +198,7 @@ public final class ChainOutputs {
    *     record exceeds the maximum size
    */
   void checkInPieces(int bytes) {
-    if (formatLevel < FormatLevel.TIMED_ROWS) {
+    if (formatLevel < SinceLevel.TIMED_ROWS) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,

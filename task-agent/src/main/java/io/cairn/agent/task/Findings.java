@@ -2,6 +2,7 @@ package io.cairn.agent.task;
 
 import io.cairn.api.CheckFinding;
 import io.cairn.api.OperatorKind;
+import io.cairn.api.SinceLevel;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.SchemaRules;
 import java.util.LinkedHashSet;
@@ -38,7 +39,7 @@ public final class Findings {
   SchemaRules schemaRules(TaskIdentity task) {
     boolean isConnector = task.node().kind() != OperatorKind.TRANSFORM;
     return new SchemaRules(
-        task.spec().formatLevel() >= SchemaRules.FORMAT_LEVEL,
+        task.spec().formatLevel() >= SinceLevel.VALUE_VERSIONS,
         finding -> {
           // Most lists of sources and sinks are those of Cairn's connectors, which users cannot
           // mend.

@@ -5,9 +5,9 @@ import io.cairn.api.CheckFinding;
 import io.cairn.api.JobPlan;
 import io.cairn.api.KeyBy;
 import io.cairn.api.OperatorCode;
+import io.cairn.api.SinceLevel;
 import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.encoding.bytes.ByteWriter;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +69,7 @@ public final class KeyFingerprints {
         Objects.requireNonNullElse(state.getList(OperatorStateNames.KEYS), List.of());
     state.remove(OperatorStateNames.KEYS);
     // An agent of an earlier release would keep the entry unchanged when the job's code changes.
-    if (task.spec().formatLevel() < FormatLevel.KEY_FINGERPRINTS
+    if (task.spec().formatLevel() < SinceLevel.KEY_FINGERPRINTS
         || context.store().storedStates().isEmpty()) {
       return Optional.empty();
     }

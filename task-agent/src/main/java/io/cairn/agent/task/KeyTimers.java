@@ -2,9 +2,9 @@ package io.cairn.agent.task;
 
 import io.cairn.api.MapState;
 import io.cairn.api.Serializers;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.Timer;
 import io.cairn.api.Timers;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.TimedRows;
 import java.util.OptionalLong;
@@ -73,7 +73,7 @@ final class KeyTimers implements Timers {
   KeyTimers(KeyedStateStore store, int formatLevel) {
     this.store = store;
     this.state = PROCESSING_TIME_ROWS;
-    boolean mixed = formatLevel < FormatLevel.TIMED_ROWS;
+    boolean mixed = formatLevel < SinceLevel.TIMED_ROWS;
     if (store.storedStates().contains(OLDER)) {
       // An older agent may have changed the map since the rows were written, so the rows are
       // rebuilt from the map.
@@ -125,7 +125,7 @@ final class KeyTimers implements Timers {
       throw new IllegalStateException(
           ("timer '%s': timers with names need format level %d; upgrade all coordinators"
                   + " and agents to this release")
-              .formatted(name, FormatLevel.TIMED_ROWS));
+              .formatted(name, SinceLevel.TIMED_ROWS));
     }
     NamedTimers all = named();
     return new Timer() {

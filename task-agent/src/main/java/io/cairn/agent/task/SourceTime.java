@@ -4,8 +4,8 @@ import io.cairn.api.BadRecordException;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
 import io.cairn.api.SideOutput;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskMetrics;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,11 +22,6 @@ import java.util.concurrent.TimeUnit;
  * in the future from advancing the watermark. Only the task's thread may use this class.
  */
 public final class SourceTime<T> {
-  /**
-   * The lowest format level (the version of the cluster's data formats) at which channels carry
-   * idle markers. An idle marker tells the receiver when the sender last found nothing to read.
-   */
-  private static final int IDLE_PROOFS_LEVEL = 7;
 
   /**
    * The largest valid timestamp. It leaves room to add a window's length without overflow, and
@@ -71,11 +66,11 @@ public final class SourceTime<T> {
     if (rule.isEmpty()) {
       return;
     }
-    if (context.formatLevel() < FormatLevel.TIMED_ROWS) {
+    if (context.formatLevel() < SinceLevel.TIMED_ROWS) {
       throw new IllegalStateException(
           ("withWatermarks needs format level %d: upgrade all coordinators and agents to"
                   + " this release")
-              .formatted(FormatLevel.TIMED_ROWS));
+              .formatted(SinceLevel.TIMED_ROWS));
     }
     SourceTime<T> time =
         new SourceTime<>(
@@ -97,7 +92,7 @@ public final class SourceTime<T> {
       throws IOException {
     this.rule = rule;
     this.futureRecords = futureRecords;
-    this.sendsProofs = formatLevel >= IDLE_PROOFS_LEVEL;
+    this.sendsProofs = formatLevel >= SinceLevel.IDLE_MARKERS;
     this.restored = SplitWatermarks.read(state);
     this.future = new FutureTimestamps(rule.watermarks());
     ended.watermark(WatermarkValues.END);

@@ -6,7 +6,7 @@ import io.cairn.api.OperatorKind;
 import io.cairn.api.OperatorState.Redistribution;
 import io.cairn.api.ParameterStore;
 import io.cairn.api.Serializers;
-import io.cairn.protocol.FormatLevel;
+import io.cairn.api.SinceLevel;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.OperatorStateStore;
@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
  * Keeps the parameters of a task's states in its operator state, as a list of {@link
  * ParameterEntry} that every task gets in a rescale. Only the task's thread may use this class.
  *
- * <p>Below {@link FormatLevel#PARAMETERS}, an agent of an older release may take over the task. It
+ * <p>Below {@link SinceLevel#PARAMETERS}, an agent of an older release may take over the task. It
  * would pass the list on unread, even if it ran other parameters. The list then has another name,
  * and is only a <em>hint</em>. A hint is compared with new code, so that the first upgrade of a job
  * can be checked, but code that merely restarts overrules it. A hint is split in a rescale, because
@@ -85,7 +85,7 @@ public final class TaskParameters implements ParameterStore {
     Arrays.fill(firstWatermarks, UNKNOWN);
     Arrays.fill(restoredWatermarks, UNKNOWN);
     this.wasHint = store.operatorState().getList(OperatorStateNames.PARAMETERS) == null;
-    this.isHint = wasHint && identity.spec().formatLevel() < FormatLevel.PARAMETERS;
+    this.isHint = wasHint && identity.spec().formatLevel() < SinceLevel.PARAMETERS;
     try {
       restore(store.operatorState());
     } catch (IOException e) {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.channel.ChannelLimits;
-import io.cairn.protocol.FormatLevel;
+import io.cairn.api.SinceLevel;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ class ElementsTest {
   void whereOlderAgentsReadARecordBeyondABufferIsRefusedByItsSize() {
     int size = ChannelLimits.MAX_BUFFER_BYTES;
     OutputPort older =
-        new ChainOutputs(new EndlessRoom(), 1, FormatLevel.TIMED_ROWS - 1)
+        new ChainOutputs(new EndlessRoom(), 1, SinceLevel.TIMED_ROWS - 1)
             .open(new Listening(new ArrayDeque<>()));
     Exception e =
         assertThrows(IllegalArgumentException.class, () -> older.record(new byte[size], size));

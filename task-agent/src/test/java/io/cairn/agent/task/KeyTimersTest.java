@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.api.MapState;
 import io.cairn.api.Serializers;
+import io.cairn.api.SinceLevel;
 import io.cairn.api.Timer;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeyTimersTest {
-  private static final int OLDER_LEVEL = FormatLevel.TIMED_ROWS - 1;
+  private static final int OLDER_LEVEL = SinceLevel.TIMED_ROWS - 1;
 
   @TempDir Path directory;
   private StateResources resources;
@@ -88,7 +88,7 @@ class KeyTimersTest {
     timers = new KeyTimers(store, OLDER_LEVEL);
     assertEquals(40, timers.nextAtMillis());
     restore();
-    timers = new KeyTimers(store, FormatLevel.TIMED_ROWS);
+    timers = new KeyTimers(store, SinceLevel.TIMED_ROWS);
     assertFalse(store.storedStates().contains("cairn.timers"));
     assertEquals(List.of("1@40"), fired(timers, 99));
     assertEquals(List.of(), fired(timers, Long.MAX_VALUE));
@@ -102,7 +102,7 @@ class KeyTimersTest {
 
   @Test
   void aTimerWithANameIsPutOffTakenBackAndSetEarlier() throws Exception {
-    KeyTimers timers = new KeyTimers(store, FormatLevel.TIMED_ROWS);
+    KeyTimers timers = new KeyTimers(store, SinceLevel.TIMED_ROWS);
     Timer close = timers.named("close");
     store.setCurrentKey(key(1));
     close.set(100);
@@ -122,7 +122,7 @@ class KeyTimersTest {
     assertEquals(OptionalLong.empty(), close.atMillis());
     restore();
 
-    KeyTimers restored = new KeyTimers(store, FormatLevel.TIMED_ROWS);
+    KeyTimers restored = new KeyTimers(store, SinceLevel.TIMED_ROWS);
     assertEquals(List.of("4close@100"), fired(restored, 250));
     store.setCurrentKey(key(1));
     assertEquals(OptionalLong.of(300), restored.named("close").atMillis());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Serializers;
+import io.cairn.api.SinceLevel;
 import io.cairn.testing.FakeTaskContext.SplitState;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -161,9 +162,9 @@ class WatchedChangesTest {
   @Test
   void aCheckpointWithoutVersionsIsContinued() throws Exception {
     write("a", "1\n");
-    run.formatLevel = FileVersion.FORMAT_LEVEL - 1;
+    run.formatLevel = SinceLevel.FILE_VERSIONS - 1;
     run.start(1).run(7).checkpoint();
-    run.formatLevel = FileVersion.FORMAT_LEVEL;
+    run.formatLevel = SinceLevel.FILE_VERSIONS;
     assertEquals(List.of("1"), run.start(1).run(7).read);
     Files.delete(inbox.resolve("a"));
     run.run(2);

@@ -12,9 +12,8 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Renders the fields {@code standby} and {@code move} of a job. A standby is an agent that keeps a
- * copy of an operator chain's state, so that it can take the chain over. A move is the relocation
- * of tasks for a rescale or for the drain of an agent. This class has no side effects.
+ * Renders the fields {@code standby} and {@code move} of a job. The table of words in
+ * docs/architecture.md defines standbys and moves. This class has no side effects.
  */
 final class CopyLines {
   /**

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.admin.commands;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
@@ -60,7 +60,7 @@ final class FormatGate {
     if (event instanceof Event.SubmitJob submit
         && submit.restore() != null
         && submit.restore().dropsStates()) {
-      return declared.max(new RequiredLevel(RestoreOrigin.PROOF_LEVEL, "dropping a single state"));
+      return declared.max(new RequiredLevel(SinceLevel.DROPPED_STATES, "dropping a single state"));
     }
     return declared;
   }

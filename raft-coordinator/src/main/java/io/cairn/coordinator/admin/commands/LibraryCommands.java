@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.Listing;
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.checkpoint.state.LibraryUse;
 import io.cairn.coordinator.codec.RequiredLevel;
@@ -12,7 +13,6 @@ import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.LibraryFiles;
 import io.cairn.coordinator.replication.ReplicatedState;
-import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.List;
@@ -32,7 +32,7 @@ import java.util.function.BiFunction;
  */
 public final class LibraryCommands {
   private static final RequiredLevel LEVEL =
-      new RequiredLevel(FormatLevel.LIBRARIES, "a job with libraries");
+      new RequiredLevel(SinceLevel.LIBRARIES, "a job with libraries");
 
   private final ReplicatedState replica;
   private final BlobStore blobs;

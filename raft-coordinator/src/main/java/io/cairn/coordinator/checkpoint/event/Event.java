@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.event;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -8,7 +9,6 @@ import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -191,7 +191,7 @@ public sealed interface Event
       @Field({7, 8}) SalvageWait salvage,
       @Field(value = 9, level = 5, ignorable = true) boolean incurable,
       @Field(value = 10, level = RuleLevel.STORE_OUTAGES, ignorable = true) boolean storeOutage,
-      @Field(value = 11, level = FailureHistory.LEVEL) String trace,
+      @Field(value = 11, level = SinceLevel.FAILURE_HISTORY) String trace,
       @Field(value = 14, level = RuleLevel.FATAL_FAILURES, ignorable = true) boolean fatal)
       implements OfJob {
     public TaskStatusUpdate {

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.graph;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
@@ -21,9 +22,9 @@ public record Edge(
     @Field(1) String from,
     @Field(2) String to,
     @Field(3) Partitioning partitioning,
-    @Field(value = 4, level = OperatorChains.FORMAT_LEVEL, feature = "an edge that is not chained")
+    @Field(value = 4, level = SinceLevel.CHAIN_SLOTS, feature = "an edge that is not chained")
         boolean unchained,
-    @Field(value = 5, level = OperatorChains.FORMAT_LEVEL, feature = "the name of a side output")
+    @Field(value = 5, level = SinceLevel.CHAIN_SLOTS, feature = "the name of a side output")
         String side) {
   /** How the receiving task of a record is chosen. */
   public enum Partitioning implements Coded {

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.graph;
 
+import io.cairn.api.SinceLevel;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +21,6 @@ import java.util.Map;
  * stored formats that the whole cluster has agreed to use.
  */
 public final class OperatorChains {
-  /** The format level from which a chain takes one slot. Below it, every task takes a slot. */
-  public static final int FORMAT_LEVEL = 8;
 
   static final int NONE = -1;
 
@@ -37,8 +36,8 @@ public final class OperatorChains {
   }
 
   /**
-   * Returns the chains as a cluster of this format level counts them. Below {@link #FORMAT_LEVEL},
-   * every task is a chain of its own.
+   * Returns the chains as a cluster of this format level counts them. Below {@link
+   * SinceLevel#CHAIN_SLOTS}, every task is a chain of its own.
    */
   public static OperatorChains of(JobGraph graph, int formatLevel) {
     OperatorChains threads = threads(graph, formatLevel);
@@ -54,7 +53,7 @@ public final class OperatorChains {
   public static OperatorChains threads(JobGraph graph, int formatLevel) {
     int[] upstream = new int[graph.taskCount()];
     Arrays.fill(upstream, NONE);
-    if (formatLevel < FORMAT_LEVEL) {
+    if (formatLevel < SinceLevel.CHAIN_SLOTS) {
       return new OperatorChains(upstream, false);
     }
     Map<String, Integer> inputs = new HashMap<>();
@@ -100,7 +99,8 @@ public final class OperatorChains {
   /**
    * Returns whether the task takes a slot of its own. That is the case unless it is chained to a
    * task on the same agent. A chain that was placed before the cluster reached {@link
-   * #FORMAT_LEVEL} may be spread over several agents. Each piece of such a chain takes a slot.
+   * SinceLevel#CHAIN_SLOTS} may be spread over several agents. Each piece of such a chain takes a
+   * slot.
    *
    * @param places where each task of the graph runs, in task order
    */

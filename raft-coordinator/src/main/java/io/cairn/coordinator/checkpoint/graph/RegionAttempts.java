@@ -5,10 +5,9 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import org.pcollections.TreePMap;
 
 /**
- * Records the attempt with which each {@linkplain FailoverRegions failover region} of a job
- * started. An attempt is one deployment of the job, and each restart gets a new attempt number. A
- * task failure stops only its own region. The other regions keep running under their old attempt
- * number.
+ * Records the {@linkplain Attempt attempt} with which each {@linkplain FailoverRegions failover
+ * region} of a job started. A task failure stops only its own region. The other regions keep
+ * running under their old attempt number.
  *
  * @param whole the attempt of all regions that are not listed in {@code apart}
  * @param apart the regions that have restarted since the attempt {@code whole}, and the regions

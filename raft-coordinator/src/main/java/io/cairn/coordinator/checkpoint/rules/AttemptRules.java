@@ -24,10 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rules for starting an attempt of a job. An attempt is one deployment of a job, and each
- * restart begins a new one.
- */
+/** The rules for starting an {@linkplain Attempt attempt} of a job. */
 public final class AttemptRules {
   private AttemptRules() {}
 

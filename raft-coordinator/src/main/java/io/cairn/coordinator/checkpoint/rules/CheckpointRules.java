@@ -30,10 +30,7 @@ import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rules for requesting a checkpoint, and for the progress reports of its tasks. An attempt is
- * one deployment of a job, and each restart begins a new one.
- */
+/** The rules for requesting a checkpoint, and for the progress reports of its tasks. */
 public final class CheckpointRules {
   /**
    * The maximum number of unfinished checkpoints per job. It is the highest allowed value of {@link

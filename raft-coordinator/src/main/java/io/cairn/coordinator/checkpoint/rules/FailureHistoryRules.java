@@ -1,12 +1,12 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Failure;
-import io.cairn.coordinator.checkpoint.state.FailureHistory;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
@@ -53,7 +53,7 @@ final class FailureHistoryRules {
   }
 
   private static JobState with(ClusterState state, JobState job, Failure failure) {
-    return state.hasLevel(FailureHistory.LEVEL)
+    return state.hasLevel(SinceLevel.FAILURE_HISTORY)
         ? job.withCounters(job.counters().withHistory(job.counters().history().plus(failure)))
         : job;
   }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -12,22 +13,17 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.Set;
 
 /**
- * The rules for the failure and the end of a job. They cover a failed attempt, a job that has
- * failed too often to be restarted, and a user's request to stop a job. An attempt is one
- * deployment of a job, and each restart begins a new one.
+ * The rules for the failure and the end of a job. They cover a failed {@linkplain Attempt attempt},
+ * a job that has failed too often to be restarted, and a user's request to stop a job.
  */
 final class JobRules {
-  /**
-   * The version of the cluster's stored formats from which a user can cancel a FAILED job.
-   * Cancelling acknowledges the failure and clears the alarm about it.
-   */
-  private static final int SEEN_LEVEL = 3;
 
   private JobRules() {}
 
@@ -161,7 +157,7 @@ final class JobRules {
     JobState job = state.existing(event.job());
     if (job.status() == JobStatus.FAILED
         && event.mode() == StopMode.CANCEL
-        && state.members().format() >= SEEN_LEVEL) {
+        && state.members().format() >= SinceLevel.CANCELLED_FAILURES) {
       return Verdict.accepted(state.with(job.withStatus(JobStatus.CANCELLED)));
     }
     if (job.status().isEnded()) {

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -20,11 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param formatLevel the cluster's format level
  */
 public record PendingRescale(@Override JobState job, int formatLevel) implements JobChange {
-  /**
-   * The format level from which a job keeps taking checkpoints until its RESCALE checkpoint begins.
-   * The leader uses that time to copy the state to the agents that will need it.
-   */
-  private static final int PREPARED_LEVEL = 9;
 
   private static final int LEVEL_OF_RELEASE_0_3 = 6;
 
@@ -60,7 +56,7 @@ public record PendingRescale(@Override JobState job, int formatLevel) implements
 
   /** Returns whether the job still runs normally, so that a user may replace the rescale. */
   private boolean isPreparing() {
-    return formatLevel >= PREPARED_LEVEL
+    return formatLevel >= SinceLevel.PREPARED_RESCALES
         && job.status() == JobStatus.RUNNING
         && phase() == Phase.REQUESTED;
   }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -42,7 +43,7 @@ public record PendingStop(@Override JobState job, JobSavepoints.Stop stop) imple
    */
   @Override
   public ClusterState aborted(ClusterState state, CheckpointState cut, AbortCause cause) {
-    if (state.members().format() < StopRules.LEVEL) {
+    if (state.members().format() < SinceLevel.REPEATED_STOPS) {
       return state;
     }
     long took = state.elapsedMillis() - cut.requestedElapsedMillis();

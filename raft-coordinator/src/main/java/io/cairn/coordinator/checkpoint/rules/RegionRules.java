@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -9,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
@@ -19,15 +21,9 @@ import java.util.function.IntPredicate;
  * job that is stopping, moving to other agents, rescaling or upgrading restarts as a whole, because
  * each of these operations needs one checkpoint that all tasks take together.
  *
- * <p>An attempt is one deployment of a job, and each restart begins a new one. A region is down
- * while it waits for the next attempt.
+ * <p>A region is down while it waits for the next {@linkplain Attempt attempt}.
  */
 public final class RegionRules {
-  /**
-   * The version of the cluster's stored formats from which one failover region can restart without
-   * the others.
-   */
-  static final int LEVEL = 5;
 
   private RegionRules() {}
 
@@ -82,7 +78,7 @@ public final class RegionRules {
   }
 
   private static boolean mayGoOn(ClusterState state, JobState job, AttemptState attempt) {
-    return state.members().format() >= LEVEL
+    return state.members().format() >= SinceLevel.FAILOVER_REGIONS
         && job.status() != JobStatus.STOPPING
         && !attempt.relocating()
         && attempt.finalCompleted().isNone()

@@ -9,15 +9,16 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for salvaging a checkpoint whose attempt has failed. An attempt is one deployment of a
- * job, and each restart begins a new one. To salvage a checkpoint is to let its uploads finish
- * after the job has failed, so that the job can restart from it.
+ * The rules for salvaging a checkpoint whose {@linkplain Attempt attempt} has failed. To salvage a
+ * checkpoint is to let its uploads finish after the job has failed, so that the job can restart
+ * from it.
  *
  * <p>A checkpoint can still complete if the log shows that every snapshot that is not uploaded yet
  * is on an agent's disk (the phase LOCAL). The job is then SALVAGING while the agents finish their

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -16,11 +17,6 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
  * with a savepoint. {@link PendingStop} handles a savepoint that fails.
  */
 public final class StopRules {
-  /**
-   * The version of the cluster's stored formats from which the job keeps running between two tries
-   * to take the savepoint.
-   */
-  public static final int LEVEL = 5;
 
   private StopRules() {}
 
@@ -41,7 +37,7 @@ public final class StopRules {
 
   /** Withdraws a stop at a user's request, so that the job keeps running. */
   static Verdict takeBack(ClusterState state, JobState job, String who) {
-    if (state.members().format() < LEVEL || job.savepoints().stop() == null) {
+    if (state.members().format() < SinceLevel.REPEATED_STOPS || job.savepoints().stop() == null) {
       return Verdict.conflict(state, job.id() + " is not stopping with a savepoint");
     }
     CheckpointState newest = job.checkpoint(job.newestCompleted());

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -136,7 +137,7 @@ public final class SubmitRules {
     return submitted
         .withSavepoints(
             new JobSavepoints(
-                null, origin.unproven(state.members().format() >= RestoreOrigin.PROOF_LEVEL)))
+                null, origin.unproven(state.members().format() >= SinceLevel.DROPPED_STATES)))
         .withCounters(
             submitted
                 .counters()

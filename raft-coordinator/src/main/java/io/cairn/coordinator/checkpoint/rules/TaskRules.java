@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -90,7 +91,7 @@ final class TaskRules {
    * permanently as soon as a task reports a failure that no retry can fix.
    */
   private static boolean isNew(ClusterState state, JobState job) {
-    return state.members().format() >= RegionRules.LEVEL
+    return state.members().format() >= SinceLevel.FAILOVER_REGIONS
         && job.status() == JobStatus.DEPLOYING
         && job.newestCompleted().isNone()
         && job.versions().inProgress() == null;

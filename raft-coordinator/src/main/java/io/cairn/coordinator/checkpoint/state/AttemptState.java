@@ -18,9 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The newest attempt of a job. An attempt is one deployment of a job, and each restart begins a new
- * one. If only some failover regions fail, the others keep running into the next attempt. A region
- * is called down while it is stopped and others run.
+ * The newest {@linkplain Attempt attempt} of a job. If only some failover regions fail, the others
+ * keep running into the next attempt. A region is called down while it is stopped and others run.
  *
  * @param number the attempt's number, which increases within its job
  * @param status the attempt's status

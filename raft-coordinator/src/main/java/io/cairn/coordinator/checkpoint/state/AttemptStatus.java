@@ -1,11 +1,9 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/**
- * The status of a job's attempt. An attempt is one deployment of a job, and each restart begins a
- * new one. See docs/internals/state-machines.md.
- */
+/** The status of a job's {@linkplain Attempt attempt}. See docs/internals/state-machines.md. */
 public enum AttemptStatus implements Coded {
   /** The tasks are placed, but not all of them have reported RUNNING. */
   DEPLOYING,

@@ -17,9 +17,6 @@ public record FailureHistory(@Field(1) List<Failure> groups) {
    */
   public static final int MAX_GROUPS = 8;
 
-  /** The format level from which failures are recorded, and the texts of agents have marks. */
-  public static final int LEVEL = 13;
-
   /** The history of a job that has not failed. */
   public static final FailureHistory NONE = new FailureHistory(List.of());
 

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import org.pcollections.TreePMap;
@@ -19,7 +20,7 @@ import org.pcollections.TreePMap;
  * 0.55 KB in a snapshot. The totals are 8 to 17 MB in memory and 1 to 12 MB in a snapshot.
  *
  * @param ofEachJob how many checkpoints each job always keeps; 0 if the format level is below
- *     {@link #EACH_JOB_LEVEL}
+ *     {@link SinceLevel#HISTORY_OF_EACH_JOB}
  * @param others the checkpoints that may be forgotten, oldest first
  * @param detailed the checkpoints that still have their per-task rows, with the number of rows
  * @param size the number of all ended checkpoints
@@ -36,9 +37,6 @@ public record History(
    * with checkpoints is new.
    */
   public static final int EACH_JOB = 20;
-
-  /** The format level from which each job keeps its own newest checkpoints. */
-  static final int EACH_JOB_LEVEL = 3;
 
   /**
    * The maximum number of summaries that the cluster keeps in addition to the {@link #EACH_JOB}
@@ -71,7 +69,7 @@ public record History(
 
   /** Returns the empty history of a cluster with this format level. */
   public static History empty(int formatLevel) {
-    int ofEachJob = formatLevel < EACH_JOB_LEVEL ? 0 : EACH_JOB;
+    int ofEachJob = formatLevel < SinceLevel.HISTORY_OF_EACH_JOB ? 0 : EACH_JOB;
     return new History(ofEachJob, TreePMap.empty(), TreePMap.empty(), 0, 0);
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Editable;
@@ -10,11 +11,10 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
  * The id counters and totals of a job. The totals cover the job's whole life, including checkpoints
  * that are no longer remembered.
  *
- * <p>An attempt is one deployment of a job, and each restart begins a new one. A value that is "not
- * hashed" is left out of the hash by which replicas compare their states.
+ * <p>A value that is "not hashed" is left out of the hash by which replicas compare their states.
  *
  * @param lastCheckpoint newest checkpoint id allocated
- * @param lastAttempt newest attempt number allocated
+ * @param lastAttempt newest {@linkplain Attempt attempt} number allocated
  * @param completed the number of completed checkpoints
  * @param aborted the number of aborted checkpoints
  * @param restarts the number of failed attempts
@@ -45,7 +45,7 @@ public record JobCounters(
             value = {54, 55},
             level = 13)
         Backups backups,
-    @Field(value = 59, level = FailureHistory.LEVEL, sparse = true) FailureHistory history)
+    @Field(value = 59, level = SinceLevel.FAILURE_HISTORY, sparse = true) FailureHistory history)
     implements JobCountersEdit.With {
   /** The counters of a new job. */
   public static final JobCounters ZERO =

@@ -14,16 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parallelism that a user has requested for a job, and the parallelisms that the job had
- * earlier. The current parallelism is in the job's specification. An attempt is one deployment of a
- * job, and each restart begins a new one.
+ * earlier. The current parallelism is in the job's specification.
  *
  * @param wish the requested parallelism, or null. It takes effect once the job has completed a
  *     checkpoint of the kind RESCALE
  * @param unproven whether the job was rescaled and has not yet reached RUNNING with the new
  *     parallelism. If a task fails while this is true, the rescale is undone
- * @param former the parallelisms of older attempts, each with one number per operator in graph
- *     order. The key is the last attempt that had that parallelism. An entry is kept as long as a
- *     checkpoint that was taken with that parallelism exists
+ * @param former the parallelisms of older {@linkplain Attempt attempts}, each with one number per
+ *     operator in graph order. The key is the last attempt that had that parallelism. An entry is
+ *     kept as long as a checkpoint that was taken with that parallelism exists
  */
 public record JobScale(
     @Field(1) @Nullable Wish wish,

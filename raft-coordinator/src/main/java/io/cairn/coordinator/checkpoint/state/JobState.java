@@ -17,8 +17,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One job with its newest attempt and its checkpoints. An attempt is one deployment of a job, and
- * each restart begins a new one.
+ * One job with its newest {@linkplain Attempt attempt} and its checkpoints.
  *
  * @param id the id that it got at its submission
  * @param spec the job's specification

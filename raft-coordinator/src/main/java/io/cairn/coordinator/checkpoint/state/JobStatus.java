@@ -2,10 +2,7 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/**
- * The status of a job. An attempt is one deployment of a job, and each restart begins a new one.
- * See docs/internals/state-machines.md.
- */
+/** The status of a job. See docs/internals/state-machines.md. */
 public enum JobStatus implements Coded {
   /** The job has been submitted, but never deployed. */
   SUBMITTED,

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The upgrades of a job, and the versions that it had earlier. The present version is the job's
- * specification. An attempt is one deployment of a job, and each attempt runs exactly one version.
- * This class is immutable.
+ * specification. Each attempt runs exactly one version. This class is immutable.
  *
  * @param upgrade the newest upgrade, or null if there has been none
  * @param former the versions of older attempts. The key is the last attempt that ran the version

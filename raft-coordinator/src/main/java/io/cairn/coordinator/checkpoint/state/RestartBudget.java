@@ -1,11 +1,11 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 
 /**
- * Counts a job's failures in a row, and says when its next attempt is due. An attempt is one
- * deployment of a job, and each restart begins a new one.
+ * Counts a job's failures in a row, and says when its next {@linkplain Attempt attempt} is due.
  *
  * @param failuresInRow the attempts that have failed since the last completed checkpoint. For a job
  *     without periodic checkpoints, the count is reset when an attempt lasts for {@link

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
@@ -22,20 +23,14 @@ import java.util.TreeSet;
  *     old job commits them itself
  * @param unproven true until it is known that the new job's code declares every named state that
  *     the savepoint contains. That is known once all tasks run. The flag is set only from format
- *     level {@value #PROOF_LEVEL} on
+ *     level {@value SinceLevel#DROPPED_STATES} on
  */
 public record RestoreOrigin(
     @Field(1) JobId job,
     @Field(2) CheckpointId savepoint,
     @Field(3) SortedSet<String> dropped,
     @Field(4) boolean leavesTransactions,
-    @Field(value = 5, level = RestoreOrigin.PROOF_LEVEL) boolean unproven) {
-  /**
-   * The format level from which individual states can be dropped. The format level is the version
-   * of the stored formats that the whole cluster has agreed to use. From this level on, the new
-   * code must declare every restored state that is not dropped.
-   */
-  public static final int PROOF_LEVEL = 6;
+    @Field(value = 5, level = SinceLevel.DROPPED_STATES) boolean unproven) {
 
   /** Copies the set. */
   public RestoreOrigin {

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.value.Field;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param savepoint the savepoint's name, or an empty string if {@code job} is null
  * @param dropped the operators whose state is discarded, sorted. An entry may also name a single
  *     state of an operator, as {@code operator/state}. Such an entry needs a cluster at format
- *     level {@value RestoreOrigin#PROOF_LEVEL} or higher.
+ *     level {@value SinceLevel#DROPPED_STATES} or higher.
  * @param rescales whether operators may have a different parallelism than they had in the
  *     checkpoint
  * @param older whether the user accepts an older state if the one that matches the name's committed

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * The state of a task in its job's current attempt. An attempt is one deployment of a job, and each
- * restart begins a new one. This state exists once the task has sent its first status update.
+ * The state of a task in its job's current {@linkplain Attempt attempt}. This state exists once the
+ * task has sent its first status update.
  *
  * @param task the task's number in the job
  * @param phase RUNNING, END_OF_INPUT or FAILED
