@@ -121,7 +121,9 @@ final class AgentSessionListener implements SessionListener {
     this.clients = services.clients();
     this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
     this.follower = services.follower();
-    this.prefetch = new JarPrefetch(services.jars(), services.workers(), room::hasRoomForCopies);
+    this.prefetch =
+        new JarPrefetch(
+            services.jars(), services.loaders(), services.workers(), room::hasRoomForCopies);
   }
 
   /** Returns whether the agent has a session with a leader. Any thread may call this method. */

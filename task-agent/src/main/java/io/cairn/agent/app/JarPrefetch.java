@@ -30,6 +30,7 @@ final class JarPrefetch {
   private static final Logger log = LoggerFactory.getLogger(JarPrefetch.class);
 
   private final JobJars jars;
+  private final JobLoaders loaders;
   private final Executor workers;
   private final BooleanSupplier hasRoom;
   private final Map<Long, Followed> followed = new HashMap<>();
@@ -67,8 +68,9 @@ final class JarPrefetch {
    *
    * @param hasRoom says whether the disk has room for files that may never be needed
    */
-  JarPrefetch(JobJars jars, Executor workers, BooleanSupplier hasRoom) {
+  JarPrefetch(JobJars jars, JobLoaders loaders, Executor workers, BooleanSupplier hasRoom) {
     this.jars = jars;
+    this.loaders = loaders;
     this.workers = workers;
     this.hasRoom = hasRoom;
   }
@@ -170,6 +172,8 @@ final class JarPrefetch {
       JobJars.Pinned pinned = jars.fetch(code.jarSha256, code.libraries);
       if (!keep(code, pinned)) {
         pinned.close();
+      } else if (code.upgrade > 0) {
+        loaders.prepare(code.job, code.jarSha256, code.libraries);
       }
     } catch (IOException | RuntimeException e) {
       log.debug("cannot download the code of job-{} in advance", code.job, e);

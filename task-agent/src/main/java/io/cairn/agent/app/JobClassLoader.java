@@ -12,8 +12,10 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader, Guar
   private final ClassFiles files = new ClassFiles();
   private final ClassLoader agent;
   private final List<String> parentFirst;
+  private final Queue<String> definedNames = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable JobClassLoader> child = new AtomicReference<>();
 
   /** Creates a loader for a job without libraries. */
@@ -163,7 +166,14 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader, Guar
     definePackageOf(name, file);
     byte[] guarded = ExitGuard.guarded(file.code());
     byte[] code = guarded == null ? file.code() : guarded;
-    return defineClass(name, code, 0, code.length, file.source());
+    Class<?> defined = defineClass(name, code, 0, code.length, file.source());
+    definedNames.add(name);
+    return defined;
+  }
+
+  /** Returns the names of the classes that have been loaded from the job's jars. */
+  List<String> definedNames() {
+    return List.copyOf(definedNames);
   }
 
   /** Gives a package the attributes of its jar's manifest, where libraries find their version. */

@@ -2,12 +2,14 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.runtime.ReleaseHooks;
 import io.cairn.protocol.v1.JobSpec;
+import io.cairn.protocol.v1.Library;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,9 @@ final class JobLoaders implements AutoCloseable {
 
   /** The loaders that are not retired, by job id. */
   private final Map<Long, Entry> reusable = new HashMap<>();
+
+  /** The loaders for the versions to which jobs are being upgraded, by job id. */
+  private final Map<Long, PreparedLoader> prepared = new ConcurrentHashMap<>();
 
   /** One class loader. The lock of the enclosing object guards the mutable fields. */
   final class Entry {
@@ -136,20 +141,61 @@ final class JobLoaders implements AutoCloseable {
     if (kept != null) {
       return kept;
     }
-    JobJars.Pinned files = jars.fetch(spec.getJarSha256(), spec.getLibrariesList());
-    Entry opened;
-    try {
-      opened = new Entry(files.classPath().open(jobId), files, code);
-    } catch (Throwable e) {
-      files.close();
-      throw e;
+    PreparedLoader fresh = prepared.get(jobId);
+    if (fresh == null
+        || !fresh.jarSha256().equals(spec.getJarSha256())
+        || !fresh.libraries().equals(spec.getLibrariesList())
+        || !prepared.remove(jobId, fresh)) {
+      fresh = open(jobId, spec.getJarSha256(), spec.getLibrariesList());
     }
+    Entry opened = new Entry(fresh.loader(), fresh.files(), code);
     if (spec.getLibrariesCount() > 0) {
       synchronized (this) {
         reusable.putIfAbsent(jobId, opened);
       }
     }
     return opened;
+  }
+
+  private PreparedLoader open(long jobId, String jarSha256, List<Library> libraries)
+      throws IOException {
+    JobJars.Pinned files = jars.fetch(jarSha256, libraries);
+    try {
+      return new PreparedLoader(
+          jarSha256, libraries, files.classPath().open(jobId), files, nanoClock.getAsLong());
+    } catch (Throwable e) {
+      files.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Makes the loader for a job's next version, with the classes that the present version has needed
+   * on this agent. It does nothing for a job without libraries, which has few classes.
+   */
+  void prepare(long jobId, String jarSha256, List<Library> libraries) throws IOException {
+    Entry present;
+    synchronized (this) {
+      present = reusable.get(jobId);
+    }
+    if (present != null && !libraries.isEmpty()) {
+      PreparedLoader next = open(jobId, jarSha256, libraries);
+      discard(one -> one.loader().jobId() == jobId);
+      prepared.put(jobId, next); // A deployment that does not wait may take it over from here on.
+      next.load(present.loader.definedNames());
+    }
+  }
+
+  private void discard(Predicate<PreparedLoader> which) {
+    for (PreparedLoader one : List.copyOf(prepared.values())) {
+      try {
+        if (which.test(one) && prepared.remove(one.loader().jobId(), one)) {
+          one.close();
+        }
+      } catch (IOException e) {
+        log.warn("cannot close the jars of job-{}: {}", one.loader().jobId(), e.toString());
+      }
+    }
   }
 
   private synchronized @Nullable Entry reuse(long jobId, JobSpec code) {
@@ -164,18 +210,21 @@ final class JobLoaders implements AutoCloseable {
 
   /** Retires the loader of a job that has ended. */
   void ended(long jobId) {
+    discard(one -> one.loader().jobId() == jobId);
     retire(entry -> entry.loader.jobId() == jobId);
   }
 
   /** Retires the loaders that no task has used for {@link #IDLE}. */
   void retireIdle() {
     long now = nanoClock.getAsLong();
+    discard(one -> now - one.sinceNanos() >= IDLE.toNanos());
     retire(entry -> entry.users == 0 && now - entry.idleSinceNanos >= IDLE.toNanos());
   }
 
   /** Retires all loaders. */
   @Override
   public void close() {
+    discard(one -> true);
     retire(entry -> true);
   }
 

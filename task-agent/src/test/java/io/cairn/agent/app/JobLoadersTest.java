@@ -1,5 +1,6 @@
 package io.cairn.agent.app;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -10,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.protocol.v1.JobSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -119,5 +121,27 @@ final class JobLoadersTest {
         new SharedCode(1, loaders, spec.toBuilder().setEntryClass("x.None").build());
     assertThrows(DeploymentException.class, missing::take);
     assertFalse(isOpen(first));
+  }
+
+  @Test
+  void theNextVersionGetsTheLoaderThatWasPreparedWithTheClassesOfThePresentOne() throws Exception {
+    String name = Marker.class.getName();
+    JobSpec first = spec.toBuilder().addLibraries(store.libraryOf(Marker.class)).build();
+    JobSpec next = first.toBuilder().setJarSha256(store.jar(Map.of("own", "", "new", ""))).build();
+    JobClassLoader present = run(1, first, entry -> {});
+    assertSame(present, present.loadClass(name).getClassLoader());
+
+    loaders.prepare(1, next.getJarSha256(), next.getLibrariesList());
+    assertSame(present, run(1, first, entry -> {}), "a restart before the switch");
+    JobClassLoader second = run(1, next, entry -> {});
+    assertNotNull(second.getResource("new"));
+    assertEquals(List.of(name), second.definedNames());
+  }
+
+  /** A class whose initialization would fail the test. */
+  static final class Marker {
+    static final int NEVER = Integer.parseInt("no number");
+
+    private Marker() {}
   }
 }

@@ -8,6 +8,7 @@ import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
@@ -27,7 +28,22 @@ final class StoredJars {
 
   /** Stores a library with these files. */
   Library library(String name, Map<String, String> files) throws Exception {
-    byte[] jar = bytesOf(files);
+    return library(name, bytesOf(files));
+  }
+
+  /** Stores a library with one class. */
+  Library libraryOf(Class<?> one) throws Exception {
+    String path = one.getName().replace('.', '/') + ".class";
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JarOutputStream jar = new JarOutputStream(bytes);
+        InputStream code = one.getResourceAsStream("/" + path)) {
+      jar.putNextEntry(new JarEntry(path));
+      code.transferTo(jar);
+    }
+    return library(one.getSimpleName() + ".jar", bytes.toByteArray());
+  }
+
+  private Library library(String name, byte[] jar) throws Exception {
     Library library =
         Library.newBuilder().setSha256(hashOf(jar)).setGeneration(3).setName(name).build();
     write(JobPaths.library(library), jar);

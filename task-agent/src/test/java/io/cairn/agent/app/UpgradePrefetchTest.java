@@ -23,8 +23,9 @@ final class UpgradePrefetchTest {
 
   @Test
   void aStandbyReportsTheUpgradeOnlyWhenItHasTheNewJar() throws Exception {
+    JobJars jars = new JobJars(store.blobs, directory);
     JarPrefetch prefetch =
-        new JarPrefetch(new JobJars(store.blobs, directory), work::add, () -> true);
+        new JarPrefetch(jars, new JobLoaders(jars, System::nanoTime), work::add, () -> true);
     Follow old = Follow.newBuilder().setJobId(7).setJarSha256(store.jar(Map.of("a", ""))).build();
     prefetch.follow(old);
     work();
