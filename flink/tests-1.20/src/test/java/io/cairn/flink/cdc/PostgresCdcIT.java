@@ -3,12 +3,9 @@ package io.cairn.flink.cdc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.flink.FlinkCluster;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.servers.PostgresServer;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -24,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +34,6 @@ import org.postgresql.Driver;
 @Tag("full")
 final class PostgresCdcIT {
   private static final int ROWS = 6_000;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final String SCRIPT =
       """
@@ -78,19 +73,19 @@ final class PostgresCdcIT {
       JobHandle job = cluster.sql(script, "-p", "2", "--name", "copy");
 
       awaitMoreChanges();
-      assertThat(copy().size()).as("rows before the first kill").isLessThan(ROWS / 2);
+      assertThat(files().copy().size()).as("rows before the first kill").isLessThan(ROWS / 2);
       cluster.killAgent(job, "a1");
-      FlinkCluster.await(() -> "the job reads the log", () -> changes().anyMatch(this::retracts));
+      FlinkCluster.await(() -> "the job reads the log", () -> files().hasRetraction());
       injectFaults(cluster, job);
 
       assertThat(changing).as("the writer of the table").isNotDone();
       writer.shutdown();
       assertThat(writer.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
       sql.execute("INSERT INTO accounts VALUES (0, 0)");
-      FlinkCluster.await(() -> "the last row is copied", () -> copy().containsKey("0/0"));
+      FlinkCluster.await(() -> "the last row is copied", () -> files().copy().containsKey("0/0"));
       cluster.cairn("job", "stop", "copy", "--yes");
       FlinkCluster.await(() -> "the job has ended", () -> job.info().hasEnded());
-      assertThat(copy()).isEqualTo(table(sql));
+      assertThat(files().copy()).isEqualTo(table(sql));
     } finally {
       writer.shutdownNow();
     }
@@ -133,37 +128,13 @@ final class PostgresCdcIT {
     return counts;
   }
 
-  /** Returns how much more often each row was added than retracted, unless that is 0. */
-  private Map<String, Integer> copy() throws IOException {
-    Map<String, Integer> counts = new TreeMap<>();
-    for (JsonNode change : changes().toList()) {
-      JsonNode row = change.path(retracts(change) ? "before" : "after");
-      counts.merge(
-          row.path("id") + "/" + row.path("version"), retracts(change) ? -1 : 1, Integer::sum);
-    }
-    counts.values().removeIf(count -> count == 0);
-    return counts;
-  }
-
-  private boolean retracts(JsonNode change) {
-    return change.path("op").asText().equals("d");
-  }
-
   private void awaitMoreChanges() throws Exception {
-    long before = changes().count();
-    FlinkCluster.await(() -> "more changes are committed", () -> changes().count() > before);
+    long before = files().count();
+    FlinkCluster.await(() -> "more changes are committed", () -> files().count() > before);
   }
 
-  private Stream<JsonNode> changes() throws IOException {
-    Stream.Builder<JsonNode> changes = Stream.builder();
-    try (Stream<Path> files = Files.list(Files.createDirectories(output()))) {
-      for (Path file : files.filter(one -> !one.toFile().isHidden()).toList()) {
-        for (String line : Files.readAllLines(file)) {
-          changes.add(JSON.readTree(line));
-        }
-      }
-    }
-    return changes.build();
+  private ChangeFiles files() {
+    return new ChangeFiles(output());
   }
 
   private Path output() {
