@@ -39,9 +39,12 @@ const PLAIN = /^[\x20-\x5b\x5d-\x7e]*\n?$/;
 /**
  * Parses a response, and makes invisible characters in all its strings visible. Names never contain such characters, so they
  * can be sent back in commands. A stack trace keeps its lines, so the page must pass each of them through `visible`.
+ * The description of an operator keeps its lines too.
  */
-const parse = (text) => (PLAIN.test(text) ? JSON.parse(text) : JSON.parse(text, (key, value) => (
-  typeof value === 'string' && key !== 'stackTrace' ? visible(value) : value)));
+const parse = (text) => (PLAIN.test(text) ? JSON.parse(text) : JSON.parse(text, (key, value) => {
+  if (typeof value !== 'string' || key === 'stackTrace') return value;
+  return key === 'description' ? value.split('\n').map((line) => visible(line)).join('\n') : visible(value);
+}));
 
 /**
  * Parses the users' data. Its strings stay as they are, so the page must pass them through `visible`. A number that JavaScript

@@ -187,6 +187,6 @@ export const view = ({ job, list, progress }, { operator }) => {
     </section>
     ${job.failing ? '' : failures(job)}
     ${plots(job)}
-    <section class="card">${table(`Checkpoints, the last ${LISTED} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>
+    <section class="card">${table(`Checkpoints, the last ${Math.min(LISTED, list.checkpoints.length)} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>
     ${recentEvents()}`;
 };
