@@ -15,6 +15,7 @@ import java.util.Optional;
  *
  * <p>A difference from a second process is only a suspicion, because the test may have prepared
  * something in its own process. The suspicion holds if a third process differs from the second.
+ * Keys that differ between two runs in one process prove nothing.
  */
 final class ProcessCheck {
   private static final String CAUSE =
@@ -59,14 +60,14 @@ final class ProcessCheck {
 
   /** Returns why the job has failed in the second process, or an empty text. */
   private String compare() throws Exception {
-    SecondProcess.Answer second = SecondProcess.ask(runs, baseline.keyedRecords(), false);
+    SecondProcess.Answer second = SecondProcess.ask(runs, baseline, false);
     Map<Integer, List<String>> keys = KeyedRecords.keys(plan, baseline.keyedRecords().all());
-    Map<String, Long> used = baseline.usedKeys().checksums();
+
     if (KeyedRecords.firstDifference(keys, second.keys()).isEmpty()
-        && (!second.failed().isEmpty() || used.equals(second.usedKeys()))) {
+        && (!second.failed().isEmpty() || second.usedKeys().isEmpty())) {
       return second.failed();
     }
-    SecondProcess.Answer third = SecondProcess.ask(runs, baseline.keyedRecords(), true);
+    SecondProcess.Answer third = SecondProcess.ask(runs, baseline, true);
     Optional<Integer> edge = KeyedRecords.firstDifference(second.keys(), third.keys());
     // Keys that depend on the clock have changed in this process too.
     if (edge.isPresent() && keys.equals(KeyedRecords.keys(plan, baseline.keyedRecords().all()))) {
@@ -96,7 +97,7 @@ final class ProcessCheck {
       String site = first.getKey();
       boolean dependsOnProcess =
           first.getValue().equals(again.checksums().get(site))
-              && !first.getValue().equals(second.get(site))
+              && second.containsKey(site)
               && !Objects.equals(second.get(site), third.get(site));
       if (dependsOnProcess) {
         Optional<String> wrong = restartedWith(new OtherKeys(site));

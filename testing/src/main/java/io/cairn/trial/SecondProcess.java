@@ -49,19 +49,22 @@ final class SecondProcess {
    *
    * @param properties the system properties of the test, which the job may read
    * @param records serialized records, by the index of their keyed edge
+   * @param usedKeys the {@link UsedKeys#checksums} in the process of the test
    */
   record Request(
       String jobClass,
       Map<String, String> arguments,
       Map<String, String> properties,
       boolean singleTasks,
-      Map<Integer, List<byte[]>> records) {}
+      Map<Integer, List<byte[]>> records,
+      Map<String, Long> usedKeys) {}
 
   /**
    * What the other process has found.
    *
    * @param keys the result of {@link KeyedRecords#keys} for the records of the request
-   * @param usedKeys the {@link UsedKeys#checksums} of its run
+   * @param usedKeys the {@link UsedKeys#checksums} that differ from those of the request, and that
+   *     a second run has repeated
    * @param failed why that run has failed, or empty
    */
   record Answer(Map<Integer, List<String>> keys, Map<String, Long> usedKeys, String failed) {}
@@ -97,7 +100,7 @@ final class SecondProcess {
    *     exactly the same may otherwise choose the same hashes.
    * @throws IOException if the process gives no answer
    */
-  static Answer ask(Runs runs, KeyedRecords records, boolean otherHashes)
+  static Answer ask(Runs runs, Baseline baseline, boolean otherHashes)
       throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory(runs.directory(), "process-");
     Map<String, String> properties = new TreeMap<>();
@@ -106,7 +109,13 @@ final class SecondProcess {
     }
     String job = runs.jobClass().getName();
     Request request =
-        new Request(job, runs.arguments(), properties, runs.usesParallelismOne(), records.all());
+        new Request(
+            job,
+            runs.arguments(),
+            properties,
+            runs.usesParallelismOne(),
+            baseline.keyedRecords().all(),
+            baseline.usedKeys().checksums());
     write(REQUESTS, request, directory.resolve("request"));
     List<String> options = options(runs.jobClass(), directory, otherHashes);
     // A class path may be too long for a command line.
@@ -198,7 +207,15 @@ final class SecondProcess {
       Map<Integer, List<String>> keys = KeyedRecords.keys(runs.plan(), request.records());
       UsedKeys used = new UsedKeys();
       String failed = runs.plain(used, new WithoutSinks()).failed();
-      return new Answer(keys, used.checksums(), failed);
+      Map<String, Long> other = new TreeMap<>(used.checksums());
+      other.entrySet().removeAll(request.usedKeys().entrySet());
+      if (failed.isEmpty() && !other.isEmpty()) {
+        // Keys may depend on the timing of threads, like those of the records that wait in a join.
+        UsedKeys again = new UsedKeys();
+        failed = runs.plain(again, new WithoutSinks()).failed();
+        other.entrySet().retainAll(again.checksums().entrySet());
+      }
+      return new Answer(keys, other, failed);
     }
   }
 

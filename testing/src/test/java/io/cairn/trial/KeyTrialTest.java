@@ -69,11 +69,29 @@ public class KeyTrialTest {
                     1,
                     keyed(context -> (hash, both) -> "" + (both & 255)),
                     String.class);
+        case "timing in a map" ->
+            byKey(numbers).process("days", 1, countsByTimedKey(), String.class);
         case "set by the test" -> summed(numbers, number -> offset + number % 7, 1);
         case "only here" ->
             summed(numbers.map(number -> number / offset, Long.class), number -> number % 7, 1);
         default -> throw new IllegalArgumentException(key);
       };
+    }
+
+    /**
+     * The map's key is the same in each run of the test's process, and in no two runs elsewhere.
+     */
+    private static Supplier<KeyedOperator<Long, Long, String>> countsByTimedKey() {
+      return keyed(
+          context -> {
+            MapState<Long, Long> counts = context.map("counts", Long.class, Long.class);
+            long slot = offset == 0 ? System.nanoTime() : 0;
+            return (key, number) -> {
+              long count = Objects.requireNonNullElse(counts.get(slot), 0L) + 1;
+              counts.put(slot, count);
+              return number + ": " + count;
+            };
+          });
     }
 
     private static Supplier<KeyedOperator<Long, Long, String>> countsByDay() {
@@ -153,6 +171,13 @@ public class KeyTrialTest {
     String note = "the job cannot run in a second process";
     assertTrue(trial("only here").check().notes().toString().contains(note));
     assertFalse(trial("only here").inOneProcess().check().notes().toString().contains(note));
+  }
+
+  @Test
+  @Tag("full")
+  void keysThatDifferBetweenRunsAreNotBlamedOnTheProcess() throws Exception {
+    offset = 1;
+    assertEquals(TrialJobs.RECORDS, trial("timing in a map").check().records());
   }
 
   /** A job that a test can configure. */
