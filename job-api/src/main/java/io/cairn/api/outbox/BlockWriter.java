@@ -10,7 +10,7 @@ import java.io.IOException;
  */
 final class BlockWriter<R> {
   private final Serializer<R> form;
-  private final ByteWriter bytes = new ByteWriter();
+  private final ByteWriter bytes = new ByteWriter(2 * Outbox.BLOCK_BYTES);
   private int records;
 
   BlockWriter(Serializer<R> form) {

@@ -93,7 +93,7 @@ public final class Outbox<T, R>
   private static final long REFRESH_NANOS = TimeUnit.HOURS.toNanos(1);
 
   /** A block ends with the record that makes it at least this large. */
-  private static final int BLOCK_BYTES = 256 << 10;
+  static final int BLOCK_BYTES = 256 << 10;
 
   /**
    * The task pauses when this many blocks (4 GiB) from complete checkpoints are waiting for the

@@ -28,19 +28,32 @@ public final class ByteWriter implements DataOutput {
 
   private static final int FIRST_BYTES = 256;
 
-  /**
-   * The maximum size of the array that {@link #clear} keeps for reuse. This frees the memory after
-   * a huge value.
-   */
-  private static final int KEPT_BYTES = 64 * 1024;
+  private static final int USUAL_KEPT_BYTES = 64 * 1024;
+
+  private final int keptBytes;
 
   private byte[] bytes = new byte[FIRST_BYTES];
   private int length;
 
+  /** Creates a writer for single values. */
+  public ByteWriter() {
+    this(USUAL_KEPT_BYTES);
+  }
+
+  /**
+   * Creates a writer.
+   *
+   * @param keptBytes the maximum size of the array that {@link #clear} keeps for reuse. This frees
+   *     the memory after a huge value.
+   */
+  public ByteWriter(int keptBytes) {
+    this.keptBytes = keptBytes;
+  }
+
   /** Discards what has been written. */
   public void clear() {
     length = 0;
-    if (bytes.length > KEPT_BYTES) {
+    if (bytes.length > keptBytes) {
       bytes = new byte[FIRST_BYTES];
     }
   }
