@@ -61,4 +61,22 @@ public interface Rows {
 
   /** Says that the caller caches what it reads, so that the table need only collect its writes. */
   default void skipReadCache() {}
+
+  /** Says that the caller caches small prefixes as a whole, but not the rows of the others. */
+  default void skipPrefixCache() {}
+
+  /** Returns false if a row definitely does not exist. This never reads the disk. */
+  default boolean mayHave(RowKey key) {
+    return true;
+  }
+
+  /** Returns false if a key's prefix definitely has no rows. This never reads the disk. */
+  default boolean mayHavePrefix(RowKey key) {
+    return true;
+  }
+
+  /** Works like {@link #put} for a row that the caller caches, and will not write again soon. */
+  default void putUncached(RowKey key, byte[] bytes, int offset, int length) {
+    put(key, bytes, offset, length);
+  }
 }

@@ -70,6 +70,15 @@ final class EncodedKey {
     return bytes;
   }
 
+  /** Returns an array that begins with the key and these bytes. It is valid until the next call. */
+  byte[] followedBy(byte[] more, int offset, int moreLength) {
+    int all = Math.addExact(length, moreLength);
+    byte[] both = all <= bytes.length ? bytes : Arrays.copyOf(bytes, all);
+    bytes = all <= TableCache.MAX_ENTRY_BYTES ? both : bytes;
+    System.arraycopy(more, offset, both, length, moreLength);
+    return both;
+  }
+
   int length() {
     return length;
   }

@@ -53,9 +53,19 @@ final class KeyFilter {
   }
 
   /** Adds a hash, and returns whether it is definitely new. */
-  boolean add(int hash) {
-    if (mayContain(hash)) {
-      return false;
+  boolean addIfNew(int hash) {
+    boolean isNew = !mayContain(hash);
+    if (isNew) {
+      add(hash);
+    }
+    return isNew;
+  }
+
+  /** Adds a hash without reading the older stages. It may therefore count once in each stage. */
+  void add(int hash) {
+    long[] newest = stages[stages.length - 1];
+    if ((~newest[hash & (newest.length - 1)] & bitsOf(hash)) == 0) {
+      return;
     }
     if (room == 0) {
       grow();
@@ -64,7 +74,6 @@ final class KeyFilter {
     words[hash & (words.length - 1)] |= bitsOf(hash);
     room--;
     count++;
-    return true;
   }
 
   /** Returns approximately how many different hashes have been added. */

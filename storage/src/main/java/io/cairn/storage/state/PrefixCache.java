@@ -78,11 +78,7 @@ final class PrefixCache {
    * prefix has no further rows.
    */
   boolean scan(EncodedKey from, int most, PackedRows batch) {
-    if (!family.filtersPrefixes()) {
-      cache.flush();
-      family.filterPrefixes();
-      changed = new long[CHANGED_WORDS];
-    }
+    startFilter();
     int entry = cache.find(prefix.setPrefixOf(from.bytes(), 0));
     if (entry != EntryMap.NONE) {
       int at = search(entry, from);
@@ -101,6 +97,20 @@ final class PrefixCache {
       remember(batch);
     }
     return batch.copyFrom(batch.data(), 0, batch.length(), most) && ended;
+  }
+
+  /** Returns false if the prefix of a key definitely has no rows. */
+  boolean mayHave(EncodedKey key) {
+    startFilter();
+    return family.mayHave(prefix.setPrefixOf(key.bytes(), 0));
+  }
+
+  private void startFilter() {
+    if (!family.filtersPrefixes()) {
+      cache.flush();
+      family.filterPrefixes();
+      changed = new long[CHANGED_WORDS];
+    }
   }
 
   private void remember(PackedRows rows) {

@@ -24,6 +24,13 @@ final class RowHash {
     long hash = length;
     int at = from;
     int end = from + length;
+    // Two independent chains of multiplications take as long as one.
+    long second = 0;
+    for (; end - at >= 2 * Long.BYTES; at += 2 * Long.BYTES) {
+      hash = mix(hash ^ (long) LONGS.get(bytes, at));
+      second = mix(second + (long) LONGS.get(bytes, at + Long.BYTES));
+    }
+    hash += Long.rotateLeft(second, Integer.SIZE - 1);
     for (; end - at >= Long.BYTES; at += Long.BYTES) {
       hash = mix(hash ^ (long) LONGS.get(bytes, at));
     }

@@ -105,7 +105,17 @@ final class RowTable implements Rows {
   @Override
   public void put(RowKey key, byte[] bytes, int offset, int length) {
     beginWrite(key, bytes, offset, length);
-    if (TableCache.fits(row, length)) {
+    setValue(TableCache.fits(row, length), bytes, offset, length);
+  }
+
+  @Override
+  public void putUncached(RowKey key, byte[] bytes, int offset, int length) {
+    beginWrite(key, bytes, offset, length);
+    setValue(false, bytes, offset, length);
+  }
+
+  private void setValue(boolean cached, byte[] bytes, int offset, int length) {
+    if (cached) {
       int at = cache.reserve(row, length);
       EntryMap entries = cache.entries();
       if (entries.flags(at) == VALUE && hasValue(at, bytes, offset, length)) {
@@ -192,13 +202,9 @@ final class RowTable implements Rows {
     return flags == UNKNOWN && !family.mayHave(row) ? ABSENT | UNSTORED : flags;
   }
 
-  /**
-   * Writes the current row directly to the column family, because the row is too large to cache.
-   */
+  /** Writes the current row directly to the column family. */
   private void writeThrough(WriteBuffer.Kind kind, byte[] bytes, int offset, int length) {
-    byte[] both = Arrays.copyOf(row.bytes(), Math.addExact(row.length(), length));
-    System.arraycopy(bytes, offset, both, row.length(), length);
-    family.write(kind, both, 0, row.length(), row.length(), length);
+    family.write(kind, row, bytes, offset, length);
   }
 
   @Override
@@ -217,6 +223,28 @@ final class RowTable implements Rows {
   public void skipReadCache() {
     cachesReads = false;
     prefixes.keepNoMore();
+  }
+
+  @Override
+  public void skipPrefixCache() {
+    prefixes.keepNoMore();
+  }
+
+  @Override
+  public boolean mayHave(RowKey key) {
+    check(key.keyGroup());
+    int at = cache.find(row.set(key));
+    if (at != EntryMap.NONE) {
+      return (cache.entries().flags(at) & ABSENT) == 0;
+    }
+    family.filterKeys();
+    return family.mayHave(row);
+  }
+
+  @Override
+  public boolean mayHavePrefix(RowKey key) {
+    check(key.keyGroup());
+    return prefixes.mayHave(row.set(key));
   }
 
   @Override

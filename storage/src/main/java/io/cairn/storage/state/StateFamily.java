@@ -26,8 +26,8 @@ import org.rocksdb.WriteOptions;
  * <p>A keyed operator reads and writes a row for every record, and a call into RocksDB costs more
  * than all the operator's other work. Reads therefore go through two caches, the {@link RowCache}
  * and {@link RecentRows}. Both are updated on every write. Writes are batched in the {@link
- * WriteBuffer}, which is flushed before each snapshot or scan. The buffer holds only a few hundred
- * writes, so that flushing it does not delay a checkpoint barrier for long.
+ * WriteBuffer}, which is flushed before each snapshot or scan. The buffer holds at most a few
+ * thousand writes, so that flushing it does not delay a checkpoint barrier for long.
  */
 final class StateFamily {
 
@@ -154,7 +154,7 @@ final class StateFamily {
    */
   void writeUncached(
       WriteBuffer.Kind kind, byte[] bytes, int key, int keyLength, int value, int valueLength) {
-    if (!pending.hasRoom(keyLength, valueLength)) {
+    if (!pending.hasRoomUnindexed(keyLength, valueLength)) {
       writeBatch();
     }
     if (WriteBuffer.fits(keyLength, valueLength)) {

@@ -110,6 +110,9 @@ final class TableCache {
    * about the key.
    */
   int find(EncodedKey key) {
+    if (young.count() == 0 && old.count() == 0) {
+      return EntryMap.NONE;
+    }
     int at = young.find(key);
     if (at == EntryMap.NONE) {
       int before = old.find(key);

@@ -75,7 +75,7 @@ final class TableFamily {
 
   /** Records that a prefix has a row. Returns true if it definitely had none before. */
   boolean addPrefix(EncodedKey prefix) {
-    return filter.add(prefix.hash()) && prefix.keyGroup() < scannedGroup;
+    return filter.addIfNew(prefix.hash()) && prefix.keyGroup() < scannedGroup;
   }
 
   /** Starts the filter for the keys of rows, unless it has been started. */
@@ -167,10 +167,24 @@ final class TableFamily {
     if (filtersKeys) {
       filter.add(RowHash.of(data, key, keyLength));
     }
+    created().writeUncached(kind, data, key, keyLength, value, valueLength);
+  }
+
+  /** Sets a row's value or appends to it. */
+  void write(WriteBuffer.Kind kind, EncodedKey key, byte[] bytes, int offset, int length) {
+    if (filtersKeys) {
+      filter.add(key.hash());
+    }
+    created()
+        .writeUncached(
+            kind, key.followedBy(bytes, offset, length), 0, key.length(), key.length(), length);
+  }
+
+  private StateFamily created() {
     if (family == null) {
       family = creator.get();
     }
-    family.writeUncached(kind, data, key, keyLength, value, valueLength);
+    return family;
   }
 
   void delete(byte[] data, int key, int keyLength) {

@@ -32,6 +32,13 @@ final class WriteBuffer {
    */
   static final int MAX_BYTES = 64 * 1024;
 
+  /**
+   * The limits are this many times higher for {@linkplain #addUnindexed unindexed writes}, which
+   * come in large groups. The more writes are sorted together, the closer each lies to the one
+   * before it in the memtable.
+   */
+  private static final int UNINDEXED_FACTOR = 4;
+
   /** The buffer starts small, so that a rarely used state needs little memory. */
   private static final int FIRST_BYTES = 512;
 
@@ -54,13 +61,14 @@ final class WriteBuffer {
   /** A hash table that maps each row to the offset of its latest write. An empty slot holds 0. */
   private final int[] index = new int[INDEX_SIZE];
 
-  private final RowOrder order = new RowOrder(MAX_WRITES);
+  private RowOrder order = new RowOrder(MAX_WRITES);
 
   /** The offset of each write, followed by the end offset of the last write. */
-  private final int[] begins = new int[MAX_WRITES + 1];
+  private int[] begins = new int[MAX_WRITES + 1];
 
   private int length = HEADER_BYTES;
   private int count;
+  private boolean isIndexed;
 
   /** The kind of the latest buffered write to a row. */
   enum Kind {
@@ -96,6 +104,12 @@ final class WriteBuffer {
     return count < MAX_WRITES && HEADER_BYTES + MAX_BYTES - length >= bytesOf(row, value);
   }
 
+  /** Works like {@link #hasRoom} for an unindexed write. */
+  boolean hasRoomUnindexed(int row, int value) {
+    return count < begins.length - 1
+        && UNINDEXED_FACTOR * MAX_BYTES - length >= bytesOf(row, value);
+  }
+
   /** Returns whether a write with these key and value lengths fits into an empty buffer. */
   static boolean fits(int row, int value) {
     return bytesOf(row, value) <= MAX_BYTES;
@@ -108,11 +122,12 @@ final class WriteBuffer {
     append(row, 0, row.length);
     finish(kind, value, 0, value.length);
     index[slotOf(row, hash)] = at;
+    isIndexed = true;
   }
 
   /**
    * Adds a write that {@link #kindOf} will not find. The row's key and its value are parts of one
-   * array. The caller must check {@link #hasRoom} first.
+   * array. The caller must check {@link #hasRoomUnindexed} first.
    */
   void addUnindexed(Kind kind, byte[] bytes, int row, int rowLength, int value, int valueLength) {
     begin(kind, rowLength, valueLength);
@@ -178,10 +193,17 @@ final class WriteBuffer {
   }
 
   void clear() {
+    if (count == begins.length - 1 && count < UNINDEXED_FACTOR * MAX_WRITES && !isIndexed) {
+      begins = new int[2 * count + 1];
+      order = new RowOrder(2 * count);
+    }
     length = HEADER_BYTES;
     count = 0;
     order.clear();
-    Arrays.fill(index, 0);
+    if (isIndexed) {
+      Arrays.fill(index, 0);
+      isIndexed = false;
+    }
   }
 
   /** Returns the row's slot in the index, or the empty slot where the row would be inserted. */

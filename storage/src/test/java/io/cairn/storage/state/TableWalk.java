@@ -98,7 +98,11 @@ final class TableWalk implements AutoCloseable {
     int choice = random.nextInt(1_000);
     if (choice < 250) {
       byte[] value = choice < 20 ? model.getOrDefault(key, new byte[0]) : randomValue();
-      table.put(key, shifted(value), 1, value.length);
+      if (choice % 3 == 0) {
+        table.putUncached(key, shifted(value), 1, value.length);
+      } else {
+        table.put(key, shifted(value), 1, value.length);
+      }
       model.put(key, value);
     } else if (choice < 400) {
       byte[] value = randomValue();
@@ -109,6 +113,7 @@ final class TableWalk implements AutoCloseable {
       table.delete(key);
       model.remove(key);
     } else if (choice < 850 || name.equals("values")) {
+      assertTrue(choice % 2 == 0 || table.mayHave(key) || !model.containsKey(key));
       ByteRange found = table.get(key);
       assertArrayEquals(model.get(key), found == null ? null : found.toByteArray());
     } else if (choice < 999) {
@@ -127,6 +132,7 @@ final class TableWalk implements AutoCloseable {
     Arrays.fill(end, length, end.length, (byte) 0xff);
     Map<RowKey, byte[]> expected =
         model.subMap(from, new RowKey().set(key.keyGroup(), end, 0, length, end.length));
+    assertTrue(random.nextBoolean() || table.mayHavePrefix(key) || expected.isEmpty());
     RowCursor cursor = table.prefixCursor(from, random.nextBoolean() ? 128 : 1 + random.nextInt(9));
     if (random.nextInt(3) == 0) {
       assertEquals(!expected.isEmpty(), cursor.next());
