@@ -31,6 +31,7 @@ final class CachedListState<K, N, E>
 
   CachedListState(Parts<K, N, List<E>> parts, Caching caching) {
     super(parts, caching);
+    rows.skipReadCache();
     this.elements = ((ListSerializer<E>) serializer).getElementSerializer();
   }
 
@@ -80,7 +81,7 @@ final class CachedListState<K, N, E>
           && Arrays.mismatch(before, now) == before.length) {
         rows.append(row(view), now, before.length, now.length - before.length);
       } else {
-        putOutput(row(view));
+        writeBackOutput(row(view));
       }
     }
 

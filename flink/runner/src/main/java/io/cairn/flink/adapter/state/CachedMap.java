@@ -280,7 +280,7 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
         stored = state.mayChangeUnseen ? state.out.getCopyOfBuffer() : null;
         isChanged = false;
         setSize(bytes.length + state.out.length());
-        state.putOutput(rowKey(bytes));
+        state.writeBackOutput(rowKey(bytes));
       }
     }
 

@@ -23,6 +23,7 @@ final class CachedMapState<K, N, U, V> extends CachedState<K, N, Map<U, V>, Cach
 
   CachedMapState(Parts<K, N, Map<U, V>> parts, Caching caching) {
     super(parts, caching);
+    rows.skipReadCache();
     this.mapKeys = ((MapSerializer<U, V>) serializer).getKeySerializer();
     this.values = ((MapSerializer<U, V>) serializer).getValueSerializer();
     this.mayChangeUnseen = isWatched && !values.isImmutableType();

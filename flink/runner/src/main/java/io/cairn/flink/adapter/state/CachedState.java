@@ -32,6 +32,8 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   private @Nullable E last;
   private long lastKey;
   private @Nullable N lastNamespace;
+  private RowKey searched = view;
+  private int searchedHash;
   private int untilSample;
   private int samples;
   private int usualBytes;
@@ -46,7 +48,7 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   CachedState(Parts<K, N, V> parts, Caching caching) {
     super(parts);
     this.cache = caching.cache();
-    rows.skipReadCache();
+
     this.isWatched = !caching.announcesChanges();
     this.hasImmutableNamespaces = parts.namespaces().isImmutableType();
   }
@@ -54,9 +56,15 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
   /** Returns an entry that knows nothing about its rows yet. */
   abstract E newEntry();
 
-  /** Returns the entry of the current key and namespace. */
-  @SuppressWarnings("unchecked") // The cache returns only what this state has added.
+  /** Returns the entry of the current key and namespace, and creates it if necessary. */
   final E entry() {
+    E entry = cachedEntry();
+    return entry == null ? addEntry() : entry;
+  }
+
+  /** Returns the entry of the current key and namespace, or null if the cache has none. */
+  @SuppressWarnings("unchecked") // The cache returns only what this state has added.
+  final @Nullable E cachedEntry() {
     E entry = last;
     if (entry != null
         && lastKey == keys.changes()
@@ -65,17 +73,35 @@ abstract class CachedState<K, N, V, E extends ObjectCache.Entry> extends RowStat
         && Objects.equals(lastNamespace, namespace())) {
       return entry;
     }
-    RowKey row = uncheckedRow();
-    int hash = ObjectCache.hash(row, salt);
-    entry = (E) cache.find(this, row, hash);
-    if (entry == null) {
-      entry = newEntry();
-      cache.add(this, row, hash, entry);
-    }
+    searched = uncheckedRow();
+    searchedHash = ObjectCache.hash(searched, salt);
+    entry = (E) cache.find(this, searched, searchedHash);
+    return entry == null ? null : remember(entry);
+  }
+
+  /** Returns the key for which {@link #cachedEntry} has just returned null. */
+  final RowKey missingRow() {
+    return searched;
+  }
+
+  /** Adds the entry for which {@link #cachedEntry} has just returned null. */
+  final E addEntry() {
+    E entry = newEntry();
+    cache.add(this, searched, searchedHash, entry);
+    return remember(entry);
+  }
+
+  private E remember(E entry) {
     last = entry;
     lastKey = keys.changes();
     lastNamespace = namespace();
     return entry;
+  }
+
+  /** Sets a row's value to the content of {@link #out}, past the cache of the table. */
+  final void writeBackOutput(RowKey row) throws IOException {
+    rows.putUncached(row, out.getSharedBuffer(), 0, out.length());
+    written();
   }
 
   /** Returns whether the next object should be {@linkplain #measure measured}. */

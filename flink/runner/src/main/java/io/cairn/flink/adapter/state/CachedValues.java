@@ -10,12 +10,13 @@ abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K
 
   CachedValues(Parts<K, N, V> parts, Caching caching) {
     super(parts, caching);
+    rows.skipReadCache();
     this.mayChangeUnseen = isWatched && !serializer.isImmutableType();
   }
 
   final class Value extends ObjectCache.Entry {
     private @Nullable V object;
-    private boolean isKnown;
+
     private boolean mayBeStored = true;
     private boolean isChanged;
     private int size;
@@ -33,7 +34,7 @@ abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K
       if (isChanged || !isOutput(stored)) {
         stored = mayChangeUnseen ? out.getCopyOfBuffer() : null;
         setSize(out.length());
-        putOutput(row(view));
+        writeBackOutput(row(view));
         mayBeStored = true;
         isChanged = false;
       }
@@ -64,8 +65,12 @@ abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K
 
   /** Returns the object of the current key and namespace, or null. */
   final @Nullable V object() throws IOException {
-    Value entry = entry();
-    if (!entry.isKnown) {
+    Value entry = cachedEntry();
+    if (entry == null) {
+      if (!rows.mayHave(missingRow())) {
+        return null;
+      }
+      entry = addEntry();
       ByteRange stored = rows.get(entry.row(view));
       entry.mayBeStored = stored != null;
       if (stored != null) {
@@ -73,7 +78,6 @@ abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K
         entry.stored = mayChangeUnseen ? stored.toByteArray() : null;
         entry.setSize(stored.length());
       }
-      entry.isKnown = true;
     }
     if (mayChangeUnseen && entry.object != null) {
       entry.used(entry.object);
@@ -89,14 +93,18 @@ abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K
     }
     Value entry = entry();
     entry.object = object;
-    entry.isKnown = true;
+
     entry.isChanged = true;
     entry.used(object);
   }
 
   @Override
   public final void clear() {
-    Value entry = entry();
+    Value entry = cachedEntry();
+    if (entry == null) {
+      rows.delete(missingRow());
+      return;
+    }
     if (entry.mayBeStored) {
       rows.delete(entry.row(view));
     }

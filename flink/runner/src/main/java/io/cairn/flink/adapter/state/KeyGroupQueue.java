@@ -68,6 +68,7 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     private final TypeSerializer<T> serializer;
     private final int leastCapacity;
     private int capacity;
+    private int mostUnwritten;
     private final DataInputDeserializer in = new DataInputDeserializer();
     private final DataOutputSerializer out = new DataOutputSerializer(RowState.USUAL_BYTES);
     private final RowKey row = new RowKey();
@@ -83,6 +84,7 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
       this.serializer = serializer;
       this.leastCapacity = capacity;
       this.capacity = capacity;
+      this.mostUnwritten = capacity;
     }
 
     /** Serializes an element into a buffer that is valid until the next call. */
@@ -191,7 +193,7 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     loaded.put(added, added);
     heap.add(added);
     unwritten.add(added);
-    if (unwritten.size() > shared.leastCapacity) { // A snapshot must not have to write too many.
+    if (unwritten.size() > shared.mostUnwritten) { // A snapshot must not have to write too many.
       writeLoaded(unwritten.remove());
     }
     if (loaded.size() > shared.capacity) {
@@ -289,8 +291,17 @@ final class KeyGroupQueue<T> extends AbstractHeapPriorityQueueElement
     return loaded.size();
   }
 
-  /** Sets how many elements each key group of this queue may keep in memory, beyond the least. */
-  void allow(int capacity) {
+  /**
+   * Sets the limits for each key group of this queue.
+   *
+   * @param capacity how many elements may be in memory, if that is more than the least capacity
+   * @param mostUnwritten how many of them the table may lack
+   */
+  void allow(int capacity, int mostUnwritten) {
+    shared.mostUnwritten = mostUnwritten;
+    while (unwritten.size() > mostUnwritten) {
+      writeLoaded(unwritten.remove());
+    }
     shared.capacity = Math.max(shared.leastCapacity, capacity);
     while (loaded.size() > shared.capacity) {
       unloadHalf();

@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.state;
 
 import io.cairn.api.bare.RowStore;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
+import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.ConfigOption;
 import org.apache.flink.configuration.ConfigOptions;
 import org.apache.flink.configuration.Configuration;
@@ -36,6 +38,7 @@ public final class KeyedBackends {
 
   private final Set<OperatorID> announcing = new HashSet<>();
   private final RowStore store;
+  private final PendingLimit pendingLimit;
   private final ReadableConfig settings;
   private final Map<OperatorID, RowKeyedBackend<?>> backends = new LinkedHashMap<>();
 
@@ -52,6 +55,10 @@ public final class KeyedBackends {
   public KeyedBackends(RowStore store, ReadableConfig settings) {
     this.store = store;
     this.settings = settings;
+    this.pendingLimit =
+        new PendingLimit(
+            settings.getOptional(CheckpointingOptions.CHECKPOINTING_INTERVAL).orElse(Duration.ZERO),
+            System::nanoTime);
   }
 
   /**
@@ -106,7 +113,13 @@ public final class KeyedBackends {
                 new ObjectCache(store.newHeapShare()), announcing.contains(operator))
             : null;
     RowKeyedBackend<K> backend =
-        new RowKeyedBackend<>(parameters, keys, settings, catalog, upgrade, caching);
+        new RowKeyedBackend<>(
+            parameters,
+            keys,
+            settings,
+            catalog,
+            upgrade,
+            new RowKeyedBackend.InMemory(caching, pendingLimit));
     backends.put(operator, backend);
     return backend;
   }
@@ -116,6 +129,7 @@ public final class KeyedBackends {
    * before each snapshot, after the operators have last changed their state.
    */
   public void flush() throws IOException {
+    pendingLimit.snapshot();
     for (RowKeyedBackend<?> backend : backends.values()) {
       backend.flush();
     }
@@ -124,7 +138,8 @@ public final class KeyedBackends {
   /**
    * Deletes some state whose TTL has expired. Writes to a state do this too, but the task should
    * also call this method about ten times a second, so that a state shrinks when it is not written.
-   * A call takes at most a few milliseconds for each state.
+   * A call also writes the changes that must not wait for the next snapshot. It takes at most a few
+   * dozen milliseconds.
    */
   public void sweep() throws IOException {
     for (RowKeyedBackend<?> backend : backends.values()) {

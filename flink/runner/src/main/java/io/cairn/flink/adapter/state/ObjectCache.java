@@ -12,17 +12,15 @@ import org.jspecify.annotations.Nullable;
  * and namespace, and is found by the serialized prefix of its rows.
  *
  * <p>An entry that may differ from its rows is <i>pending</i>. Pending entries are written back
- * before a snapshot. The oldest are written earlier if there are so many that a snapshot would have
- * to wait long for them.
+ * before a snapshot. The oldest are written earlier if there are more than the {@link PendingLimit}
+ * allows.
  *
  * <p>Only {@link #trim} evicts entries. The backend calls it when the operator turns to the next
  * key, so an object stays a part of the state while the operator may still change it. The victims
- * are chosen by the clock algorithm, whose hand goes through the buckets of the hash table.
+ * are chosen by the clock algorithm, whose hand goes through the positions of the {@link
+ * EntryIndex}.
  */
 final class ObjectCache {
-
-  /** The most rows that may be pending. Writing one takes two to four microseconds. */
-  private static final int MAX_PENDING_ROWS = 16 << 10;
 
   /** Writing this many bytes takes as long as writing a further row. */
   private static final int BYTES_PER_ROW = 512;
@@ -36,16 +34,17 @@ final class ObjectCache {
   /** After growing by this much, the cache asks again how large it may be. */
   private static final int STEP_BYTES = 256 << 10;
 
-  private static final int FIRST_BUCKETS = 64;
+  /** Entries are written early in groups of this many rows, which fill a batch of RocksDB. */
+  private static final int EARLY_ROWS = 512;
 
   private final HeapShare share;
   private final ArrayDeque<Entry> pending = new ArrayDeque<>();
-  private @Nullable Entry[] buckets = new Entry[FIRST_BUCKETS];
-  private int count;
+  private final EntryIndex index = new EntryIndex();
   private int hand;
   private long bytes;
   private long checkAtBytes;
   private long pendingRows;
+  private int mostPendingRows = PendingLimit.LEAST_ROWS;
 
   /** The state of one key and namespace. */
   abstract static class Entry {
@@ -54,8 +53,7 @@ final class ObjectCache {
     byte[] prefix = NO_PREFIX;
     int keyGroup;
     private @Nullable Object owner;
-    private int hash;
-    private @Nullable Entry next;
+    private long handle;
     private long bytes;
     private int pendingRows;
     private boolean isUsed;
@@ -68,6 +66,13 @@ final class ObjectCache {
 
     final boolean isCached() {
       return owner != null;
+    }
+
+    final boolean isFor(Object state, RowKey row) {
+      return owner == state
+          && keyGroup == row.keyGroup()
+          && Arrays.equals(
+              prefix, 0, prefix.length, row.array(), row.offset(), row.offset() + row.length());
     }
 
     final RowKey row(RowKey view) {
@@ -85,63 +90,26 @@ final class ObjectCache {
 
   /** Returns a state's entry for a prefix, or null. */
   @Nullable Entry find(Object owner, RowKey row, int hash) {
-    for (Entry at = buckets[hash & (buckets.length - 1)]; at != null; at = at.next) {
-      if (at.hash == hash
-          && at.owner == owner
-          && at.keyGroup == row.keyGroup()
-          && Arrays.equals(
-              at.prefix,
-              0,
-              at.prefix.length,
-              row.array(),
-              row.offset(),
-              row.offset() + row.length())) {
-        at.isUsed = true;
-        return at;
-      }
+    Entry entry = index.find(owner, row, hash);
+    if (entry != null) {
+      entry.isUsed = true;
     }
-    return null;
+    return entry;
   }
 
   void add(Object owner, RowKey row, int hash, Entry entry) {
     entry.prefix = Arrays.copyOfRange(row.array(), row.offset(), row.offset() + row.length());
     entry.keyGroup = row.keyGroup();
     entry.owner = owner;
-    entry.hash = hash;
-    link(entry);
+    entry.handle = index.add(entry, hash);
+    entry.isUsed = true; // It may have got a position right before the clock's hand.
     resize(entry, 0);
-    if (++count > buckets.length / 4 * 3) {
-      @Nullable Entry[] before = buckets;
-      buckets = new Entry[2 * before.length];
-      for (Entry at : before) {
-        while (at != null) {
-          Entry next = at.next;
-          link(at);
-          at = next;
-        }
-      }
-    }
-  }
-
-  private void link(Entry entry) {
-    int bucket = entry.hash & (buckets.length - 1);
-    entry.next = buckets[bucket];
-    buckets[bucket] = entry;
   }
 
   /** Forgets an entry without writing it back. */
   void remove(Entry entry) {
-    int bucket = entry.hash & (buckets.length - 1);
-    if (buckets[bucket] == entry) {
-      buckets[bucket] = entry.next;
-    } else {
-      for (Entry at = buckets[bucket]; at != null; at = at.next) {
-        at.next = at.next == entry ? entry.next : at.next;
-      }
-    }
+    index.remove(entry.handle);
     entry.owner = null;
-    entry.next = null;
-    count--;
     bytes -= entry.bytes;
     pendingRows -= entry.pendingRows;
     entry.pendingRows = 0;
@@ -157,7 +125,9 @@ final class ObjectCache {
   /** Notes that an entry must be written back, with about this many rows and bytes in all. */
   void setPending(Entry entry, int rows, long serializedBytes) {
     int cost =
-        (int) Math.min(MAX_PENDING_ROWS / 4, Math.max(1, rows + serializedBytes / BYTES_PER_ROW));
+        (int)
+            Math.min(
+                PendingLimit.LEAST_ROWS / 4, Math.max(1, rows + serializedBytes / BYTES_PER_ROW));
     if (entry.pendingRows == 0) {
       pending.add(entry);
     }
@@ -168,37 +138,47 @@ final class ObjectCache {
   /** Brings the cache within its limits. The operator must not be using any of its objects. */
   void trim() throws IOException {
     // The queue also has the entries that were removed while they were pending.
-    while (pendingRows > MAX_PENDING_ROWS || pending.size() > 4 * MAX_PENDING_ROWS) {
+    while (pending.size() > 4 * mostPendingRows) {
       settle(pending.remove());
+    }
+    if (pendingRows > mostPendingRows) {
+      while (pendingRows > mostPendingRows - EARLY_ROWS) {
+        settle(pending.remove());
+      }
     }
     if (bytes > checkAtBytes) {
       shrink();
     }
   }
 
-  /** Works like {@link #trim}, but also gives way to the other caches if this one has not grown. */
-  void shrink() throws IOException {
+  /**
+   * Sets the limit of pending rows, and gives way to the other caches if this one has not grown.
+   */
+  void adapt(int pendingLimit) throws IOException {
+    mostPendingRows = pendingLimit;
+    trim();
+    shrink();
+  }
+
+  private void shrink() throws IOException {
     long allowed = share.use(bytes);
     if (bytes > allowed) {
       long wanted = allowed - Math.min(STEP_BYTES, allowed / 8);
       while (bytes > wanted) {
-        sweep(hand++ & (buckets.length - 1));
+        hand = (hand + 1) % index.positions();
+        sweep(index.at(hand));
       }
       allowed = share.use(bytes);
     }
     checkAtBytes = Math.min(allowed, bytes + STEP_BYTES);
   }
 
-  private void sweep(int bucket) throws IOException {
-    for (Entry at = buckets[bucket]; at != null; ) {
-      Entry next = at.next;
-      if (at.isUsed) {
-        at.isUsed = false;
-      } else {
-        settle(at);
-        remove(at);
-      }
-      at = next;
+  private void sweep(@Nullable Entry entry) throws IOException {
+    if (entry != null && entry.isUsed) {
+      entry.isUsed = false;
+    } else if (entry != null) {
+      settle(entry);
+      remove(entry);
     }
   }
 

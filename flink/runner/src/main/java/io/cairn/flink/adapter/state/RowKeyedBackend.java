@@ -61,20 +61,28 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private static final int MIN_KEY_GROUP_CAPACITY = 16;
 
   private static final int BATCH_ROWS = 1_024;
+  private static final int KEYS_PER_ADAPTATION = 4_096;
 
   private final StateCatalog catalog;
   private final SerializerUpgrade upgrade;
   private final KeyBuilder<K> keys;
 
-  /** How the states are kept as objects, or null if their values are copies. */
   private final CachedState.@Nullable Caching caching;
 
   private final @Nullable ObjectCache cache;
+  private final PendingLimit pendingLimit;
   private final HeapShare ofTimers;
   private final Map<String, Declared> declared = new LinkedHashMap<>();
   private final List<KeyGroupQueue<?>> queues = new ArrayList<>();
   private final List<TtlSweep> sweeps = new ArrayList<>();
   private byte[] recordedKeySnapshot = {};
+
+  /**
+   * What a backend may keep in memory.
+   *
+   * @param caching how the states are kept as objects, or null if their values are copies
+   */
+  record InMemory(CachedState.@Nullable Caching caching, PendingLimit pendingLimit) {}
 
   /** A state or queue that the operator has declared, and the format that the catalog has. */
   private record Declared(RegisteredStateMetaInfoBase description, StateFormat recorded) {}
@@ -85,11 +93,12 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
       ReadableConfig settings,
       StateCatalog catalog,
       SerializerUpgrade upgrade,
-      CachedState.@Nullable Caching caching) {
+      InMemory inMemory) {
     super(parameters, keySerializer, settings);
     this.catalog = catalog;
     this.upgrade = upgrade;
-    this.caching = caching;
+    this.caching = inMemory.caching();
+    this.pendingLimit = inMemory.pendingLimit();
     this.ofTimers = catalog.newHeapShare();
     this.cache = caching == null ? null : caching.cache();
     this.keys = new KeyBuilder<>(keySerializer, catalog);
@@ -97,14 +106,14 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
 
   @Override
   public void setCurrentKey(K key) {
-    withCache(ObjectCache::trim);
+    beforeNextKey();
     super.setCurrentKey(key);
     keys.setKey(key, getCurrentKeyGroupIndex());
   }
 
   @Override
   public void setCurrentKeyAndKeyGroup(K key, int keyGroup) {
-    withCache(ObjectCache::trim);
+    beforeNextKey();
     super.setCurrentKeyAndKeyGroup(key, keyGroup);
     keys.setKey(key, keyGroup);
   }
@@ -142,6 +151,22 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
             : States.ofObjects(descriptor, parts, caching));
   }
 
+  private void beforeNextKey() {
+    // Timers can fire for a long time, during which the task does not call sweep.
+    if (keys.changes() % KEYS_PER_ADAPTATION == KEYS_PER_ADAPTATION - 1) {
+      adapt();
+    } else {
+      withCache(ObjectCache::trim);
+    }
+  }
+
+  /** Brings what is in memory within its current limits. */
+  private void adapt() {
+    int rows = pendingLimit.rows();
+    withCache(objects -> objects.adapt(rows));
+    limitTimers(rows);
+  }
+
   private void withCache(ThrowingConsumer<ObjectCache, IOException> action) {
     try {
       if (cache != null) {
@@ -159,21 +184,18 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
     var unused = ofTimers.use(0);
   }
 
-  /**
-   * Divides the share among the key groups that have timers. Each may double until the next call.
-   */
-  private void limitTimers() {
+  /** Divides the share among the key groups. Each may double until the next call. */
+  private void limitTimers(int pendingRows) {
     long count = 0;
-    int groups = 0;
+
     for (KeyGroupQueue<?> queue : queues) {
       count += queue.loadedCount();
-      groups += Integer.signum(queue.loadedCount());
     }
     long allowed = ofTimers.use(count * TIMER_BYTES) / TIMER_BYTES;
     long each =
-        Math.min(allowed, 2 * count + QUEUE_CAPACITY)
-            / Math.max(groups, keyGroupRange.getNumberOfKeyGroups());
-    queues.forEach(queue -> queue.allow((int) Math.min(each, Integer.MAX_VALUE)));
+        Math.min(allowed, 2 * count + QUEUE_CAPACITY) / keyGroupRange.getNumberOfKeyGroups();
+    int unwritten = pendingRows / keyGroupRange.getNumberOfKeyGroups();
+    queues.forEach(queue -> queue.allow((int) Math.min(each, Integer.MAX_VALUE), unwritten));
   }
 
   /**
@@ -256,12 +278,11 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   }
 
   /**
-   * Continues the search for expired rows by one step in each state that has a TTL sweep, and lets
-   * the cache give way to other tasks.
+   * Continues the search for expired rows by one step in each state that has a TTL sweep, and
+   * brings what is in memory within its current limits.
    */
   void sweep() throws IOException {
-    withCache(ObjectCache::shrink);
-    limitTimers();
+    adapt();
     for (TtlSweep sweep : sweeps) {
       sweep.step();
     }

@@ -32,6 +32,13 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
   private final TypeSerializer<U> mapKeys;
   private final TypeSerializer<V> values;
 
+  private final Changes<V> inTable = this::putRow;
+
+  /** Takes the values that are set in the entries of an iterator. */
+  interface Changes<V> {
+    void putRow(RowKey row, @Nullable V value) throws IOException;
+  }
+
   RowMapState(Parts<K, N, Map<U, V>> parts) {
     super(parts);
     this.mapKeys = ((MapSerializer<U, V>) serializer).getKeySerializer();
@@ -51,8 +58,12 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
 
   @Override
   public void put(U mapKey, @Nullable V value) throws IOException {
+    putRow(rowOf(mapKey), value);
+  }
+
+  void putRow(RowKey row, @Nullable V value) throws IOException {
     serialize(value);
-    putOutput(rowOf(mapKey));
+    putOutput(row);
   }
 
   @Override
@@ -83,7 +94,13 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
 
   @Override
   public Iterator<Map.Entry<U, V>> iterator() {
-    return new Entries<>(uncheckedRow(), entry -> entry);
+    return iterator(uncheckedRow(), entry -> entry);
+  }
+
+  /** Iterates over a part of each entry of the map with a prefix. */
+  <T extends @Nullable Object> Iterator<T> iterator(
+      RowKey prefix, Function<Map.Entry<U, V>, T> part) {
+    return new Entries<>(prefix, part::apply);
   }
 
   /** Like Flink's RocksDB backend, this iterates the map that is current when iterating begins. */
@@ -112,12 +129,12 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
         : null;
   }
 
-  private RowKey rowOf(U mapKey) throws IOException {
+  RowKey rowOf(U mapKey) throws IOException {
     var unused = row();
     return keys.withSuffix(mapKey, mapKeys);
   }
 
-  private void serialize(@Nullable V value) throws IOException {
+  void serialize(@Nullable V value) throws IOException {
     out.clear();
     out.writeBoolean(value == null);
     if (value != null) {
@@ -125,7 +142,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
     }
   }
 
-  private @Nullable V deserialize(DataInputDeserializer in) throws IOException {
+  @Nullable V deserialize(DataInputDeserializer in) throws IOException {
     return in.readBoolean() ? null : values.deserialize(in);
   }
 
@@ -159,32 +176,40 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
         return null;
       }
       hasMoved = false;
-      returned = new Entry(cursor.key(), cursor.value());
+      ByteRange value = cursor.value();
+      returned = new Entry(cursor.key(), value.array(), value.offset(), value.length(), inTable);
       return part.apply(returned);
     }
 
     @Override
     public void remove() {
-      if (returned == null || returned.isRemoved) {
-        throw new IllegalStateException("the iterator has no entry to remove");
-      }
-      returned.isRemoved = true;
-      rows.delete(returned.row);
+      rows.delete(removed(returned));
     }
   }
 
+  /** Marks the entry that an iterator has returned last as removed, and returns its row. */
+  RowKey removed(@Nullable Entry returned) {
+    if (returned == null || returned.isRemoved) {
+      throw new IllegalStateException("the iterator has no entry to remove");
+    }
+    returned.isRemoved = true;
+    return returned.row;
+  }
+
   /** An entry whose key and value are deserialized when they are first used. */
-  private final class Entry implements Map.Entry<U, V> {
+  final class Entry implements Map.Entry<U, V> {
     private final RowKey row = new RowKey();
     private final ByteRange stored = new ByteRange();
+    private final Changes<V> changes;
     private @Nullable U mapKey;
     private @Nullable V value;
     private boolean hasValue;
     private boolean isRemoved;
 
-    Entry(RowKey key, ByteRange bytes) {
+    Entry(RowKey key, byte[] bytes, int offset, int length, Changes<V> changes) {
+      this.changes = changes;
       row.set(key.keyGroup(), key.array(), key.offset(), key.prefixLength(), key.length());
-      stored.set(bytes.array(), bytes.offset(), bytes.length());
+      stored.set(bytes, offset, length);
     }
 
     @Override
@@ -225,8 +250,7 @@ final class RowMapState<K, N, U, V> extends RowState<K, N, Map<U, V>>
       V before = getValue();
       value = newValue;
       try {
-        serialize(newValue);
-        putOutput(row);
+        changes.putRow(row, newValue);
       } catch (IOException e) {
         throw new FlinkRuntimeException("cannot serialize a value of a map state", e);
       }

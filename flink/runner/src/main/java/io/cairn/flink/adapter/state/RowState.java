@@ -154,7 +154,8 @@ abstract class RowState<K, N, V> implements InternalKvState<K, N, V> {
     written();
   }
 
-  private void written() throws IOException {
+  /** Lets the search for expired rows keep pace with the writes. */
+  final void written() throws IOException {
     if (sweep != null) {
       sweep.written();
     }

@@ -37,7 +37,7 @@ final class States {
     if (caching.announcesChanges()
         && descriptor.getType() == StateDescriptor.Type.MAP
         && hasRows(parts.serializer().snapshotConfiguration())) {
-      return ofCopies(descriptor, parts);
+      return new PackedMapState(parts, caching);
     }
     return switch (descriptor.getType()) {
       case VALUE -> new CachedValueState<>(parts, caching, descriptor.getDefaultValue());
@@ -57,7 +57,8 @@ final class States {
 
   /**
    * Returns whether a type contains rows of SQL. Serializing such a row only copies its bytes,
-   * which costs a join less than collecting the garbage of millions of cached ones.
+   * which costs a join less than collecting the garbage of the six objects that each one consists
+   * of.
    */
   private static boolean hasRows(TypeSerializerSnapshot<?> type) {
     return type.getClass().getName().contains("RowDataSerializer")

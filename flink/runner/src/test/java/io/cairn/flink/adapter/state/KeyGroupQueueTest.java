@@ -44,6 +44,8 @@ final class KeyGroupQueueTest {
       } else if (choice < 80) {
         model.remove(element);
         assertEquals(head != null && head == element, queue.remove(element));
+      } else if (choice < 82) {
+        queue.allow(random.nextInt(40), random.nextInt(10));
       } else if (choice < 97) {
         assertEquals(model.pollFirst(), queue.poll());
       } else if (choice < 98) {

@@ -1,0 +1,45 @@
+package io.cairn.flink.adapter.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class PendingLimitTest {
+  private long nanos;
+
+  private void passSeconds(double seconds) {
+    nanos += (long) (seconds * 1e9);
+  }
+
+  @Test
+  void theLimitHasFallenBeforeTheSnapshotIsDue() {
+    PendingLimit limit = new PendingLimit(Duration.ofSeconds(10), () -> nanos);
+    assertEquals(PendingLimit.MOST_ROWS, limit.rows());
+    passSeconds(8.5);
+    assertTrue(PendingLimit.LEAST_ROWS < limit.rows() && limit.rows() < PendingLimit.MOST_ROWS);
+    passSeconds(0.5);
+    assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
+    passSeconds(1);
+    limit.snapshot();
+    assertEquals(PendingLimit.MOST_ROWS, limit.rows());
+  }
+
+  @Test
+  void aShorterIntervalCountsAtOnceAndALongerOneWhenItRepeats() {
+    PendingLimit limit = new PendingLimit(Duration.ofDays(1_000_000), () -> nanos);
+    passSeconds(1);
+    limit.snapshot();
+    passSeconds(0.9);
+    assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
+    passSeconds(60);
+    limit.snapshot();
+    passSeconds(0.9);
+    assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
+    passSeconds(60);
+    limit.snapshot();
+    passSeconds(0.9);
+    assertEquals(PendingLimit.MOST_ROWS, limit.rows());
+  }
+}
