@@ -38,6 +38,11 @@ final class AgentMeters {
           .mapToObj(Duration::ofMillis)
           .toArray(Duration[]::new);
 
+  private static final Duration[] PAUSE_BOUNDS =
+      LongStream.of(1, 10, 25, 50, 75, 100, 120, 150, 200, 300, 500, 1_000, 5_000)
+          .mapToObj(Duration::ofMillis)
+          .toArray(Duration[]::new);
+
   private final Metrics metrics;
   private final MeterRegistry registry;
   private final UserMetrics ofJobs = new UserMetrics();
@@ -45,6 +50,7 @@ final class AgentMeters {
   private final Map<TaskKey, TaskSnapshot> newest = new ConcurrentHashMap<>();
   private final Map<MultiGauge, ToDoubleFunction<Shown>> perTask = new LinkedHashMap<>();
   private final Timer align;
+  private final Timer pause;
   private final Timer local;
   private final Timer upload;
   private final Timer restore;
@@ -83,6 +89,7 @@ final class AgentMeters {
     this.metrics = metrics;
     registry = metrics.registry();
     align = timer("checkpoint.align", "Time from a task's first barrier to its last barrier");
+    pause = timer("checkpoint.pause", "Time for which a snapshot stops its task", PAUSE_BOUNDS);
     local = timer("checkpoint.local", "Time from the last barrier until the snapshot is on disk");
     upload = timer("upload", "Duration of a snapshot's upload");
     restore = timer("restore", "Time to restore the state of one task");
@@ -192,6 +199,7 @@ final class AgentMeters {
 
   void taken(HostedTask task, TaskSnapshot snapshot) {
     align.record(snapshot.alignMillis(), TimeUnit.MILLISECONDS);
+    pause.record(snapshot.cost().pauseNanos(), TimeUnit.NANOSECONDS);
     local.record(snapshot.localMillis(), TimeUnit.MILLISECONDS);
     newest.put(new TaskKey(task.jobId(), task.name()), snapshot);
   }
@@ -256,9 +264,13 @@ final class AgentMeters {
   }
 
   private Timer timer(String name, String what) {
+    return timer(name, what, BOUNDS);
+  }
+
+  private Timer timer(String name, String what, Duration[] bounds) {
     return Timer.builder("cairn." + name)
         .description(what)
-        .serviceLevelObjectives(BOUNDS)
+        .serviceLevelObjectives(bounds)
         .register(registry);
   }
 

@@ -175,7 +175,7 @@ final class Snapshotter implements TaskSnapshots {
             alignment.bytes(),
             alignment.inFlightBytes(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atBarrier.since()),
-            new SnapshotCost(atBarrier.stoodNanos() + beside, atOnce),
+            new SnapshotCost(atBarrier.stoodNanos() + beside, atBarrier.stoodNanos(), atOnce),
             atBarrier.metrics());
     synchronized (reporting) {
       if (closed) {

@@ -3,12 +3,14 @@ package io.cairn.agent.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.runtime.SnapshotCost;
 import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.snapshot.UploadSettings;
+import io.cairn.storage.state.StateMetrics;
 import io.cairn.storage.state.StateResources;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -68,7 +70,15 @@ class AgentMetersTest {
       meters.committed();
       meters.taken(
           new HostedTask(1, 1, 0, "map", 0),
-          new TaskSnapshot(5, new LocalSnapshot(Path.of("x"), List.of()), 7, 0, 9));
+          new TaskSnapshot(
+              5,
+              new LocalSnapshot(Path.of("x"), List.of()),
+              7,
+              0,
+              0,
+              9,
+              new SnapshotCost(5_000_000, 3_000_000, 1),
+              StateMetrics.NONE));
       String page = metrics.page();
       assertShows(page, "cairn_session_connected 1.0");
       assertShows(page, "cairn_slots 8.0");
@@ -81,6 +91,7 @@ class AgentMetersTest {
       assertShows(page, "cairn_snapshots_declined_total 1.0");
       assertShows(page, "cairn_sink_commits_total 1.0");
       assertShows(page, "cairn_checkpoint_align_seconds_sum 0.007");
+      assertShows(page, "cairn_checkpoint_pause_seconds_sum 0.003");
       assertShows(page, "cairn_checkpoint_local_seconds_sum 0.009");
       assertShows(page, "cairn_state_memory_budget_bytes 2.68435456E8");
       Map<String, String> ofTasks = new TreeMap<>(documented());
