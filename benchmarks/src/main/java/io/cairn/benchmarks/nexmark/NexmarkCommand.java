@@ -8,6 +8,7 @@ import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.benchmarks.sqlcluster.KafkaComparison;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -89,7 +90,16 @@ public final class NexmarkCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     SqlComparison comparison = sql;
     KafkaComparison cluster = comparison == null ? null : comparison.cluster;
-    if (cluster != null) {
+    if (comparison != null && comparison.large && cluster == null) {
+      BenchReport report = new BenchReport("nexmark --sql --large");
+      LargeSqlState large =
+          new LargeSqlState(events, perSecond, Duration.ofSeconds(comparison.longestSeconds));
+      place.run(work -> large.measure(queries, work, report));
+      output.publish(report);
+      return 0;
+    }
+    if (comparison != null && cluster != null) {
+      cluster.configure(comparison.large, comparison.longestSeconds);
       BenchReport report = new BenchReport("nexmark --sql --cluster");
       place.run(work -> cluster.measure(queries, events, perSecond, work, report));
       output.publish(report);

@@ -39,7 +39,7 @@ final class SqlComparison {
    * The results of these queries differ between two runs on Flink itself, so they cannot be
    * compared. Query 12 depends on the clock, and query 9 on the order in which bids arrive.
    */
-  private static final List<Integer> NOT_REPEATABLE = List.of(9, 12);
+  static final List<Integer> NOT_REPEATABLE = List.of(9, 12);
 
   @Option(names = "--sql", required = true, description = "Run the queries as Flink SQL.")
   @SuppressWarnings("UnusedVariable") // Giving this option selects the group.
@@ -66,6 +66,19 @@ final class SqlComparison {
           "With --sql, add rounds until the runs of a query have taken this long in all (default"
               + " ${DEFAULT-VALUE}). Single short runs differ by half on the same engine.")
   private int leastSeconds;
+
+  @Option(
+      names = "--large",
+      description = "With --sql, give the state 64 MiB of memory, and make it ten times as large.")
+  boolean large;
+
+  @Option(
+      names = "--longest",
+      paramLabel = "SECONDS",
+      defaultValue = "270",
+      description =
+          "With --large or --cluster, end a run after this time (default ${DEFAULT-VALUE}).")
+  int longestSeconds;
 
   @ArgGroup(exclusive = false)
   @Nullable KafkaComparison cluster;

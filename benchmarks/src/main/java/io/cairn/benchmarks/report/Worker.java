@@ -10,6 +10,7 @@ import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A child process that runs measurements on request. The process is reused, so its code stays
@@ -54,6 +55,24 @@ public final class Worker implements AutoCloseable {
   public String ask(String request) throws IOException {
     process.tell(request);
     return process.awaitLine(ANSWER, BOUND);
+  }
+
+  /** Works like {@link #ask}, but returns nothing if the answer takes longer than the limit. */
+  public Optional<String> askWithin(String request, Duration limit) throws IOException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    process.tell(request);
+    try {
+      return Optional.of(process.awaitLine(ANSWER, limit));
+    } catch (IOException e) {
+      if (System.nanoTime() - deadline < 0) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  public long pid() {
+    return process.pid();
   }
 
   @Override

@@ -8,13 +8,19 @@ import io.cairn.localcluster.LocalCluster;
 import io.cairn.localcluster.Loopback;
 import io.cairn.process.HostPort;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,6 +36,9 @@ final class CairnCluster implements SqlEngine {
           "(flink-(?!statebackend|rpc-akka)|kafka-clients|zstd-jni|jackson-|scala-|kryo"
               + "|minlog|reflectasm|objenesis|javassist|snappy|lz4|icu4j"
               + "|snakeyaml-engine|commons-).*");
+
+  private static final Pattern PAUSES =
+      Pattern.compile("cairn_checkpoint_pause_seconds_bucket.le=.([^\"]+).. (\\d+)");
 
   private final LocalCluster processes;
   private final Path flinkHome;
@@ -138,12 +147,24 @@ final class CairnCluster implements SqlEngine {
         .map(
             one ->
                 new Checkpoint(
-                    one.id(),
-                    one.durationMillis(),
-                    one.uploadedBytes(),
-                    one.stateBytes(),
-                    one.maxLocalMillis()))
+                    one.id(), one.durationMillis(), one.uploadedBytes(), one.stateBytes()))
         .toList();
+  }
+
+  @Override
+  public SortedMap<Double, Long> pauses() throws IOException {
+    String ready = processes.child(processes.agents().get(0)).readyLine().orElseThrow();
+    URI page = URI.create(ready.replaceFirst(".* metrics=(\\S+).*", "http://$1/metrics"));
+    try (InputStream in = page.toURL().openStream()) {
+      SortedMap<Double, Long> counts = new TreeMap<>();
+      for (Matcher bucket = PAUSES.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+          bucket.find(); ) {
+        counts.put(
+            1e3 * Double.parseDouble(bucket.group(1).replace("Inf", "Infinity")),
+            Long.valueOf(bucket.group(2)));
+      }
+      return counts;
+    }
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
 
 /** The topics of one run: Nexmark's events as JSON, and the job's output. */
 final class EventTopic implements AutoCloseable {
@@ -35,6 +37,7 @@ final class EventTopic implements AutoCloseable {
   private final Admin admin;
   private final KafkaProducer<byte[], byte[]> producer;
   private long written;
+  private volatile @Nullable Exception failure;
 
   EventTopic(String broker, String name, long perSecond)
       throws ExecutionException, InterruptedException {
@@ -42,7 +45,9 @@ final class EventTopic implements AutoCloseable {
     this.name = name;
     this.events = new Events(perSecond);
     Map<String, Object> settings =
-        Map.of("bootstrap.servers", broker, "batch.size", 256 << 10, "linger.ms", 5);
+        new HashMap<>(Map.of("bootstrap.servers", broker, "batch.size", 256 << 10, "linger.ms", 5));
+    // A new partition may refuse the first batch and accept the second, and the first is then lost.
+    settings.put("max.in.flight.requests.per.connection", 1);
     admin = Admin.create(Map.of("bootstrap.servers", broker));
     producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     admin
@@ -84,9 +89,13 @@ final class EventTopic implements AutoCloseable {
       var unused =
           producer.send(
               new ProducerRecord<>(
-                  name, (int) (written % PARTITIONS), null, json(events.event(written))));
+                  name, (int) (written % PARTITIONS), null, json(events.event(written))),
+              (sent, failed) -> failure = failed == null ? failure : failed);
     }
     producer.flush();
+    if (failure != null) {
+      throw new IOException("an event did not reach the topic " + name, failure);
+    }
   }
 
   /**

@@ -85,7 +85,6 @@ final class FlinkCluster implements SqlEngine {
     }
   }
 
-  /** Flink reports the pause only for single subtasks, so it is left out. */
   @Override
   public List<Checkpoint> checkpoints() throws IOException {
     if (get("/status").path("status").asText().startsWith("FAIL")) {
@@ -99,8 +98,7 @@ final class FlinkCluster implements SqlEngine {
                 one.path("id").asLong(),
                 one.path("end_to_end_duration").asLong(),
                 one.path("checkpointed_size").asLong(),
-                one.path("state_size").asLong(),
-                0));
+                one.path("state_size").asLong()));
       }
     }
     return completed;

@@ -1,7 +1,9 @@
 package io.cairn.benchmarks.sqlcluster;
 
+import io.cairn.benchmarks.nexmark.LargeSqlState;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
+import io.cairn.benchmarks.report.MemoryLimit;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.sqlcluster.KafkaRun.Result;
 import io.cairn.process.launch.Launch;
@@ -10,11 +12,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -28,16 +32,8 @@ public final class KafkaComparison {
   private static final List<Integer> USUAL_QUERIES = List.of(0, 4, 5, 7, 9, 11, 16, 20);
   private static final long USUAL_EVENTS = 2_000_000;
 
-  /** For each query with large state, a number of events that gives it at least 640 MiB. */
-  private static final Map<Integer, Long> LARGE_EVENTS =
-      new TreeMap<>(
-          Map.of(4, 12_000_000L, 9, 4_000_000L, 18, 8_000_000L, 19, 5_000_000L, 20, 4_000_000L));
-
   /** The queries whose results Kafka gets as changes. */
   private static final Set<Integer> UPDATING = Set.of(4, 6, 9, 15, 16, 17, 18, 19);
-
-  /** What a process with large state may use beyond its heap, including the page cache. */
-  private static final long LARGE_NATIVE_BYTES = 512L << 20;
 
   private static final String SETTINGS =
       "SET 'execution.checkpointing.interval' = '1 s';\nSET 'pipeline.object-reuse' = 'true';\n";
@@ -55,26 +51,11 @@ public final class KafkaComparison {
   private boolean cluster;
 
   @Option(
-      names = "--large",
-      description =
-          "With --cluster, give the state 64 MiB of memory, and make it ten times as large.")
-  private boolean large;
-
-  @Option(
       names = "--engines",
       split = ",",
       paramLabel = "ENGINE",
       description = "With --cluster, only these: ${COMPLETION-CANDIDATES}.")
   private List<Engine> engines = new ArrayList<>();
-
-  @Option(
-      names = "--longest",
-      paramLabel = "SECONDS",
-      defaultValue = "270",
-      description =
-          "With --cluster, end a run at the first checkpoint after this time"
-              + " (default ${DEFAULT-VALUE}).")
-  private int longestSeconds;
 
   @Option(
       names = "--latency-seconds",
@@ -85,6 +66,9 @@ public final class KafkaComparison {
               + " (default ${DEFAULT-VALUE}).")
   private int latencySeconds;
 
+  private boolean large;
+  private int longestSeconds;
+
   enum Engine {
     HASHMAP,
     ROCKSDB,
@@ -92,11 +76,17 @@ public final class KafkaComparison {
     CAIRN
   }
 
+  /** Takes the options that this mode shares with the others. */
+  public void configure(boolean largeState, int longestRunSeconds) {
+    large = largeState;
+    longestSeconds = longestRunSeconds;
+  }
+
   /** Measures the queries, or the usual ones if the list is empty. */
   public void measure(
       List<Integer> chosen, @Nullable Long events, long perSecond, Path work, BenchReport report)
       throws Exception {
-    List<Integer> usual = large ? List.copyOf(LARGE_EVENTS.keySet()) : USUAL_QUERIES;
+    List<Integer> usual = large ? List.copyOf(LargeSqlState.EVENTS.keySet()) : USUAL_QUERIES;
     report.setting("memory", memory());
     report.setting("the page cache is limited", large && MemoryLimit.isPossible());
     List<Map<Engine, Result>> all = new ArrayList<>();
@@ -106,7 +96,7 @@ public final class KafkaComparison {
         long count =
             events != null
                 ? events
-                : large ? LARGE_EVENTS.getOrDefault(query, USUAL_EVENTS) : USUAL_EVENTS;
+                : large ? LargeSqlState.EVENTS.getOrDefault(query, USUAL_EVENTS) : USUAL_EVENTS;
         Map<Engine, Result> results = new EnumMap<>(Engine.class);
         for (Engine engine : engines()) {
           try (EventTopic topic =
@@ -130,7 +120,9 @@ public final class KafkaComparison {
   }
 
   private SqlEngine.Memory memory() {
-    return large ? new SqlEngine.Memory(768, 64) : new SqlEngine.Memory(2_048, 512);
+    return large
+        ? new SqlEngine.Memory(LargeSqlState.HEAP_MIB, LargeSqlState.STATE_MIB)
+        : new SqlEngine.Memory(2_048, 512);
   }
 
   private static String script(int query, EventTopic topic, Path work)
@@ -156,7 +148,7 @@ public final class KafkaComparison {
       } else if (engine instanceof CairnCluster cairn) {
         cairn.apply(script);
       }
-      limit = large ? new MemoryLimit(engine.pids().get(0), LARGE_NATIVE_BYTES) : null;
+      limit = large ? new MemoryLimit(engine.pids().get(0)) : null;
       return new KafkaRun(engine, topic)
           .measure(Duration.ofSeconds(longestSeconds), Duration.ofSeconds(latencySeconds));
     } finally {
@@ -198,9 +190,16 @@ public final class KafkaComparison {
       report.metric("speedOverTheBetterOnDisk", ratio, Target.atLeast(3));
     }
     List<Result> own = all.stream().map(results -> results.get(Engine.CAIRN)).toList();
-    List<Long> pauses = own.stream().flatMap(run -> run.pausesMillis().stream()).sorted().toList();
-    report.metric(
-        "snapshotPauseP99Millis", pauses.get((pauses.size() * 99 - 1) / 100), Target.atMost(100));
+    SortedMap<Double, Long> pauses = new TreeMap<>();
+    own.forEach(
+        run -> run.pauses().forEach((millis, count) -> pauses.merge(millis, count, Long::sum)));
+    report.detail("snapshotsWithAPauseOfAtMostMillis", pauses);
+    long snapshots = Collections.max(pauses.values());
+    pauses.entrySet().stream()
+        .filter(bucket -> bucket.getValue() >= 0.99 * snapshots)
+        .findFirst()
+        .ifPresent(
+            bucket -> report.metric("snapshotPauseP99Millis", bucket.getKey(), Target.atMost(100)));
     report.metric(
         "agentResidentMegabytes",
         own.stream().mapToLong(Result::residentBytes).max().orElse(0) / 1e6,

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
@@ -34,7 +35,7 @@ final class KafkaRun {
    * which is the largest.
    *
    * @param events how many events the job has processed, which are fewer than all if time ran out
-   * @param pausesMillis the pause of the slowest task in each checkpoint
+   * @param pauses the {@link SqlEngine#pauses} after the warm-up
    * @param latencyMillis the median time from an event to its committed output at half the load
    */
   record Result(
@@ -44,7 +45,7 @@ final class KafkaRun {
       double checkpointMillis,
       double checkpointBytes,
       long stateBytes,
-      List<Long> pausesMillis,
+      SortedMap<Double, Long> pauses,
       long residentBytes,
       double latencyMillis) {}
 
@@ -58,7 +59,10 @@ final class KafkaRun {
   Result measure(Duration longest, Duration atHalfLoad) throws Exception {
     long deadline = System.nanoTime() + longest.toNanos();
     Moment first = await((long) (WARMUP * topic.written()), deadline - longest.toNanos() * 2 / 3);
+    SortedMap<Double, Long> early = engine.pauses();
     Moment last = await(topic.written(), deadline);
+    SortedMap<Double, Long> pauses = engine.pauses();
+    early.forEach((millis, count) -> pauses.merge(millis, -count, Long::sum));
     if (last.events() == first.events()) {
       throw new IOException("no checkpoint was left to measure; give more --events");
     }
@@ -73,7 +77,7 @@ final class KafkaRun {
         median(measured, Checkpoint::millis),
         median(measured, Checkpoint::writtenBytes),
         measured.stream().mapToLong(Checkpoint::stateBytes).max().orElse(0),
-        measured.stream().map(Checkpoint::pauseMillis).toList(),
+        pauses,
         residentBytes(),
         last.events() < topic.written() || atHalfLoad.isZero()
             ? Double.NaN

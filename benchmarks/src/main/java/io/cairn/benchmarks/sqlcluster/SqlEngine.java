@@ -4,6 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The processes of one engine, which run one job. */
 interface SqlEngine extends Closeable {
@@ -11,12 +13,8 @@ interface SqlEngine extends Closeable {
   /** The longest wait for a process or a job to start. */
   Duration BOUND = Duration.ofMinutes(3);
 
-  /**
-   * A completed checkpoint.
-   *
-   * @param pauseMillis the longest time for which a task stood still to take its snapshot
-   */
-  record Checkpoint(long id, long millis, long writtenBytes, long stateBytes, long pauseMillis) {}
+  /** A completed checkpoint. */
+  record Checkpoint(long id, long millis, long writtenBytes, long stateBytes) {}
 
   /**
    * The memory of the process that runs the tasks.
@@ -38,4 +36,12 @@ interface SqlEngine extends Closeable {
 
   /** Returns the latest checkpoints, and fails if the job has failed or restarted. */
   List<Checkpoint> checkpoints() throws IOException, InterruptedException;
+
+  /**
+   * Returns how many snapshots have paused a task for at most each number of milliseconds. The
+   * result is empty if the engine does not report that.
+   */
+  default SortedMap<Double, Long> pauses() throws IOException {
+    return new TreeMap<>();
+  }
 }

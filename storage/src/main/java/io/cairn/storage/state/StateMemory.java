@@ -68,9 +68,10 @@ public record StateMemory(long bytes, int writeBufferPercent, long objectBytes) 
     return Runtime.getRuntime().maxMemory() / 100 * percent;
   }
 
-  /** Returns the default budget. */
+  /** Returns the default budget. Benchmarks change its size with a system property. */
   public static StateMemory ofDefaultSizes() {
-    return new StateMemory(DEFAULT_BYTES, DEFAULT_WRITE_BUFFER_PERCENT);
+    return new StateMemory(
+        Long.getLong("cairn.state.memoryBytes", DEFAULT_BYTES), DEFAULT_WRITE_BUFFER_PERCENT);
   }
 
   /** Returns the share of the write buffers in bytes. */

@@ -28,12 +28,14 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
  * settings: a parallelism of 2, a checkpoint every second, and the reuse of objects.
  *
  * <p>Each line of the standard input is a request of the form {@code QUERY EVENTS PER-SECOND}. The
- * answer is the line {@code ran WALL-NANOS PROCESSOR-NANOS CHECKPOINTS ROWS CHECKSUM}.
+ * answer is the line {@code ran WALL-NANOS PROCESSOR-NANOS CHECKPOINTS ROWS CHECKSUM}. The request
+ * {@code state} asks for the uncompressed size of the largest checkpoint in Cairn's last run.
  */
 public final class SqlWorker {
   private static final Duration CHECKPOINT_EVERY = Duration.ofSeconds(1);
 
   private final String engine;
+  private long stateBytes;
   private final Map<String, String> settings = new HashMap<>();
 
   private SqlWorker(String engine, List<String> more) {
@@ -65,6 +67,10 @@ public final class SqlWorker {
               System.exit(1);
             });
     for (String line = requests.readLine(); line != null; line = requests.readLine()) {
+      if (line.equals("state")) {
+        System.out.println("ran " + worker.stateBytes);
+        continue;
+      }
       String[] request = line.split(" ", -1);
       NexmarkSql sql =
           new NexmarkSql(Long.parseLong(request[1]), Long.parseLong(request[2]), Optional.empty());
@@ -112,7 +118,9 @@ public final class SqlWorker {
     all.setString("execution.checkpointing.dir", checkpoints.toUri().toString());
     // RocksDB shares the managed memory with the buffers of SQL's windows. This size leaves RocksDB
     // at least the 256 MiB that Cairn's state store has.
-    all.setString("taskmanager.memory.managed.size", "512m");
+    all.setString(
+        "taskmanager.memory.managed.size",
+        settings.getOrDefault("taskmanager.memory.managed.size", "512m"));
     all.setString("rest.bind-address", "127.0.0.1");
     all.setString("jobmanager.bind-host", "127.0.0.1");
     StreamExecutionEnvironment flink = StreamExecutionEnvironment.createLocalEnvironment(all);
@@ -130,6 +138,6 @@ public final class SqlWorker {
     for (Map.Entry<String, String> setting : settings.entrySet()) {
       program = program.with(setting.getKey(), setting.getValue());
     }
-    UploadingRun.run(program.job(), CHECKPOINT_EVERY, checkpoints);
+    stateBytes = UploadingRun.run(program.job(), CHECKPOINT_EVERY, checkpoints);
   }
 }

@@ -1,4 +1,4 @@
-package io.cairn.benchmarks.sqlcluster;
+package io.cairn.benchmarks.report;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,22 +12,25 @@ import org.jspecify.annotations.Nullable;
  * page cache. Without it, a state of a gigabyte would never be read from the disk. It needs root
  * and cgroup v1, and does nothing elsewhere. Only memory that is allocated later counts.
  */
-final class MemoryLimit implements AutoCloseable {
+public final class MemoryLimit implements AutoCloseable {
   private static final Path ROOT = Path.of("/sys/fs/cgroup/memory");
+
+  private static final long BYTES = 512L << 20;
 
   private final @Nullable Path group;
 
-  MemoryLimit(long pid, long bytes) throws IOException {
+  /** Limits a process to 512 MiB more than it has now. */
+  public MemoryLimit(long pid) throws IOException {
     if (!isPossible()) {
       group = null;
       return;
     }
     group = Files.createDirectory(ownGroup().resolve("cairn-bench-" + pid));
-    Files.writeString(group.resolve("memory.limit_in_bytes"), Long.toString(bytes));
+    Files.writeString(group.resolve("memory.limit_in_bytes"), Long.toString(BYTES));
     Files.writeString(group.resolve("cgroup.procs"), Long.toString(pid));
   }
 
-  static boolean isPossible() throws IOException {
+  public static boolean isPossible() throws IOException {
     return Files.isWritable(ownGroup().resolve("cgroup.procs"));
   }
 
