@@ -21,7 +21,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -156,10 +155,13 @@ class RaftPortTest {
   private static void assertEnds(Socket connection) throws IOException {
     try (Socket socket = connection) {
       socket.setSoTimeout(10_000);
+      // The kernel drops a handshake that the listener has not completed, and tells the peer only
+      // when that sends something. An open socket ignores urgent data, and so would stay open.
+      socket.sendUrgentData(0);
       assertEquals(-1, socket.getInputStream().read());
     } catch (SocketTimeoutException kept) {
       throw new AssertionError("a connection that nobody serves", kept);
-    } catch (SocketException reset) {
+    } catch (IOException reset) {
       // an end as good as the other
     }
   }
