@@ -58,16 +58,33 @@ final class ArrivalOrder {
     return found;
   }
 
+  /**
+   * Returns the names of the {@linkplain SerializerProbe.Site sites} that use other keys if the
+   * records arrive in another order. An example is the state in which records wait for a join.
+   */
+  Set<String> sitesWithVaryingKeys() throws Exception {
+    UsedKeys used = new UsedKeys();
+    var unused = withFirstTasksLate(used);
+    Set<String> sites = new TreeSet<>(used.sitesThatDifferFrom(baseline.usedKeys()));
+    for (String operator : meetingInputs()) {
+      used = new UsedKeys();
+      unused = runs.withLateStart(task -> task.operator().equals(operator), used);
+      sites.addAll(used.sitesThatDifferFrom(baseline.usedKeys()));
+    }
+    return sites;
+  }
+
   /** Runs the job without faults, so that the records of parallel tasks arrive in a rare order. */
-  private Runs.Outcome withFirstTasksLate() throws Exception {
+  private Runs.Outcome withFirstTasksLate(Probe... probes) throws Exception {
     Set<String> parallel =
         plan.nodes().stream()
             .filter(node -> node.parallelism() > 1)
             .map(JobPlan.Node::id)
             .collect(Collectors.toSet());
     return plan.isBare() || parallel.isEmpty()
-        ? runs.plain()
-        : runs.withLateStart(task -> task.instance() == 0 && parallel.contains(task.operator()));
+        ? runs.plain(probes)
+        : runs.withLateStart(
+            task -> task.instance() == 0 && parallel.contains(task.operator()), probes);
   }
 
   private Optional<Variation> variation(Runs.Outcome outcome, Optional<String> late) {

@@ -168,7 +168,7 @@ public final class JobTrial {
     return new UpgradeTrial(job, settings(), new OldVersion.InJar(jars));
   }
 
-  private Runs.Settings settings() {
+  Runs.Settings settings() {
     return new Runs.Settings(
         new TreeMap<>(arguments), new TreeMap<>(ofEachRun), committed, compared);
   }

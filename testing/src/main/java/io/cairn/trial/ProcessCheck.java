@@ -6,8 +6,9 @@ import io.cairn.api.Serializers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Checks that the keys of a job are the same in another process. In a cluster, the sender and the
@@ -15,7 +16,8 @@ import java.util.Optional;
  *
  * <p>A difference from a second process is only a suspicion, because the test may have prepared
  * something in its own process. The suspicion holds if a third process differs from the second.
- * Keys that differ between two runs in one process prove nothing.
+ * Keys that differ between two runs in one process prove nothing, so the check forces the records
+ * into other orders before it blames the process.
  */
 final class ProcessCheck {
   private static final String CAUSE =
@@ -91,21 +93,17 @@ final class ProcessCheck {
    * example if they only spread the load. So they count only if other keys change the output.
    */
   private void checkUsedKeys(Map<String, Long> second, Map<String, Long> third) throws Exception {
-    UsedKeys again = new UsedKeys();
-    var unused = runs.plain(again);
-    for (Map.Entry<String, Long> first : baseline.usedKeys().checksums().entrySet()) {
-      String site = first.getKey();
-      boolean dependsOnProcess =
-          first.getValue().equals(again.checksums().get(site))
-              && second.containsKey(site)
-              && !Objects.equals(second.get(site), third.get(site));
-      if (dependsOnProcess) {
-        Optional<String> wrong = restartedWith(new OtherKeys(site));
-        if (wrong.isPresent() && restartedWith(new OtherKeys("")).isEmpty()) {
-          throw Finding.of("after a restart in another process, " + wrong.get())
-              .because(Optional.of("%s depend on the process; %s".formatted(site, CAUSE)))
-              .error();
-        }
+    Set<String> sites = new TreeSet<>(second.keySet());
+    sites.removeIf(site -> !third.containsKey(site) || third.get(site).equals(second.get(site)));
+    if (!sites.isEmpty()) {
+      sites.removeAll(new ArrivalOrder(runs, baseline).sitesWithVaryingKeys());
+    }
+    for (String site : sites) {
+      Optional<String> wrong = restartedWith(new OtherKeys(site));
+      if (wrong.isPresent() && restartedWith(new OtherKeys("")).isEmpty()) {
+        throw Finding.of("after a restart in another process, " + wrong.get())
+            .because(Optional.of("%s depend on the process; %s".formatted(site, CAUSE)))
+            .error();
       }
     }
   }

@@ -213,8 +213,9 @@ final class Runs implements AutoCloseable {
   }
 
   /** Runs the job without faults, and lets some tasks begin after the others. */
-  Outcome withLateStart(Predicate<Probe.Task> late) throws Exception {
-    return unthrottled(LateStart.LONGEST.multipliedBy(2), List.of(new LateStart(late)));
+  Outcome withLateStart(Predicate<Probe.Task> late, Probe... probes) throws Exception {
+    return unthrottled(
+        LateStart.LONGEST.multipliedBy(2), with(List.of(probes), new LateStart(late)));
   }
 
   private Outcome unthrottled(Duration checkpointEvery, List<Probe> probes) throws Exception {

@@ -5,9 +5,11 @@ import io.cairn.api.Serializers;
 import io.cairn.encoding.bytes.ByteWriter;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Notes which keys a run uses, both for records and within map states. */
@@ -45,5 +47,13 @@ final class UsedKeys extends SerializerProbe {
             all.put(
                 site, used.stream().mapToLong(one -> new SplittableRandom(one).nextLong()).sum()));
     return all;
+  }
+
+  /** Returns the names of the sites at which another run has used other keys. */
+  Set<String> sitesThatDifferFrom(UsedKeys other) {
+    Set<String> sites = new TreeSet<>(hashes.keySet());
+    sites.addAll(other.hashes.keySet());
+    sites.removeIf(site -> Objects.equals(hashes.get(site), other.hashes.get(site)));
+    return sites;
   }
 }

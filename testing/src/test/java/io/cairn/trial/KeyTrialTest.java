@@ -18,8 +18,10 @@ import io.cairn.api.KeyedOperator;
 import io.cairn.api.MapState;
 import io.cairn.api.Stream;
 import java.time.DayOfWeek;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -178,6 +180,23 @@ public class KeyTrialTest {
   void keysThatDifferBetweenRunsAreNotBlamedOnTheProcess() throws Exception {
     offset = 1;
     assertEquals(TrialJobs.RECORDS, trial("timing in a map").check().records());
+  }
+
+  @Test
+  @Tag("full")
+  void theRecordsThatWaitInAJoinAreKnownToDependOnTheirOrder() throws Exception {
+    Job job =
+        writing(
+            builder ->
+                numbers(builder, "trips", 1)
+                    .asOf(numbers(builder, "weather", 1))
+                    .map("joined", (trip, weather) -> trip + ": " + weather, String.class));
+    try (Runs runs = new Runs(job, withoutKills(job).settings())) {
+      Baseline baseline = Baseline.find(runs, new ArrayList<>());
+      assertEquals(
+          Set.of("the map keys in state 'waiting' of operator 'joined'"),
+          new ArrivalOrder(runs, baseline).sitesWithVaryingKeys());
+    }
   }
 
   /** A job that a test can configure. */
