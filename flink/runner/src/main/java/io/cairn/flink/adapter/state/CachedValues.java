@@ -21,23 +21,31 @@ abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K
     private boolean isChanged;
     private int size;
 
-    /** The row's value, if the object may change unseen. */
+    /**
+     * Whether the operator has stored the same object again, which it may have changed. SQL's ranks
+     * do that for thousands of unchanged rows in each snapshot.
+     */
+    private boolean isStoredAgain;
+
+    /** The row's value, if the object is likely to be compared with it. */
     private byte @Nullable [] stored;
 
     @Override
     void writeBack() throws IOException {
-      if (object == null || !(isChanged || mayChangeUnseen)) {
+      boolean isCompared = mayChangeUnseen || isStoredAgain;
+      if (object == null || !(isChanged || isCompared)) {
         return;
       }
       out.clear();
       serializer.serialize(object, out);
       if (isChanged || !isOutput(stored)) {
-        stored = mayChangeUnseen ? out.getCopyOfBuffer() : null;
+        stored = isCompared ? out.getCopyOfBuffer() : null;
         setSize(out.length());
         writeBackOutput(row(view));
         mayBeStored = true;
         isChanged = false;
       }
+      isStoredAgain = false;
     }
 
     @Override
@@ -45,7 +53,7 @@ abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K
 
     private void setSize(int serializedBytes) {
       size = serializedBytes;
-      cache.resize(this, heapBytes(1, size));
+      cache.resize(this, heapBytes(1, size) + (stored == null || isWatched ? 0 : stored.length));
     }
 
     private void used(V current) {
@@ -92,9 +100,10 @@ abstract class CachedValues<K, N, V> extends CachedState<K, N, V, CachedValues<K
       return;
     }
     Value entry = entry();
+    boolean isSame = entry.object == object;
+    entry.isStoredAgain |= isSame;
+    entry.isChanged |= !isSame;
     entry.object = object;
-
-    entry.isChanged = true;
     entry.used(object);
   }
 

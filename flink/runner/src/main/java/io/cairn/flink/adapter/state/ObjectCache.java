@@ -37,6 +37,9 @@ final class ObjectCache {
   /** Entries are written early in groups of this many rows, which fill a batch of RocksDB. */
   private static final int EARLY_ROWS = 512;
 
+  /** This many entries may always be pending, or a large one would be written for each record. */
+  private static final int FEW_ENTRIES = 4;
+
   private final HeapShare share;
   private final ArrayDeque<Entry> pending = new ArrayDeque<>();
   private final EntryIndex index = new EntryIndex();
@@ -44,7 +47,7 @@ final class ObjectCache {
   private long bytes;
   private long checkAtBytes;
   private long pendingRows;
-  private int mostPendingRows = PendingLimit.LEAST_ROWS;
+  private int mostPendingRows = PendingLimit.USUAL_ROWS;
 
   /** The state of one key and namespace. */
   abstract static class Entry {
@@ -127,7 +130,8 @@ final class ObjectCache {
     int cost =
         (int)
             Math.min(
-                PendingLimit.LEAST_ROWS / 4, Math.max(1, rows + serializedBytes / BYTES_PER_ROW));
+                PendingLimit.USUAL_ROWS / FEW_ENTRIES,
+                Math.max(1, rows + serializedBytes / BYTES_PER_ROW));
     if (entry.pendingRows == 0) {
       pending.add(entry);
     }
@@ -142,7 +146,7 @@ final class ObjectCache {
       settle(pending.remove());
     }
     if (pendingRows > mostPendingRows) {
-      while (pendingRows > mostPendingRows - EARLY_ROWS) {
+      while (pendingRows > mostPendingRows - EARLY_ROWS && pending.size() > FEW_ENTRIES) {
         settle(pending.remove());
       }
     }

@@ -9,12 +9,18 @@ import java.util.function.LongSupplier;
  * that changes often or ends soon is then written rarely or never.
  *
  * <p>The next snapshot is expected a little earlier than the recent intervals suggest. The limit
- * falls steadily towards that time.
+ * falls steadily towards that time. It rises again if the snapshot is a whole interval late.
  */
 final class PendingLimit {
 
-  /** The limit when a snapshot is due. Writing one row takes one to four microseconds. */
-  static final int LEAST_ROWS = 16 << 10;
+  /**
+   * The limit when a snapshot is due. Writing one row takes one or two microseconds of processor
+   * time, and five times as long if many threads compete for the processors.
+   */
+  static final int LEAST_ROWS = 2 << 10;
+
+  /** The limit when the time of the next snapshot is unknown, and so may be far away. */
+  static final int USUAL_ROWS = 16 << 10;
 
   /** The highest limit. It bounds the pause for an unexpected snapshot, such as a savepoint. */
   static final int MOST_ROWS = 256 << 10;
@@ -22,7 +28,7 @@ final class PendingLimit {
   /** The limit falls by one row in this time. */
   private static final long NANOS_PER_ROW = 4_000;
 
-  private static final double EARLY = 0.9;
+  private static final double EARLY = 0.92;
 
   private final LongSupplier nanoClock;
   private long lastNanos;
@@ -51,7 +57,12 @@ final class PendingLimit {
 
   /** Returns the current limit. */
   int rows() {
-    double left = EARLY * Math.min(interval, intervalBefore) - (nanoClock.getAsLong() - lastNanos);
-    return (int) Math.min(MOST_ROWS, LEAST_ROWS + Math.max(0, left) / NANOS_PER_ROW);
+    long expected = Math.min(interval, intervalBefore);
+    long passed = nanoClock.getAsLong() - lastNanos;
+    if (passed / 2 >= expected) {
+      return USUAL_ROWS;
+    }
+    double left = Math.max(0, EARLY * expected - passed);
+    return (int) Math.min(MOST_ROWS, LEAST_ROWS + left / NANOS_PER_ROW);
   }
 }

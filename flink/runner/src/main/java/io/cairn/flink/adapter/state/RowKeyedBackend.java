@@ -61,7 +61,7 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private static final int MIN_KEY_GROUP_CAPACITY = 16;
 
   private static final int BATCH_ROWS = 1_024;
-  private static final int KEYS_PER_ADAPTATION = 4_096;
+  private static final int KEYS_PER_ADAPTATION = 1_024;
 
   private final StateCatalog catalog;
   private final SerializerUpgrade upgrade;

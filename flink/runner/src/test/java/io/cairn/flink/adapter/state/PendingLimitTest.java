@@ -19,9 +19,9 @@ final class PendingLimitTest {
     assertEquals(PendingLimit.MOST_ROWS, limit.rows());
     passSeconds(8.5);
     assertTrue(PendingLimit.LEAST_ROWS < limit.rows() && limit.rows() < PendingLimit.MOST_ROWS);
-    passSeconds(0.5);
-    assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
     passSeconds(1);
+    assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
+    passSeconds(0.5);
     limit.snapshot();
     assertEquals(PendingLimit.MOST_ROWS, limit.rows());
   }
@@ -31,15 +31,25 @@ final class PendingLimitTest {
     PendingLimit limit = new PendingLimit(Duration.ofDays(1_000_000), () -> nanos);
     passSeconds(1);
     limit.snapshot();
-    passSeconds(0.9);
+    passSeconds(0.95);
     assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
     passSeconds(60);
     limit.snapshot();
-    passSeconds(0.9);
+    passSeconds(0.95);
     assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
     passSeconds(60);
     limit.snapshot();
-    passSeconds(0.9);
+    passSeconds(0.95);
     assertEquals(PendingLimit.MOST_ROWS, limit.rows());
+  }
+
+  @Test
+  void theLowestLimitDoesNotLastIfNoSnapshotComes() {
+    assertEquals(PendingLimit.USUAL_ROWS, new PendingLimit(Duration.ZERO, () -> nanos).rows());
+    PendingLimit limit = new PendingLimit(Duration.ofSeconds(10), () -> nanos);
+    passSeconds(19);
+    assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
+    passSeconds(1);
+    assertEquals(PendingLimit.USUAL_ROWS, limit.rows());
   }
 }
