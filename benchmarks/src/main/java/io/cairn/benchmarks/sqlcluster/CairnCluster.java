@@ -42,6 +42,7 @@ final class CairnCluster implements SqlEngine {
 
   private final LocalCluster processes;
   private final Path flinkHome;
+  private SortedMap<Double, Long> pausesOfWarmUp = new TreeMap<>();
 
   private CairnCluster(LocalCluster processes) throws IOException {
     this.processes = processes;
@@ -152,7 +153,18 @@ final class CairnCluster implements SqlEngine {
   }
 
   @Override
+  public void endWarmUp() throws IOException {
+    pausesOfWarmUp = allPauses();
+  }
+
+  @Override
   public SortedMap<Double, Long> pauses() throws IOException {
+    SortedMap<Double, Long> pauses = allPauses();
+    pausesOfWarmUp.forEach((millis, count) -> pauses.merge(millis, -count, Long::sum));
+    return pauses;
+  }
+
+  private SortedMap<Double, Long> allPauses() throws IOException {
     String ready = processes.child(processes.agents().get(0)).readyLine().orElseThrow();
     URI page = URI.create(ready.replaceFirst(".* metrics=(\\S+).*", "http://$1/metrics"));
     try (InputStream in = page.toURL().openStream()) {

@@ -15,18 +15,27 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A JobManager and a TaskManager of Flink, which run one job. */
 final class FlinkCluster implements SqlEngine {
   private static final String HOST = "127.0.0.1";
   private static final int JOB_MANAGER_HEAP_MIB = 768;
 
+  /** The bounds of Cairn's histogram of pauses, in milliseconds. */
+  private static final double[] PAUSE_BOUNDS = {
+    1, 10, 25, 50, 75, 100, 120, 150, 200, 300, 500, 1_000, 5_000, Double.POSITIVE_INFINITY
+  };
+
   private final Path directory;
   private final List<String> settings = new ArrayList<>();
   private final List<ChildProcess> processes = new ArrayList<>();
   private final int restPort;
   private String job = "";
+  private long lastOfWarmUp;
 
   /** Chooses the settings, without starting a process. */
   FlinkCluster(String backend, Memory memory, Path work) throws IOException {
@@ -53,6 +62,7 @@ final class FlinkCluster implements SqlEngine {
             "state.backend.type=" + backend,
             "execution.checkpointing.incremental=true",
             "execution.checkpointing.dir=" + directory.resolve("checkpoints").toUri(),
+            "web.checkpoints.history=1000",
             "restart-strategy.type=none"));
   }
 
@@ -102,6 +112,35 @@ final class FlinkCluster implements SqlEngine {
       }
     }
     return completed;
+  }
+
+  @Override
+  public void endWarmUp() throws IOException {
+    lastOfWarmUp = checkpoints().stream().mapToLong(Checkpoint::id).max().orElse(0);
+  }
+
+  /**
+   * Counts the synchronous parts of the subtasks' snapshots. Flink leaves out what the operators do
+   * before the barrier, such as emptying the buffers of windows. Cairn's figure includes it.
+   */
+  @Override
+  public SortedMap<Double, Long> pauses() throws IOException {
+    List<Long> millis = new ArrayList<>();
+    for (Checkpoint checkpoint : checkpoints()) {
+      if (checkpoint.id() > lastOfWarmUp) {
+        String details = "/checkpoints/details/" + checkpoint.id();
+        for (Iterator<String> ids = get(details).path("tasks").fieldNames(); ids.hasNext(); ) {
+          for (JsonNode subtask : get(details + "/subtasks/" + ids.next()).path("subtasks")) {
+            millis.add(subtask.required("checkpoint").required("sync").asLong());
+          }
+        }
+      }
+    }
+    SortedMap<Double, Long> counts = new TreeMap<>();
+    for (double bound : PAUSE_BOUNDS) {
+      counts.put(bound, millis.stream().filter(pause -> pause <= bound).count());
+    }
+    return counts;
   }
 
   @Override

@@ -189,21 +189,28 @@ public final class KafkaComparison {
               all, results -> Math.max(rate(results, Engine.ROCKSDB), rate(results, Engine.FORST)));
       report.metric("speedOverTheBetterOnDisk", ratio, Target.atLeast(3));
     }
+    for (Engine engine : engines()) {
+      summarizePauses(engine, all.stream().map(results -> results.get(engine)).toList(), report);
+    }
     List<Result> own = all.stream().map(results -> results.get(Engine.CAIRN)).toList();
-    SortedMap<Double, Long> pauses = new TreeMap<>();
-    own.forEach(
-        run -> run.pauses().forEach((millis, count) -> pauses.merge(millis, count, Long::sum)));
-    report.detail("snapshotsWithAPauseOfAtMostMillis", pauses);
-    long snapshots = Collections.max(pauses.values());
-    pauses.entrySet().stream()
-        .filter(bucket -> bucket.getValue() >= 0.99 * snapshots)
-        .findFirst()
-        .ifPresent(
-            bucket -> report.metric("snapshotPauseP99Millis", bucket.getKey(), Target.atMost(100)));
     report.metric(
         "agentResidentMegabytes",
         own.stream().mapToLong(Result::residentBytes).max().orElse(0) / 1e6,
         null);
+  }
+
+  private static void summarizePauses(Engine engine, List<Result> runs, BenchReport report) {
+    SortedMap<Double, Long> pauses = new TreeMap<>();
+    runs.forEach(
+        run -> run.pauses().forEach((millis, count) -> pauses.merge(millis, count, Long::sum)));
+    String peer = engine == Engine.CAIRN ? "" : "Of" + engine;
+    report.detail("snapshotsWithAPauseOfAtMostMillis" + peer, pauses);
+    long snapshots = Collections.max(pauses.values());
+    Target target = engine == Engine.CAIRN ? Target.atMost(100) : null;
+    pauses.entrySet().stream()
+        .filter(bucket -> bucket.getValue() >= 0.99 * snapshots)
+        .findFirst()
+        .ifPresent(p99 -> report.metric("snapshotPauseP99Millis" + peer, p99.getKey(), target));
   }
 
   private static double rate(Map<Engine, Result> results, Engine engine) {

@@ -59,10 +59,10 @@ final class KafkaRun {
   Result measure(Duration longest, Duration atHalfLoad) throws Exception {
     long deadline = System.nanoTime() + longest.toNanos();
     Moment first = await((long) (WARMUP * topic.written()), deadline - longest.toNanos() * 2 / 3);
-    SortedMap<Double, Long> early = engine.pauses();
+    engine.endWarmUp();
     Moment last = await(topic.written(), deadline);
     SortedMap<Double, Long> pauses = engine.pauses();
-    early.forEach((millis, count) -> pauses.merge(millis, -count, Long::sum));
+
     if (last.events() == first.events()) {
       throw new IOException("no checkpoint was left to measure; give more --events");
     }

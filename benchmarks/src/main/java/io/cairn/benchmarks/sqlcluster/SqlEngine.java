@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** The processes of one engine, which run one job. */
 interface SqlEngine extends Closeable {
@@ -37,11 +36,9 @@ interface SqlEngine extends Closeable {
   /** Returns the latest checkpoints, and fails if the job has failed or restarted. */
   List<Checkpoint> checkpoints() throws IOException, InterruptedException;
 
-  /**
-   * Returns how many snapshots have paused a task for at most each number of milliseconds. The
-   * result is empty if the engine does not report that.
-   */
-  default SortedMap<Double, Long> pauses() throws IOException {
-    return new TreeMap<>();
-  }
+  /** Leaves the snapshots that have been taken so far out of {@link #pauses}. */
+  void endWarmUp() throws IOException;
+
+  /** Returns how many snapshots have paused a task for at most each number of milliseconds. */
+  SortedMap<Double, Long> pauses() throws IOException;
 }
