@@ -88,7 +88,7 @@ record Baseline(
     if (!other.failed().isEmpty()) {
       return Optional.of("the job fails: " + other.failed());
     }
-    Difference difference = Difference.between(outcome.output(), other.output());
+    OutputDifference difference = OutputDifference.between(outcome.output(), other.output());
     return difference.isNone()
         ? Optional.empty()
         : Optional.of("the output is not the same" + difference.describe());
@@ -119,7 +119,7 @@ record Baseline(
   }
 
   private void check(Runs.Outcome mended, String cure, String reason) {
-    Difference difference = Difference.between(mended.output(), outcome.output());
+    OutputDifference difference = OutputDifference.between(mended.output(), outcome.output());
     if (mended.failed().isEmpty() && !difference.isNone()) {
       throw Finding.of("the output is wrong even without failures" + difference.describe())
           .with("it is compared with a run in which " + cure)

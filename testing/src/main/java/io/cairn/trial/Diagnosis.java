@@ -164,7 +164,7 @@ final class Diagnosis {
         if (!early.isEmpty()) {
           return Optional.of(
               "sink '%s' shows records before their checkpoint is complete, such as %s"
-                  .formatted(call.operator(), Difference.quote(early.get(0))));
+                  .formatted(call.operator(), OutputDifference.quote(early.get(0))));
         }
       }
     }

@@ -137,10 +137,10 @@ final class MergeCheck {
     return "adding %d records gives %s, but merging the accumulators for %s and %s gives %s"
         .formatted(
             one.earlier().size() + one.later().size(),
-            Difference.quote(added(one.earlier(), one.later())),
-            Difference.quote(added(one.earlier())),
-            Difference.quote(added(one.later())),
-            Difference.quote(merged(one)));
+            OutputDifference.quote(added(one.earlier(), one.later())),
+            OutputDifference.quote(added(one.earlier())),
+            OutputDifference.quote(added(one.later())),
+            OutputDifference.quote(merged(one)));
   }
 
   /** An aggregate that draws random numbers does not even agree with itself, and is not judged. */

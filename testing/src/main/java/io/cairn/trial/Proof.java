@@ -92,7 +92,7 @@ public final class Proof {
    */
   @Internal
   public Optional<String> differs(Map<String, String> arguments) throws Exception {
-    Difference difference = Difference.between(output, settings.output(arguments));
+    OutputDifference difference = OutputDifference.between(output, settings.output(arguments));
     return difference.isNone()
         ? Optional.empty()
         : Optional.of("the output is not the same" + difference.describe());

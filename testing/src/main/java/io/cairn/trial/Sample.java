@@ -105,7 +105,7 @@ final class Sample {
   }
 
   private static String quote(List<Sample> samples, int index) {
-    return index < samples.size() ? Difference.quote(samples.get(index)) : "nothing";
+    return index < samples.size() ? OutputDifference.quote(samples.get(index)) : "nothing";
   }
 
   private Object identity() {

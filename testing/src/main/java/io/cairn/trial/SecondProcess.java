@@ -129,7 +129,8 @@ final class SecondProcess {
       throw new IOException(
           ended.exitCode().isEmpty()
               ? "it has not ended within " + TIME_LIMIT.toSeconds() + " s"
-              : Difference.quote(ended.output().strip().lines().findFirst().orElse("no answer")));
+              : OutputDifference.quote(
+                  ended.output().strip().lines().findFirst().orElse("no answer")));
     }
     return read(ANSWERS, directory.resolve("answer"));
   }

@@ -151,7 +151,7 @@ final class UpgradeCheck {
   private void compare(Runs.Outcome outcome, boolean wentBack, String after, List<String> said)
       throws Exception {
     Runs.Outcome expected = wentBack ? oldAlone : newAlone;
-    Difference difference = Difference.between(expected.output(), outcome.output());
+    OutputDifference difference = OutputDifference.between(expected.output(), outcome.output());
     if (difference.isNone()) {
       return;
     }
@@ -181,7 +181,7 @@ final class UpgradeCheck {
         return Optional.of(explain(plan.nodes().get(node)));
       }
     }
-    if (!Difference.between(oldAlone.output(), newAlone.output()).isNone()) {
+    if (!OutputDifference.between(oldAlone.output(), newAlone.output()).isNone()) {
       return Optional.of(
           "the two versions give different output even without an upgrade; if that is intended,"
               + " say what is right with expecting(…), or leave it out with comparing(…)");

@@ -196,7 +196,7 @@ final class ValueComparison {
   private void lose(@Nullable Object given, @Nullable Object copy, Place at) {
     String text =
         "%s was %s, and is read back as %s"
-            .formatted(at.path(), Difference.quote(given), Difference.quote(copy));
+            .formatted(at.path(), OutputDifference.quote(given), OutputDifference.quote(copy));
     losses.add(new Loss(text, at.isCertain()));
   }
 }

@@ -82,8 +82,8 @@ public final class RecordLedger implements Job {
 
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
-    Pace pace =
-        new Pace(
+    LedgerRates pace =
+        new LedgerRates(
             arguments.integer(RATE, 1, 1_000_000, 4_000),
             Duration.ofMillis(arguments.integer(PAUSE, 0, 3_600_000, 0)),
             Duration.ofMillis(arguments.integer(WORK, 0, 60_000, 0)),
@@ -97,7 +97,7 @@ public final class RecordLedger implements Job {
     }
   }
 
-  private record Pace(
+  private record LedgerRates(
       long rate, Duration pause, Duration work, boolean skewed, int fixedPageBytes) {}
 
   /**
@@ -117,7 +117,8 @@ public final class RecordLedger implements Job {
     return witness.resolveSibling(witness.getFileName() + ".fail");
   }
 
-  private static void define(JobBuilder job, String suffix, Pace pace, URI output, Path witness) {
+  private static void define(
+      JobBuilder job, String suffix, LedgerRates pace, URI output, Path witness) {
     job.source(
             "numbers" + suffix,
             PARALLELISM,

@@ -28,7 +28,7 @@ final class SequenceWorkload implements Workload {
   private final String name;
   private final boolean watched;
   private final int copies;
-  private final LongFunction<Pace> paces;
+  private final LongFunction<LedgerRates> paces;
   private final SinkHistory history = new SinkHistory();
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
@@ -38,7 +38,7 @@ final class SequenceWorkload implements Workload {
   private Path files;
 
   @SuppressWarnings("NullAway.Init") // start sets this field before any use.
-  private Pace pace;
+  private LedgerRates pace;
 
   /**
    * Creates the workload without starting it.
@@ -46,7 +46,7 @@ final class SequenceWorkload implements Workload {
    * @param watched whether to check throughout the run that committed files never change
    * @param paces derives the job's speed settings from the seed of the run
    */
-  SequenceWorkload(String name, boolean watched, int copies, LongFunction<Pace> paces) {
+  SequenceWorkload(String name, boolean watched, int copies, LongFunction<LedgerRates> paces) {
     this.name = name;
     this.watched = watched;
     this.copies = copies;

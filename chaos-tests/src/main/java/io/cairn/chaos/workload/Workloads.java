@@ -27,10 +27,10 @@ public final class Workloads {
       case "flight-delays" ->
           new FlightDelaysWorkload(root.resolve("examples/data/flights-2001-20k.csv"));
       case "bank" -> new BankWorkload(reader);
-      case "sequence" -> new SequenceWorkload(name, false, 1, seed -> Pace.STEADY);
-      case "sink" -> new SequenceWorkload(name, true, 1, seed -> Pace.STEADY);
-      case "parts" -> new SequenceWorkload(name, false, 2, seed -> Pace.STEADY);
-      case "slow" -> new SequenceWorkload(name, false, 1, Pace::slow);
+      case "sequence" -> new SequenceWorkload(name, false, 1, seed -> LedgerRates.STEADY);
+      case "sink" -> new SequenceWorkload(name, true, 1, seed -> LedgerRates.STEADY);
+      case "parts" -> new SequenceWorkload(name, false, 2, seed -> LedgerRates.STEADY);
+      case "slow" -> new SequenceWorkload(name, false, 1, LedgerRates::slow);
       case "registers" -> new RegistersWorkload();
       case KAFKA_WINDOWS -> new KafkaWindowsWorkload();
       default ->

@@ -47,7 +47,7 @@ final class Assignment {
   private final SourceFailures failures;
   private final DataLosses losses;
   private final EndOffsets ends;
-  private final Handover handover;
+  private final FetchQueue handover;
   private final Map<TopicPartition, Split> splits = new LinkedHashMap<>();
   private boolean changed;
   private volatile Optional<String> trouble = Optional.empty();
@@ -89,7 +89,7 @@ final class Assignment {
       SourceFailures failures,
       DataLosses losses,
       EndOffsets ends,
-      Handover handover) {
+      FetchQueue handover) {
     this.named = named;
     this.failures = failures;
     this.losses = losses;
@@ -113,14 +113,14 @@ final class Assignment {
   private void place(Split split, ReadPosition at) {
     split.at = at;
     ends.of(at.partition()).beginAt(at.offset());
-    handover.add(new Handover.Placed(at));
+    handover.add(new FetchQueue.Placed(at));
     changed = true;
   }
 
   private void remove(TopicPartition partition) {
     splits.remove(partition);
     ends.forget(partition);
-    handover.add(new Handover.Removed(partition));
+    handover.add(new FetchQueue.Removed(partition));
     changed = true;
   }
 

@@ -29,9 +29,9 @@ final class DataLosses {
   private final boolean fails;
   private final SourceClients clients;
   private final SourceFailures failures;
-  private final Handover handover;
+  private final FetchQueue handover;
 
-  DataLosses(boolean fails, SourceClients clients, SourceFailures failures, Handover handover) {
+  DataLosses(boolean fails, SourceClients clients, SourceFailures failures, FetchQueue handover) {
     this.fails = fails;
     this.clients = clients;
     this.failures = failures;
@@ -117,7 +117,7 @@ final class DataLosses {
 
   private void report(String loss) {
     log.warn("{}", loss);
-    handover.add(new Handover.DataLoss());
+    handover.add(new FetchQueue.DataLoss());
   }
 
   private long first(TopicPartition partition) {

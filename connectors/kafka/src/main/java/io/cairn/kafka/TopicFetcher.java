@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The background thread of a Kafka source. It does all the waiting for Kafka, so that the task's
  * thread never blocks. It owns the consumer once {@link #start} is called, and passes the fetched
- * messages to the task through a {@link Handover}.
+ * messages to the task through a {@link FetchQueue}.
  *
  * <p>If a topic is replaced by a new one with the same name, Kafka's consumer silently reads the
  * new topic at the old offsets. To detect this, the thread regularly requests a listing: the ids
@@ -51,7 +51,7 @@ final class TopicFetcher {
   private final SourceClients clients;
   private final Consumer<byte[], byte[]> consumer;
   private final SourceFailures failures;
-  private final Handover handover = new Handover();
+  private final FetchQueue handover = new FetchQueue();
   private final EndOffsets ends;
   private final TopicWatch watch;
   private final Discovery discovery;
@@ -71,7 +71,7 @@ final class TopicFetcher {
    * The messages that the consumer's last poll returned. If that poll was rejected, {@code refusal}
    * holds the error instead. Both are held back until a listing has confirmed the topic ids.
    */
-  private Handover.@Nullable Batch batch;
+  private FetchQueue.@Nullable Batch batch;
 
   private @Nullable OffsetOutOfRangeException refusal;
 
@@ -176,7 +176,7 @@ final class TopicFetcher {
       assignment.check(listing);
     }
     if (begun.addAll(listing.topics().keySet())) {
-      handover.add(new Handover.Begun(Set.copyOf(listing.topics().keySet())));
+      handover.add(new FetchQueue.Begun(Set.copyOf(listing.topics().keySet())));
     }
     begun.retainAll(listing.topics().keySet());
     listed = true;
@@ -206,7 +206,7 @@ final class TopicFetcher {
       neededNanos = clients.metadataUpdatedNanos();
       if (!messages.nextOffsets().isEmpty()) {
         messages.nextOffsets().forEach((p, next) -> ends.of(p).fetchedTo(next.offset()));
-        batch = Handover.Batch.of(messages);
+        batch = FetchQueue.Batch.of(messages);
       }
     } catch (OffsetOutOfRangeException e) {
       // The topic may have been replaced, which only a new listing can show.
@@ -220,7 +220,7 @@ final class TopicFetcher {
     if (refused != null) {
       assignment.outOfRange(refused);
     }
-    Handover.Batch fetched = batch;
+    FetchQueue.Batch fetched = batch;
     if (fetched == null) {
       return;
     }
@@ -239,7 +239,7 @@ final class TopicFetcher {
     }
   }
 
-  Handover handover() {
+  FetchQueue handover() {
     return handover;
   }
 

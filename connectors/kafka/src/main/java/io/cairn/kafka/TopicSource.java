@@ -185,19 +185,19 @@ final class TopicSource<T> implements Source<T>, Preflight {
    * Returns whether it found a batch.
    */
   private boolean takeBatch(Opened<T> open) throws IOException {
-    Handover handover = open.fetcher().handover();
-    for (Handover.Item item = handover.take(); item != null; item = handover.take()) {
-      if (item instanceof Handover.Batch fetched) {
+    FetchQueue handover = open.fetcher().handover();
+    for (FetchQueue.Item item = handover.take(); item != null; item = handover.take()) {
+      if (item instanceof FetchQueue.Batch fetched) {
         batch = fetched.messages();
         rest = fetched.messages().partitions().iterator();
         return true;
-      } else if (item instanceof Handover.Placed placed) {
+      } else if (item instanceof FetchQueue.Placed placed) {
         open.partitions().place(placed.position());
-      } else if (item instanceof Handover.Removed removed) {
+      } else if (item instanceof FetchQueue.Removed removed) {
         open.partitions().remove(removed.partition());
-      } else if (item instanceof Handover.Begun begun) {
+      } else if (item instanceof FetchQueue.Begun begun) {
         topics.addAll(begun.topics());
-      } else if (item instanceof Handover.DataLoss) {
+      } else if (item instanceof FetchQueue.DataLoss) {
         open.losses().increment();
       }
     }

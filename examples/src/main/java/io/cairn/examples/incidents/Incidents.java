@@ -22,6 +22,6 @@ public final class Incidents implements Job {
     job.keepParallelism("log"); // two tasks would each read every line
     job.source("log", () -> new LogTail(log), String.class)
         .process("teams", () -> new WithTeam(teams), String.class)
-        .sink("outbox", () -> new Outbox(outbox));
+        .sink("outbox", () -> new PreparedFileSink(outbox));
   }
 }

@@ -48,7 +48,7 @@ class IncidentsTest {
   @Test
   void theSinkDeliversEachLineOnce() throws Exception {
     SinkContract.check(
-        () -> new Outbox(directory.resolve("outbox")), i -> "line " + i, this::delivered);
+        () -> new PreparedFileSink(directory.resolve("outbox")), i -> "line " + i, this::delivered);
   }
 
   @Test

@@ -50,7 +50,7 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
 
   private final FileReading<T> settings;
   private final ListingEnvironment environment;
-  private final Pace pace;
+  private final RecordRateLimit pace;
   private final FileSplits splits;
 
   /** Tracks for how long the store has failed to return the current file. */
@@ -76,7 +76,7 @@ public final class FileSource<T> implements SplitSource<T>, Preflight, AutoClose
     this.settings = settings;
     this.environment = environment;
     this.splits = new FileSplits(settings.repeat());
-    this.pace = new Pace(settings.ratePerSecond());
+    this.pace = new RecordRateLimit(settings.ratePerSecond());
     this.outage = new Outage(settings.file().toString());
   }
 

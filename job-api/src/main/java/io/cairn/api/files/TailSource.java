@@ -26,7 +26,7 @@ final class TailSource<T> implements Source<T>, Preflight {
   private final FileReading<T> settings;
   private final boolean fromNow;
   private final ListingEnvironment environment;
-  private final Pace pace;
+  private final RecordRateLimit pace;
 
   /** Tracks for how long a listed file has been unreadable. */
   private final Outage outage;
@@ -49,7 +49,7 @@ final class TailSource<T> implements Source<T>, Preflight {
     this.environment = environment;
     this.settings = settings;
     this.fromNow = fromNow;
-    this.pace = new Pace(settings.ratePerSecond());
+    this.pace = new RecordRateLimit(settings.ratePerSecond());
     this.outage = new Outage(settings.file().toString());
   }
 

@@ -1,7 +1,7 @@
 package io.cairn.api.outbox;
 
 import io.cairn.api.TaskBlocks;
-import io.cairn.api.outbox.Refusals.Transaction;
+import io.cairn.api.outbox.RefusedRecords.Transaction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ final class Delivery<R> {
   private final String operator;
   private final OutboxStore<R> store;
   private final TaskBlocks blocks;
-  private final Refusals<R> refusals;
+  private final RefusedRecords<R> refusals;
   private final WaitingOutput waiting;
 
   /** The mark that the store is known to have for each outbox. Guarded by this. */
@@ -66,7 +66,7 @@ final class Delivery<R> {
       String operator,
       OutboxStore<R> store,
       TaskBlocks blocks,
-      Refusals<R> refusals,
+      RefusedRecords<R> refusals,
       WaitingOutput waiting) {
     this.operator = operator;
     this.store = store;

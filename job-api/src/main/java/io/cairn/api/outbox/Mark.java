@@ -7,8 +7,8 @@ package io.cairn.api.outbox;
  *
  * <p>Normally the mark is the number of the last delivered block. However, when the store refuses a
  * record that then goes to the job's dead-letter sink, a transaction ends in the middle of a block
- * (see {@link Refusals}). From then on, the outbox uses <em>fine</em> marks, which can point into a
- * block.
+ * (see {@link RefusedRecords}). From then on, the outbox uses <em>fine</em> marks, which can point
+ * into a block.
  *
  * <p>In a fine mark, bit 61 is set. Bits 25 to 60 hold {@link #blocks}, bits 8 to 24 hold {@link
  * #records}, and bits 0 to 7 hold {@link #owed}. The 17 bits for the record count are enough,

@@ -264,7 +264,7 @@ public final class Outbox<T, R>
     opened = new Opened(context, name, blocks, removed, kept, order, succession, delivery);
   }
 
-  private Refusals<R> refusals(TaskContext context, List<Map.Entry<String, Long>> kept) {
+  private RefusedRecords<R> refusals(TaskContext context, List<Map.Entry<String, Long>> kept) {
     long inARow =
         kept.stream()
             .filter(entry -> entry.getKey().equals(BAD_IN_A_ROW + context.instance()))
@@ -279,7 +279,7 @@ public final class Outbox<T, R>
             context,
             chosen.orElse(BadRecords.defaultPolicy(deadLetters.isPresent())),
             store.takesDeadLetters() || deadLetters.isPresent());
-    return new Refusals<>(form, store::textOf, policy, deadLetters, inARow);
+    return new RefusedRecords<>(form, store::textOf, policy, deadLetters, inARow);
   }
 
   @Internal

@@ -79,7 +79,7 @@ final class HealthReport {
     List<Alarm> explained = Certificates.explained(answers, disks.explained(answers, alarms));
     explained = UploadTroubles.explained(answers, explained);
     explained = AgentAlarms.explained(answers, explained, now);
-    explained = Refusals.explained(answers, explained, now);
+    explained = RegistrationAlarms.explained(answers, explained, now);
     explained = StoreAlarms.explained(answers, explained, now);
     this.verdict = RankedAlarms.of(SupervisorAdvice.fitted(explained, SUPERVISOR));
   }

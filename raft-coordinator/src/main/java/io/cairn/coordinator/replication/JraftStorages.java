@@ -9,8 +9,8 @@ import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import io.cairn.coordinator.replication.disk.GuardedLogStorage;
 import io.cairn.coordinator.replication.disk.GuardedMetaStorage;
 import io.cairn.coordinator.replication.disk.GuardedSnapshotStorage;
+import io.cairn.coordinator.replication.disk.OpenFailures;
 import io.cairn.coordinator.replication.disk.RebuildMark;
-import io.cairn.coordinator.replication.disk.Refusals;
 import io.cairn.coordinator.replication.disk.ReplicaFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JraftStorages extends DefaultJRaftServiceFactory {
   private final ReplicaFiles files;
-  private final Refusals refusals = new Refusals();
+  private final OpenFailures refusals = new OpenFailures();
   private final RebuildMark rebuilding;
   private @Nullable GuardedLogStorage log;
 
@@ -34,7 +34,7 @@ final class JraftStorages extends DefaultJRaftServiceFactory {
   }
 
   /** Returns the object in which each storage records why it failed to open. */
-  Refusals refusals() {
+  OpenFailures refusals() {
     return refusals;
   }
 

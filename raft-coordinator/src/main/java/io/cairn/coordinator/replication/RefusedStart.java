@@ -2,8 +2,8 @@ package io.cairn.coordinator.replication;
 
 import io.cairn.coordinator.replication.ReplicaStartException.Reason;
 import io.cairn.coordinator.replication.disk.DamageException;
+import io.cairn.coordinator.replication.disk.OpenFailures;
 import io.cairn.coordinator.replication.disk.Refusal;
-import io.cairn.coordinator.replication.disk.Refusals;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -18,7 +18,7 @@ final class RefusedStart {
    * to open. If no reason was recorded, the error is built from the thrown exception.
    */
   static ReplicaStartException of(
-      ReplicationSettings settings, Refusals refusals, Exception thrown) {
+      ReplicationSettings settings, OpenFailures refusals, Exception thrown) {
     Refusal refusal = refusals.first().orElseGet(() -> from(thrown));
     String what = refusal.what();
     return switch (refusal.kind()) {

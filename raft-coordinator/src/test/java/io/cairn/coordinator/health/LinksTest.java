@@ -83,7 +83,7 @@ final class LinksTest {
             "a2: agent is lost; ; ",
             "a1: agent is refused; its store is another's; give it ours",
             "a9: agent is refused; a word; look at its log"),
-        Refusals.explained(List.of(answer("{}"), answer(refused)), alarms, 2_000).stream()
+        RegistrationAlarms.explained(List.of(answer("{}"), answer(refused)), alarms, 2_000).stream()
             .map(a -> a.subject() + ": " + a.what() + "; " + a.why() + "; " + a.next())
             .toList());
   }

@@ -318,7 +318,7 @@ class FileSourceTest {
 
   @Test
   void aRateSpreadsTheRecordsOverTime() {
-    Pace pace = new Pace(1_000);
+    RecordRateLimit pace = new RecordRateLimit(1_000);
     long now = 0;
     int emitted = 0;
     while (now < 1_000_000_000L) {

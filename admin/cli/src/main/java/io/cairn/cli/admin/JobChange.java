@@ -26,7 +26,7 @@ record JobChange(
     JobVersion version,
     GraphInfo graph,
     SortedMap<String, Long> settings,
-    List<Difference> differences,
+    List<JobDifference> differences,
     SortedMap<String, Integer> kept) {
 
   /** The actions. An upgrade includes a rescale, and both include changes of settings. */
@@ -55,7 +55,7 @@ record JobChange(
       SortedMap<String, Long> wantedSettings,
       Map<String, Integer> rescaled,
       boolean dropsState) {
-    List<Difference> differences = new ArrayList<>(version.since(old.version()));
+    List<JobDifference> differences = new ArrayList<>(version.since(old.version()));
     boolean newCode =
         !differences.isEmpty()
             || !shape(old.job().operators(), old.job().edges())
@@ -69,7 +69,7 @@ record JobChange(
           String now = Objects.toString(old.settings().get(name), "");
           if (!now.equals(value.toString())) {
             settings.put(name, value);
-            differences.add(new Difference("setting", name, now, value.toString()));
+            differences.add(new JobDifference("setting", name, now, value.toString()));
           }
         });
     SortedMap<String, Integer> kept = new TreeMap<>(rescaled);
@@ -113,22 +113,22 @@ record JobChange(
     return parts;
   }
 
-  private static List<Difference> operators(
+  private static List<JobDifference> operators(
       Map<String, Integer> before, Map<String, Integer> after) {
-    List<Difference> differences = new ArrayList<>();
+    List<JobDifference> differences = new ArrayList<>();
     TreeSet<String> ids = new TreeSet<>(before.keySet());
     ids.addAll(after.keySet());
     for (String id : ids) {
       Integer from = before.get(id);
       Integer to = after.get(id);
       differences.add(
-          new Difference(
+          new JobDifference(
               "parallelism",
               id,
               from == null ? null : from.toString(),
               to == null ? null : to.toString()));
     }
-    differences.removeIf(Difference::isEmpty);
+    differences.removeIf(JobDifference::isEmpty);
     return differences;
   }
 
@@ -136,13 +136,13 @@ record JobChange(
   ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("action", action.word());
     json.putArray("differences");
-    for (Difference one : differences) {
+    for (JobDifference one : differences) {
       json.withArray("differences")
           .addObject()
           .put("what", one.what())
           .put("name", one.name())
-          .put("from", Difference.shown(one.from()))
-          .put("to", Difference.shown(one.to()));
+          .put("from", JobDifference.shown(one.from()))
+          .put("to", JobDifference.shown(one.to()));
     }
     kept.forEach(json.putObject("keptParallelism")::put);
     return json;
@@ -150,7 +150,7 @@ record JobChange(
 
   /** Describes the differences, and the parallelism that is kept. */
   List<String> lines() {
-    List<String> lines = new ArrayList<>(differences.stream().map(Difference::line).toList());
+    List<String> lines = new ArrayList<>(differences.stream().map(JobDifference::line).toList());
     kept.forEach(
         (id, value) ->
             lines.add("  parallelism %s: stays %d, as it was rescaled".formatted(id, value)));

@@ -45,22 +45,22 @@ record JobVersion(
    * Returns how this version differs from an older one. The argument {@code parallelism} does not
    * count, because a rescale changes the parallelism without an upgrade.
    */
-  List<Difference> since(JobVersion old) {
-    List<Difference> all = new ArrayList<>();
+  List<JobDifference> since(JobVersion old) {
+    List<JobDifference> all = new ArrayList<>();
     if (!jarSha256.equals(old.jarSha256)) {
-      all.add(new Difference("jar", "", shown(old.jarSha256), shown(jarSha256)));
+      all.add(new JobDifference("jar", "", shown(old.jarSha256), shown(jarSha256)));
     }
-    all.add(new Difference("class", "", old.entryClass, entryClass));
+    all.add(new JobDifference("class", "", old.entryClass, entryClass));
     if (!libraryHashes().equals(old.libraryHashes())) {
-      all.add(new Difference("libraries", "", old.librariesBeside(this), librariesBeside(old)));
+      all.add(new JobDifference("libraries", "", old.librariesBeside(this), librariesBeside(old)));
     }
     TreeSet<String> names = new TreeSet<>(arguments.keySet());
     names.addAll(old.arguments.keySet());
     names.remove(WantedJob.PARALLELISM);
     for (String name : names) {
-      all.add(new Difference("argument", name, old.arguments.get(name), arguments.get(name)));
+      all.add(new JobDifference("argument", name, old.arguments.get(name), arguments.get(name)));
     }
-    all.removeIf(Difference::isEmpty);
+    all.removeIf(JobDifference::isEmpty);
     return all;
   }
 

@@ -29,7 +29,7 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
   }
 
   private final ReplicaFiles files;
-  private final Refusals refusals;
+  private final OpenFailures refusals;
   private @Nullable LogWatermark watermark;
   private @Nullable LogEntryDecoder decoder;
   private volatile LogId lastAtOpen = new LogId(0, 0);
@@ -37,7 +37,7 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
   private volatile boolean open;
 
   /** Creates the storage. If opening it fails later, the reason is added to {@code refusals}. */
-  public GuardedLogStorage(ReplicaFiles files, RaftOptions options, Refusals refusals) {
+  public GuardedLogStorage(ReplicaFiles files, RaftOptions options, OpenFailures refusals) {
     super(files.log().toString(), options);
     this.files = files;
     this.refusals = refusals;

@@ -29,7 +29,7 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
   private final ReplicaFiles files;
   private final RebuildMark rebuilding;
   private final LongSupplier lastLogTerm;
-  private final Refusals refusals;
+  private final OpenFailures refusals;
   private @Nullable NodeImpl node;
   private long term;
   private PeerId votedFor = PeerId.emptyPeer();
@@ -43,7 +43,7 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
    *     storage.
    */
   public GuardedMetaStorage(
-      ReplicaFiles files, RebuildMark rebuilding, LongSupplier lastLogTerm, Refusals refusals) {
+      ReplicaFiles files, RebuildMark rebuilding, LongSupplier lastLogTerm, OpenFailures refusals) {
     this.files = files;
     this.rebuilding = rebuilding;
     this.lastLogTerm = lastLogTerm;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class GuardedSnapshotStorage extends LocalSnapshotStorage {
   private final ReplicaFiles files;
   private final LongSupplier firstLogIndex;
-  private final Refusals refusals;
+  private final OpenFailures refusals;
 
   /**
    * Creates the storage. If opening it fails later, the reason is added to {@code refusals}.
@@ -27,7 +27,7 @@ public final class GuardedSnapshotStorage extends LocalSnapshotStorage {
    * @param firstLogIndex supplies the first index of the log, which is opened before this storage
    */
   public GuardedSnapshotStorage(
-      ReplicaFiles files, LongSupplier firstLogIndex, RaftOptions options, Refusals refusals) {
+      ReplicaFiles files, LongSupplier firstLogIndex, RaftOptions options, OpenFailures refusals) {
     super(files.snapshots().toString(), null, options);
     this.files = files;
     this.firstLogIndex = firstLogIndex;

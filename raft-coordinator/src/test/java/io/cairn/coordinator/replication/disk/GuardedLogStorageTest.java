@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GuardedLogStorageTest {
   @TempDir Path root;
   private ReplicaFiles files;
-  private Refusals refusals = new Refusals();
+  private OpenFailures refusals = new OpenFailures();
   private GuardedLogStorage log;
   private int crashes;
 
@@ -74,7 +74,7 @@ class GuardedLogStorageTest {
   /** What a process that was killed now would say when it starts again; empty when it starts. */
   private String afterCrash() throws Exception {
     Path copy = CopiedDirectory.copy(files.directory(), root.resolve("crash" + crashes++));
-    Refusals recorded = new Refusals();
+    OpenFailures recorded = new OpenFailures();
     GuardedLogStorage opened =
         new GuardedLogStorage(new ReplicaFiles(copy), new RaftOptions(), recorded);
     boolean open = opened.init(options());

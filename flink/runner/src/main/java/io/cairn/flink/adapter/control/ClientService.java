@@ -29,7 +29,7 @@ import org.apache.flink.util.OptionalFailure;
 final class ClientService {
   private final Plan plan;
   private final Coordinators coordinators;
-  private final Outbox outbox;
+  private final SubtaskSender outbox;
   private final ClassLoader loader;
 
   /** The newest serialized accumulators of each subtask, by vertex and subtask. */
@@ -42,7 +42,7 @@ final class ClientService {
 
   private long rowRequests;
 
-  ClientService(Plan plan, Coordinators coordinators, Outbox outbox, ClassLoader loader) {
+  ClientService(Plan plan, Coordinators coordinators, SubtaskSender outbox, ClassLoader loader) {
     this.plan = plan;
     this.coordinators = coordinators;
     this.outbox = outbox;

@@ -64,7 +64,7 @@ final class HostedCoordinator {
       TaskContext task,
       ClassLoader loader,
       MainThread mainThread,
-      Outbox outbox,
+      SubtaskSender outbox,
       CoordinatorStore store,
       MetricGroup metrics) {}
 

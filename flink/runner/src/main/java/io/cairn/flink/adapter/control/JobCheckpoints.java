@@ -51,7 +51,7 @@ final class JobCheckpoints {
       Plan plan,
       BareContext context,
       Coordinators coordinators,
-      Outbox outbox,
+      SubtaskSender outbox,
       List<Subtasks> subtasks,
       Secrets secrets) {}
 

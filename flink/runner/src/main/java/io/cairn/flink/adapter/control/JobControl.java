@@ -60,7 +60,7 @@ final class JobControl {
   private final BareContext context;
   private final ClassLoader loader;
   private final MainThread mainThread;
-  private final Outbox outbox;
+  private final SubtaskSender outbox;
   private final Coordinators coordinators = new Coordinators();
   private final Requests requests;
   private final List<Subtasks> subtasks = new ArrayList<>();
@@ -93,7 +93,7 @@ final class JobControl {
     this.context = context;
     this.loader = loader;
     mainThread = new MainThread(context::wake);
-    outbox = new Outbox(context);
+    outbox = new SubtaskSender(context);
     requests = new Requests(coordinators, loader);
     slot = new SnapshotSlot(context.task());
     layout =

@@ -77,11 +77,11 @@ public final class Planner {
         .ifPresent(
             backend -> given.set(StateBackendOptions.STATE_BACKEND, backend.getClass().getName()));
     FlinkSettings settings = new FlinkSettings(given, () -> ExactRestore.doubt(graph));
-    Refusals.check(graph, loader);
+    UnsupportedJobs.check(graph, loader);
     GraphChanges.apply(graph, settings.takesCheckpoints());
     Configuration forOperators = settings.forOperators();
     JobGraph job = FlinkApi.jobGraph(graph, forOperators, loader);
-    Refusals.check(job, loader);
+    UnsupportedJobs.check(job, loader);
 
     SavepointRestoreSettings restore = SavepointRestoreSettings.fromConfiguration(given);
     if (!restore.restoreSavepoint()) {

@@ -94,7 +94,7 @@ final class PlannerTest {
             plan(
                 Map.of(),
                 in -> {
-                  for (int i = 0; i < Refusals.MAX_VERTICES; i++) {
+                  for (int i = 0; i < UnsupportedJobs.MAX_VERTICES; i++) {
                     in.map(n -> n).startNewChain();
                   }
                 }));

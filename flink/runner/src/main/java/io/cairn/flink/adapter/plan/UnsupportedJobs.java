@@ -32,7 +32,7 @@ import org.apache.flink.streaming.runtime.tasks.TwoInputStreamTask;
  * names the operator, the cause and the way out.
  */
 @SuppressWarnings("deprecation") // a job may use what Flink has deprecated
-final class Refusals {
+final class UnsupportedJobs {
   /**
    * The maximum number of operator chains. Cairn allows 256 operators in a job, and uses one of
    * them for the task that stands in for Flink's JobManager.
@@ -52,7 +52,7 @@ final class Refusals {
           TwoInputStreamTask.class,
           MultipleInputStreamTask.class);
 
-  private Refusals() {}
+  private UnsupportedJobs() {}
 
   /** Checks a job before its operators are chained. */
   static void check(StreamGraph graph, ClassLoader loader) {

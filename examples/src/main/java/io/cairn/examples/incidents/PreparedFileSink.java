@@ -17,14 +17,14 @@ import java.util.Optional;
  * A sink with a two-phase commit. At each checkpoint it writes a file {@code *.prepared}. When the
  * checkpoint is complete, it renames that file to {@code *.txt}, which another program picks up.
  */
-final class Outbox implements Sink<String> {
+final class PreparedFileSink implements Sink<String> {
   private final Path directory;
   private final StringBuilder lines = new StringBuilder();
 
   @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private TaskContext context;
 
-  Outbox(Path directory) {
+  PreparedFileSink(Path directory) {
     this.directory = directory;
   }
 

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Raises alarms for agents whose registration was refused. This class has no side effects. */
-final class Refusals {
-  private Refusals() {}
+final class RegistrationAlarms {
+  private RegistrationAlarms() {}
 
   /**
    * Returns the given alarms plus one alarm for each refused agent, even if that agent was never

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
  * Remembers the first reason why a replica's log, vote or snapshot could not be opened. jraft
  * itself reports only that the node failed to start. This class is thread-safe.
  */
-public final class Refusals {
+public final class OpenFailures {
   private @Nullable Refusal first;
 
   /** Creates an empty instance. */
-  public Refusals() {}
+  public OpenFailures() {}
 
   /** Returns the first refusal, if there was one. */
   public synchronized Optional<Refusal> first() {

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * ends up either in the store or in the dead-letter sink, exactly once, and no later checkpoint is
  * needed. A crash between steps 1 and 2 loses only the store's error message.
  */
-final class Refusals<R> {
+final class RefusedRecords<R> {
   /** Limits the error message that is kept for each refused record. */
   private static final int LONGEST_ERROR = 2_000;
 
@@ -95,7 +95,7 @@ final class Refusals<R> {
    * @param inARow the number of consecutive bad records at the end of the delivered output,
    *     according to the restored checkpoint
    */
-  Refusals(
+  RefusedRecords(
       Serializer<R> form,
       Function<R, String> text,
       BadRecords policy,

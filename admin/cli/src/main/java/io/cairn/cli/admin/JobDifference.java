@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the present value, or null if there is none
  * @param to the wanted value, or null if there is to be none
  */
-record Difference(String what, String name, @Nullable String from, @Nullable String to) {
+record JobDifference(String what, String name, @Nullable String from, @Nullable String to) {
   boolean isEmpty() {
     return Objects.equals(from, to);
   }

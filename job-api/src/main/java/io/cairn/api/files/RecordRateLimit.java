@@ -4,7 +4,7 @@ package io.cairn.api.files;
  * Limits the rate of a file source by spreading its records evenly over time. The caller passes in
  * the time in nanoseconds. This class is not thread-safe.
  */
-final class Pace {
+final class RecordRateLimit {
 
   /**
    * After a pause, the source emits faster to catch up. It makes up for at most this much lost
@@ -27,7 +27,7 @@ final class Pace {
    *
    * @param perSecond the number of records per second, or 0 for no limit
    */
-  Pace(double perSecond) {
+  RecordRateLimit(double perSecond) {
     this.nanosPerRecord = perSecond > 0 ? Math.max(1, Math.round(1e9 / perSecond)) : 0;
   }
 

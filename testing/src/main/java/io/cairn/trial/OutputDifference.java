@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param additional the records that the run has written more often than expected
  * @param doubled how many of the additional records are duplicates of expected records
  */
-record Difference(List<String> missing, List<String> additional, long doubled) {
+record OutputDifference(List<String> missing, List<String> additional, long doubled) {
   private static final int SHOWN = 3;
   private static final int LONGEST = 200;
 
-  static Difference between(List<String> expected, List<String> actual) {
+  static OutputDifference between(List<String> expected, List<String> actual) {
     Map<String, Integer> counts = new TreeMap<>();
     expected.forEach(record -> counts.merge(record, 1, Integer::sum));
     Set<String> known = Set.copyOf(counts.keySet());
@@ -33,7 +33,8 @@ record Difference(List<String> missing, List<String> additional, long doubled) {
             (count > 0 ? missing : additional).add(record);
           }
         });
-    return new Difference(missing, additional, additional.stream().filter(known::contains).count());
+    return new OutputDifference(
+        missing, additional, additional.stream().filter(known::contains).count());
   }
 
   boolean isNone() {
@@ -61,7 +62,7 @@ record Difference(List<String> missing, List<String> additional, long doubled) {
   }
 
   private static String some(List<String> records) {
-    List<String> first = records.stream().limit(SHOWN).map(Difference::quote).toList();
+    List<String> first = records.stream().limit(SHOWN).map(OutputDifference::quote).toList();
     return "%,d %s, %s%s"
         .formatted(
             records.size(),

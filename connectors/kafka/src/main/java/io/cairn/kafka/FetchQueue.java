@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The queue from a source's fetcher thread to its task's thread. Messages and position changes
  * share the queue, so the task sees them in the order in which they happened.
  */
-final class Handover {
+final class FetchQueue {
   /** The fetcher waits while this much is queued, which is about four polls of small messages. */
   private static final long MAX_BYTES = 4 << 20;
 

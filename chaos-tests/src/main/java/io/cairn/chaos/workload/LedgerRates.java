@@ -14,8 +14,9 @@ import java.util.Random;
  * @param skewed whether there are phases in which nearly all records have the same key
  * @param unaligned whether all checkpoints are unaligned
  */
-record Pace(long perSecond, Duration work, Duration pause, boolean skewed, boolean unaligned) {
-  static final Pace STEADY = new Pace(500, Duration.ZERO, Duration.ZERO, false, true);
+record LedgerRates(
+    long perSecond, Duration work, Duration pause, boolean skewed, boolean unaligned) {
+  static final LedgerRates STEADY = new LedgerRates(500, Duration.ZERO, Duration.ZERO, false, true);
 
   private static final int[] WORK_MILLIS = {10, 25, 50};
 
@@ -28,9 +29,9 @@ record Pace(long perSecond, Duration work, Duration pause, boolean skewed, boole
    * Returns random settings in which the sources are much faster than the operator, which causes
    * backpressure.
    */
-  static Pace slow(long seed) {
+  static LedgerRates slow(long seed) {
     Random random = new Random(seed);
-    return new Pace(
+    return new LedgerRates(
         500,
         Duration.ofMillis(WORK_MILLIS[random.nextInt(WORK_MILLIS.length)]),
         random.nextBoolean() ? PAUSE : Duration.ZERO,

@@ -21,7 +21,7 @@ import org.apache.flink.util.FlinkRuntimeException;
  * <p>Only the messages that start a subtask go through its input channel. All others are sent as
  * replies, which arrive whatever the subtask does. So one blocked subtask delays no other.
  */
-final class Outbox {
+final class SubtaskSender {
   /**
    * The number of bytes that may still be sent while the channels lack credit. Small messages thus
    * pass, and large ones do not overrun the channels' memory.
@@ -42,7 +42,7 @@ final class Outbox {
   /** Identifies the present attempt of each subtask that has restarted, by vertex and index. */
   private final Map<List<Integer>, Long> attempts = new HashMap<>();
 
-  Outbox(BareContext context) {
+  SubtaskSender(BareContext context) {
     this.context = context;
   }
 
