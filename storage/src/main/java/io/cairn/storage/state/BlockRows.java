@@ -48,8 +48,8 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
   @Override
   public SortedMap<String, Long> series() {
     SortedMap<String, Long> found = new TreeMap<>();
-    byte[] until = StateFamily.groupPrefix(range.last() + 1);
-    byte[] from = StateFamily.groupPrefix(range.first());
+    byte[] until = CurrentKey.groupPrefix(range.last() + 1);
+    byte[] from = CurrentKey.groupPrefix(range.first());
     for (SortedMap<byte[], byte[]> next = family.firstRows(from, until, 1); !next.isEmpty(); ) {
       ByteBuffer key = ByteBuffer.wrap(next.firstKey());
       int group = key.getShort();

@@ -124,7 +124,7 @@ final class CompactionPicker {
   /** Returns how many sorted runs may wait for a compaction. */
   private int maxRuns() {
     long bySize = Level.totalBytes(levels) / fileBytes / FILES_PER_RUN;
-    return (int) Math.max(StateResources.MAX_SORTED_RUNS, Math.min(MAX_RUNS, bySize));
+    return (int) Math.max(CompactionSettings.MAX_SORTED_RUNS, Math.min(MAX_RUNS, bySize));
   }
 
   /** Returns how many of those runs are reserved for level 0, so that no drain is tiny. */
@@ -140,12 +140,12 @@ final class CompactionPicker {
   private Optional<Compaction> mergeAll() {
     if (runs.size() < 2
         || idle.size() < runs.size()
-        || Level.runs(levels) < StateResources.MAX_SORTED_RUNS) {
+        || Level.runs(levels) < CompactionSettings.MAX_SORTED_RUNS) {
       return Optional.empty();
     }
     long newer = runs.subList(0, runs.size() - 1).stream().mapToLong(Level::weight).sum();
     long oldest = runs.get(runs.size() - 1).bytes();
-    return newer * 100 >= oldest * StateResources.MERGE_ALL_AT_PERCENT
+    return newer * 100 >= oldest * CompactionSettings.MERGE_ALL_AT_PERCENT
         ? merge(runs)
         : Optional.empty();
   }

@@ -141,19 +141,19 @@ final class Compactor {
   /** The number of running compactions, and the size of the files that they replace. */
   record Load(int compactions, long inputBytes) {}
 
-  Compactor(RocksDB db, Path directory, StateSettings settings, CompactionThrottle throttle) {
+  Compactor(RocksDB db, Path directory, CompactionSettings settings, CompactionThrottle throttle) {
     this.db = db;
     this.directory = directory;
     this.range = settings.range();
-    this.fileBytes = settings.pacedFileBytes();
+    this.fileBytes = settings.fileBytes();
     this.throttle = throttle;
     this.output = new CompactionOutput(directory, SstFile.live(db));
     this.readBytes = throttle.readBytes();
   }
 
   /** Returns whether a database with files of this total size needs a compactor. */
-  static boolean isNeeded(long databaseBytes, StateSettings settings) {
-    return settings.isPaced() && databaseBytes >= LARGE_FILES * settings.pacedFileBytes();
+  static boolean isNeeded(long databaseBytes, CompactionSettings settings) {
+    return settings.isPaced() && databaseBytes >= LARGE_FILES * settings.fileBytes();
   }
 
   /**

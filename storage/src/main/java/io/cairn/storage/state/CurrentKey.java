@@ -72,4 +72,13 @@ final class CurrentKey {
   KeyGroupRange range() {
     return range;
   }
+
+  /**
+   * Returns the two bytes with which the keys of all rows in a key group begin. Callers also pass
+   * the number after a key group, to get an exclusive upper bound. That number always fits into two
+   * bytes, because the highest key group is 0x7fff.
+   */
+  static byte[] groupPrefix(int keyGroup) {
+    return new byte[] {(byte) (keyGroup >>> 8), (byte) keyGroup};
+  }
 }

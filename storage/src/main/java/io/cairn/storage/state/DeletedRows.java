@@ -62,7 +62,7 @@ final class DeletedRows {
 
   private final RocksDB db;
   private final Path directory;
-  private final StateSettings settings;
+  private final CompactionSettings settings;
   private Map<String, Seen> seen = Map.of();
   private int snapshots;
   private long nextAgeCheckNanos = System.nanoTime();
@@ -75,7 +75,7 @@ final class DeletedRows {
    */
   private record Seen(long version, boolean examined) {}
 
-  DeletedRows(RocksDB db, Path directory, StateSettings settings) {
+  DeletedRows(RocksDB db, Path directory, CompactionSettings settings) {
     this.db = db;
     this.directory = directory;
     this.settings = settings;
@@ -125,7 +125,7 @@ final class DeletedRows {
     long bytes = files.stream().mapToLong(SstFile::bytes).sum();
     return isOld(files)
         || (quiet
-            && bytes >= settings.compactedFileBytes() / SMALLEST_FAMILY_DIVISOR
+            && bytes >= settings.fileBytes() / SMALLEST_FAMILY_DIVISOR
             && (hasManyTombstones(files) || hasLargeDeletedRanges(family)));
   }
 
@@ -159,7 +159,7 @@ final class DeletedRows {
    */
   private boolean hasLargeDeletedRanges(ColumnFamilyHandle family) throws RocksDBException {
     KeyGroupRange range = settings.range();
-    byte[] end = StateFamily.groupPrefix(range.last() + 1);
+    byte[] end = CurrentKey.groupPrefix(range.last() + 1);
     long deleted = 0;
     int group = range.first();
     try (Slice bound = new Slice(end);
@@ -170,7 +170,7 @@ final class DeletedRows {
                 .setMaxSkippableInternalKeys(MAX_SKIPPED_ENTRIES);
         RocksIterator rows = db.newIterator(family, options)) {
       for (int seeks = 0; seeks < SAMPLED_GROUPS && group <= range.last(); seeks++) {
-        byte[] start = StateFamily.groupPrefix(group);
+        byte[] start = CurrentKey.groupPrefix(group);
         rows.seek(start);
         rows.status();
         byte[] first = rows.isValid() ? rows.key() : end;
@@ -182,9 +182,9 @@ final class DeletedRows {
         throw e;
       }
     }
-    byte[] from = StateFamily.groupPrefix(range.first());
+    byte[] from = CurrentKey.groupPrefix(range.first());
     return deleted > 0
-        && deleted * DELETED_DIVISOR >= bytesBetween(family, from, StateFamily.groupPrefix(group));
+        && deleted * DELETED_DIVISOR >= bytesBetween(family, from, CurrentKey.groupPrefix(group));
   }
 
   private long bytesBetween(ColumnFamilyHandle family, byte[] from, byte[] until) {

@@ -14,6 +14,8 @@ import java.util.Arrays;
  * key.
  */
 final class EncodedKey {
+  /** The maximum size of an entry's key and value together. Larger rows are not cached. */
+  static final int MAX_ENTRY_BYTES = 32 << 10;
 
   /** Distinguishes the key of a whole prefix from all keys of rows. No key group has this bit. */
   private static final int PREFIX_MARK = 0x80;
@@ -74,7 +76,7 @@ final class EncodedKey {
   byte[] followedBy(byte[] more, int offset, int moreLength) {
     int all = Math.addExact(length, moreLength);
     byte[] both = all <= bytes.length ? bytes : Arrays.copyOf(bytes, all);
-    bytes = all <= TableCache.MAX_ENTRY_BYTES ? both : bytes;
+    bytes = all <= MAX_ENTRY_BYTES ? both : bytes;
     System.arraycopy(more, offset, both, length, moreLength);
     return both;
   }
@@ -88,7 +90,7 @@ final class EncodedKey {
   }
 
   int keyGroup() {
-    return (short) GROUP.get(bytes, 0) & (KeyGroups.MAX - 1);
+    return (short) GROUP.get(bytes, 0) & Short.MAX_VALUE;
   }
 
   /** Returns the number of bytes before the suffix. */

@@ -64,7 +64,7 @@ final class FamilyClip {
     private final boolean upper;
 
     private Edge(int keyGroup, boolean upper) {
-      this.key = StateFamily.groupPrefix(keyGroup);
+      this.key = CurrentKey.groupPrefix(keyGroup);
       this.upper = upper;
     }
 
@@ -178,7 +178,7 @@ final class FamilyClip {
               .mapToInt(SstFile::level)
               .filter(level -> level > 0)
               .min()
-              .orElse(StateResources.UNPACED_LEVELS);
+              .orElse(CompactionSettings.UNPACED_LEVELS);
       var unused = new Compaction(crossing, Math.max(1, newestRun - 1), fileBytes).run(db, family);
     }
   }

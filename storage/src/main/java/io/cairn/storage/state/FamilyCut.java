@@ -27,10 +27,10 @@ final class FamilyCut {
    * free their disk space. The cost therefore does not depend on the number of rows.
    */
   void keepOnly(KeyGroupRange range) throws RocksDBException {
-    byte[] begin = StateFamily.groupPrefix(0);
-    byte[] first = StateFamily.groupPrefix(range.first());
-    byte[] after = StateFamily.groupPrefix(range.last() + 1);
-    byte[] end = StateFamily.groupPrefix(KeyGroups.MAX);
+    byte[] begin = CurrentKey.groupPrefix(0);
+    byte[] first = CurrentKey.groupPrefix(range.first());
+    byte[] after = CurrentKey.groupPrefix(range.last() + 1);
+    byte[] end = CurrentKey.groupPrefix(KeyGroups.MAX);
     for (var family : database.stateHandles().entrySet()) {
       ColumnFamilyHandle handle = family.getValue();
       if (Arrays.compareUnsigned(begin, first) < 0 && reachesBelow(family.getKey(), first)) {

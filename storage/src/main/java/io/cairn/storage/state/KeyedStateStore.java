@@ -339,9 +339,9 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   private Set<byte[]> firstRows(StateFamily family, int most) {
-    byte[] from = StateFamily.groupPrefix(settings.range().first());
+    byte[] from = CurrentKey.groupPrefix(settings.range().first());
     return family
-        .firstRows(from, StateFamily.groupPrefix(settings.range().last() + 1), most)
+        .firstRows(from, CurrentKey.groupPrefix(settings.range().last() + 1), most)
         .keySet();
   }
 

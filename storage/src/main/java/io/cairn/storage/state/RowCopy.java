@@ -99,14 +99,14 @@ final class RowCopy {
   private static void copyRange(
       StateDatabase from, ColumnFamilyHandle handle, KeyGroupRange range, FileSequence files)
       throws RocksDBException {
-    try (Slice end = new Slice(StateFamily.groupPrefix(range.last() + 1));
+    try (Slice end = new Slice(CurrentKey.groupPrefix(range.last() + 1));
         ReadOptions options =
             new ReadOptions()
                 .setIterateUpperBound(end)
                 .setFillCache(false)
                 .setReadaheadSize(READ_AHEAD_BYTES);
         RocksIterator row = from.db().newIterator(handle, options)) {
-      for (row.seek(StateFamily.groupPrefix(range.first())); row.isValid(); row.next()) {
+      for (row.seek(CurrentKey.groupPrefix(range.first())); row.isValid(); row.next()) {
         files.put(row.key(), row.value());
       }
       row.status();

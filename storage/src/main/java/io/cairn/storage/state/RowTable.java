@@ -143,7 +143,7 @@ final class RowTable implements Rows {
     beginWrite(key, bytes, offset, length);
     int at = cache.find(row);
     int cached = at == EntryMap.NONE ? 0 : cache.entries().valueLength(at);
-    if (at != EntryMap.NONE && (length > TableCache.MAX_ENTRY_BYTES || !fits(cached + length))) {
+    if (at != EntryMap.NONE && (length > EncodedKey.MAX_ENTRY_BYTES || !fits(cached + length))) {
       cache.flush(at);
       cache.setFlags(at, UNKNOWN);
       cached = 0;
@@ -216,7 +216,7 @@ final class RowTable implements Rows {
   @Override
   public RowCursor cursor(RowKey from, int lastKeyGroup, int batchRows) {
     check(from.keyGroup(), lastKeyGroup);
-    return new Cursor(from, StateFamily.groupPrefix(lastKeyGroup + 1), batchRows);
+    return new Cursor(from, CurrentKey.groupPrefix(lastKeyGroup + 1), batchRows);
   }
 
   @Override

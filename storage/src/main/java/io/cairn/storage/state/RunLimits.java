@@ -25,8 +25,8 @@ record RunLimits(boolean paced, int inherited) {
 
   /**
    * The number of runs at which RocksDB slows down writes. It is far above {@link
-   * StateResources#MAX_SORTED_RUNS}, where compaction starts, because compaction normally catches
-   * up even at the full write rate.
+   * CompactionSettings#MAX_SORTED_RUNS}, where compaction starts, because compaction normally
+   * catches up even at the full write rate.
    */
   private static final int SLOW_DOWN_AT = 64;
 
@@ -84,7 +84,7 @@ record RunLimits(boolean paced, int inherited) {
   }
 
   private int compactAt() {
-    return paced ? PACED_SLOW_DOWN_AT + inherited : StateResources.MAX_SORTED_RUNS;
+    return paced ? PACED_SLOW_DOWN_AT + inherited : CompactionSettings.MAX_SORTED_RUNS;
   }
 
   private int usualSlowDownAt() {

@@ -85,7 +85,7 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     int end = range.last() + 1;
     while (end > range.first()) {
       byte[] last =
-          family.lastRow(StateFamily.groupPrefix(range.first()), StateFamily.groupPrefix(end));
+          family.lastRow(CurrentKey.groupPrefix(range.first()), CurrentKey.groupPrefix(end));
       if (last == null) {
         break;
       }
@@ -218,8 +218,8 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     int[] last = {-1};
     try {
       family.forEachRow(
-          StateFamily.groupPrefix(firstGroup),
-          StateFamily.groupPrefix(firstGroup + forgotten.length),
+          CurrentKey.groupPrefix(firstGroup),
+          CurrentKey.groupPrefix(firstGroup + forgotten.length),
           (row, value) -> {
             ByteBuffer in = ByteBuffer.wrap(row);
             int group = in.getShort();

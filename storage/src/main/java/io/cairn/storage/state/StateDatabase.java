@@ -76,7 +76,7 @@ final class StateDatabase implements AutoCloseable {
     this.rowCacheBudget = settings.resources().rowCacheBudget();
     this.schemas = new StoredSchemas(db, handles.get(0), writeOptions);
     this.memtables = new Memtables(db, handles);
-    this.deletedRows = new DeletedRows(db, directory, settings);
+    this.deletedRows = new DeletedRows(db, directory, settings.compaction());
     this.pressure = new WritePressure(settings.resources(), memtables);
   }
 
@@ -88,7 +88,7 @@ final class StateDatabase implements AutoCloseable {
   /** Opens a database. If rows are given, the database must be new and is filled with them. */
   static StateDatabase open(Path directory, StateSettings settings, Optional<SmallRows> rows)
       throws IOException {
-    boolean large = Compactor.isNeeded(SstFile.bytesIn(directory), settings);
+    boolean large = Compactor.isNeeded(SstFile.bytesIn(directory), settings.compaction());
     RunLimits usual = new RunLimits(large, 0);
     StateDatabase database = openWith(usual, directory, settings, rows);
     RunLimits needed = usual.forFiles(SstFile.live(database.db));
@@ -115,7 +115,7 @@ final class StateDatabase implements AutoCloseable {
       throws IOException {
     if (!settings.isPaced()) {
       try {
-        int levels = StateResources.UNPACED_LEVELS;
+        int levels = CompactionSettings.UNPACED_LEVELS;
         return open(directory, settings, DatabaseOptions.of(settings, levels, limits), rows);
       } catch (IOException e) {
         // The state may come from a cluster that has paced its compactions, and so has more levels.
@@ -180,7 +180,7 @@ final class StateDatabase implements AutoCloseable {
   private void beforeFlush() {
     try {
       if (compactor == null
-          && Compactor.isNeeded(db.getAggregatedLongProperty(LIVE_BYTES), settings)) {
+          && Compactor.isNeeded(db.getAggregatedLongProperty(LIVE_BYTES), settings.compaction())) {
         setLimits(limits.forCompactor());
         startCompactor(/* restored= */ false);
       }
@@ -206,7 +206,7 @@ final class StateDatabase implements AutoCloseable {
   }
 
   private void startCompactor(boolean restored) throws RocksDBException {
-    Compactor created = new Compactor(db, directory, settings, options.throttle());
+    Compactor created = new Compactor(db, directory, settings.compaction(), options.throttle());
     for (ColumnFamilyHandle handle : handles) {
       created.add(handle);
     }

@@ -370,8 +370,8 @@ final class StateFamily {
     byte[][] previous = {new byte[0]};
     try {
       forEachRow(
-          groupPrefix(range.first()),
-          groupPrefix(range.last() + 1),
+          CurrentKey.groupPrefix(range.first()),
+          CurrentKey.groupPrefix(range.last() + 1),
           (row, value) -> {
             if (previous[0].length == 0 || !startsWith(row, previous[0])) {
               ByteBuffer header = ByteBuffer.wrap(row);
@@ -448,15 +448,6 @@ final class StateFamily {
   private static boolean startsWith(byte[] row, byte[] prefix) {
     return row.length >= prefix.length
         && Arrays.equals(row, 0, prefix.length, prefix, 0, prefix.length);
-  }
-
-  /**
-   * Returns the two bytes with which the keys of all rows in a key group begin. Callers also pass
-   * the number after a key group, to get an exclusive upper bound. That number always fits into two
-   * bytes, because the highest key group is 0x7fff.
-   */
-  static byte[] groupPrefix(int keyGroup) {
-    return new byte[] {(byte) (keyGroup >>> 8), (byte) keyGroup};
   }
 
   /**

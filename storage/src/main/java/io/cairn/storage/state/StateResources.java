@@ -48,25 +48,6 @@ public final class StateResources implements AutoCloseable {
   private static final int MAX_MEMTABLES = 6;
 
   /**
-   * The number of sorted runs at which RocksDB's universal compaction starts merging the newer
-   * runs. A higher number would slow down reads, because a read searches each run. A lower number
-   * would cause more compactions. That would mean more uploads, because each compaction creates new
-   * files that the next checkpoint must upload.
-   */
-  static final int MAX_SORTED_RUNS = 10;
-
-  /**
-   * The threshold for a full compaction, which merges all sorted runs into one. It starts when the
-   * newer runs together reach this percentage of the oldest run's size.
-   *
-   * <p>With this value, checkpoints upload each written byte about three times: after its flush,
-   * after a merge of the newer runs, and after the full compaction. By comparison, RocksDB's
-   * default leveled compaction makes checkpoints upload randomly distributed writes up to 19 times.
-   * The drawback of this value is that the files can grow to 2.2 times the size of the state.
-   */
-  static final int MERGE_ALL_AT_PERCENT = 110;
-
-  /**
    * The amount of memory that a memtable allocates at a time. The first allocation happens at the
    * first write. With this size, 100 tasks that have 4 states each start with 25 MiB of memtables.
    * With RocksDB's default of 1 MiB, they would start with 400 MiB.
@@ -102,12 +83,6 @@ public final class StateResources implements AutoCloseable {
    * small states mostly wait for the disk.
    */
   private static final int FLUSHERS = 8;
-
-  /** The size of the files that a full compaction produces. */
-  static final long TARGET_FILE_BYTES = 16L << 20;
-
-  /** The number of levels with which release 0.3.0 opens a database. This is RocksDB's default. */
-  static final int UNPACED_LEVELS = 7;
 
   /**
    * The rate to which RocksDB first slows writes down. This is its usual value, which it would
@@ -172,7 +147,8 @@ public final class StateResources implements AutoCloseable {
   private final BloomFilter bloomFilter;
 
   private final CompactionOptionsUniversal merging =
-      new CompactionOptionsUniversal().setMaxSizeAmplificationPercent(MERGE_ALL_AT_PERCENT);
+      new CompactionOptionsUniversal()
+          .setMaxSizeAmplificationPercent(CompactionSettings.MERGE_ALL_AT_PERCENT);
   private final AtomicLong rowCacheBudget =
       new AtomicLong(
           Math.min(MAX_ROW_CACHE_BYTES, Runtime.getRuntime().maxMemory() / ROW_CACHE_HEAP_DIVISOR));
@@ -316,7 +292,7 @@ public final class StateResources implements AutoCloseable {
         .setMaxWriteBufferNumber(MAX_MEMTABLES)
         .setCompactionStyle(CompactionStyle.UNIVERSAL)
         .setCompactionOptionsUniversal(merging)
-        .setTargetFileSizeBase(TARGET_FILE_BYTES)
+        .setTargetFileSizeBase(CompactionSettings.TARGET_FILE_BYTES)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setTableFormatConfig(
             new BlockBasedTableConfig()

@@ -45,7 +45,7 @@ public record StateSettings(
   /** Creates settings with paced compactions. */
   public StateSettings(
       StateResources resources, int keyGroups, KeyGroupRange range, int smallStateBytes) {
-    this(resources, keyGroups, range, smallStateBytes, StateResources.TARGET_FILE_BYTES);
+    this(resources, keyGroups, range, smallStateBytes, CompactionSettings.TARGET_FILE_BYTES);
   }
 
   /** Creates settings with paced compactions and the default size limit for a small state. */
@@ -77,7 +77,11 @@ public record StateSettings(
 
   /** Returns the size of the files that compactions write, whether or not they are paced. */
   long compactedFileBytes() {
-    return isPaced() ? pacedFileBytes : StateResources.TARGET_FILE_BYTES;
+    return isPaced() ? pacedFileBytes : CompactionSettings.TARGET_FILE_BYTES;
+  }
+
+  CompactionSettings compaction() {
+    return new CompactionSettings(range, compactedFileBytes(), isPaced());
   }
 
   boolean isPaced() {

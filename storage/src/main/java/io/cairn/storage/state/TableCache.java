@@ -48,11 +48,8 @@ final class TableCache {
   /** RocksDB is known to have no row with this key. */
   static final int UNSTORED = 16;
 
-  /** The maximum size of an entry's key and value together. Larger rows are not cached. */
-  static final int MAX_ENTRY_BYTES = 32 << 10;
-
   /** A generation may have this size without asking the budget. Any entry fits into it. */
-  private static final int FREE_BYTES = 4 * MAX_ENTRY_BYTES;
+  private static final int FREE_BYTES = 4 * EncodedKey.MAX_ENTRY_BYTES;
 
   private static final int MAX_GENERATION_BYTES = 32 << 20;
 
@@ -97,7 +94,7 @@ final class TableCache {
 
   /** Returns whether a row with a value of this length can be cached. */
   static boolean fits(EncodedKey key, int valueLength) {
-    return valueLength <= MAX_ENTRY_BYTES - key.length();
+    return valueLength <= EncodedKey.MAX_ENTRY_BYTES - key.length();
   }
 
   /** Returns the young generation. */
@@ -137,7 +134,8 @@ final class TableCache {
     int room = young.valueRoom(at);
     return room >= valueLength
         ? at
-        : move(key, young, at, Math.max(valueLength, Math.min(2 * room, MAX_ENTRY_BYTES)));
+        : move(
+            key, young, at, Math.max(valueLength, Math.min(2 * room, EncodedKey.MAX_ENTRY_BYTES)));
   }
 
   /** Adds a young entry, which takes over the content of the entry {@code from} if there is one. */

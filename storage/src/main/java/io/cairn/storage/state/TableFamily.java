@@ -118,7 +118,7 @@ final class TableFamily {
     credit += ROWS_PER_MISS;
     while (credit > 0 && !isScanOver()) {
       PackedRows rows = new PackedRows();
-      byte[] until = StateFamily.groupPrefix(scannedGroup + 1);
+      byte[] until = CurrentKey.groupPrefix(scannedGroup + 1);
       boolean ended = scan(scannedKey, until, ROWS_PER_STEP, PackedRows.Scan.KEYS, rows);
       byte[] data = rows.data();
       for (int at = 0; at < rows.length(); at = PackedRows.next(data, at)) {
@@ -143,7 +143,7 @@ final class TableFamily {
 
   private void scanFrom(int keyGroup) {
     scannedGroup = keyGroup;
-    scannedKey = StateFamily.groupPrefix(keyGroup);
+    scannedKey = CurrentKey.groupPrefix(keyGroup);
   }
 
   /** Returns the stored value of a row, or null if there is none. */

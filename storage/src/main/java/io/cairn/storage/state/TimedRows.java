@@ -246,7 +246,7 @@ public final class TimedRows {
 
   /** Returns the row key at which a key group begins and the previous one ends. */
   private byte[] start(int group) {
-    return StateFamily.groupPrefix(firstGroup + group);
+    return CurrentKey.groupPrefix(firstGroup + group);
   }
 
   /** Returns the smallest row key that is greater than the given one. */

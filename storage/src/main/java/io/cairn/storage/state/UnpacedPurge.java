@@ -37,7 +37,7 @@ final class UnpacedPurge {
         new Compaction(
             files.stream().map(SstFile::name).toList(),
             levels - 1,
-            StateResources.TARGET_FILE_BYTES);
+            CompactionSettings.TARGET_FILE_BYTES);
     UnpacedPurge purge = new UnpacedPurge(family, files.stream().mapToLong(SstFile::bytes).sum());
     Thread thread = new Thread(() -> purge.run(db, name, all), "state-compaction");
     thread.setDaemon(true);

@@ -51,8 +51,8 @@ final class ValueRewrite {
     this.begun = state.history();
     this.failsTask = isNew;
     int first = Math.min(Math.max(range.first(), begun.nextKeyGroup()), range.last() + 1);
-    this.next = StateFamily.groupPrefix(first);
-    this.end = StateFamily.groupPrefix(range.last() + 1);
+    this.next = CurrentKey.groupPrefix(first);
+    this.end = CurrentKey.groupPrefix(range.last() + 1);
   }
 
   boolean isOver() {

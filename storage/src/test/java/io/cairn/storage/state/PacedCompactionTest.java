@@ -132,7 +132,7 @@ class PacedCompactionTest {
     StateSettings slow = settings.withPacedFileBytes(StateSettings.MIN_PACED_FILE_BYTES);
     try (StateDatabase database = StateDatabase.open(directory.resolve("db"), slow)) {
       ColumnFamilyHandle family = database.handle("v");
-      for (int flush = 0; flush < StateResources.MAX_SORTED_RUNS * 2; flush++) {
+      for (int flush = 0; flush < CompactionSettings.MAX_SORTED_RUNS * 2; flush++) {
         byte[] value = new byte[100_000];
         random.nextBytes(value);
         database.db().put(family, database.writeOptions(), new byte[] {0, 1, (byte) flush}, value);
@@ -155,7 +155,7 @@ class PacedCompactionTest {
     Path restored = directory.resolve("db");
     try (StateDatabase database = StateDatabase.openWithoutCompaction(restored, settings)) {
       ColumnFamilyHandle family = database.handle("v");
-      for (int flush = 0; flush < StateResources.MAX_SORTED_RUNS * 2; flush++) {
+      for (int flush = 0; flush < CompactionSettings.MAX_SORTED_RUNS * 2; flush++) {
         byte[] value = new byte[FILE_BYTES];
         random.nextBytes(value);
         database.db().put(family, database.writeOptions(), new byte[] {0, 1, (byte) flush}, value);

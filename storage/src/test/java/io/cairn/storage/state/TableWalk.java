@@ -248,7 +248,7 @@ final class TableWalk implements AutoCloseable {
     boolean crowded = random.nextInt(20) == 0;
     int prefix = crowded ? 0 : random.nextInt(prefixes);
     boolean huge = prefix == 1 && valueBytes > 100;
-    int prefixLength = prefix == 0 ? 0 : huge ? TableCache.MAX_ENTRY_BYTES : 2 + prefix % 2;
+    int prefixLength = prefix == 0 ? 0 : huge ? EncodedKey.MAX_ENTRY_BYTES : 2 + prefix % 2;
     int suffix = random.nextInt(crowded ? Math.min(prefixes, 400) : 6);
     int suffixLength = Math.min(suffix, 2);
     byte[] bytes = new byte[prefixLength + 5];
