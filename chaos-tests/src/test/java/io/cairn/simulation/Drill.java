@@ -2,7 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -93,12 +93,11 @@ final class Drill {
 
   /** Returns the job of a drill. It can be rescaled, and has no standbys yet. */
   static JobSpec job(World world) {
-    CheckpointPolicy policy =
-        new CheckpointPolicy(
-                world.delay(300, 900), 15_000, 0, 1 + world.random.nextInt(3), 1_000, 100)
+    JobSettings policy =
+        new JobSettings(world.delay(300, 900), 15_000, 0, 1 + world.random.nextInt(3), 1_000, 100)
             .with(Setting.MAX_CONCURRENT, 1 + world.random.nextInt(2))
-            .with(Setting.TOLERABLE_FAILURES, CheckpointPolicy.UNLIMITED)
-            .with(Setting.ALIGNMENT_TIMEOUT_MILLIS, CheckpointPolicy.NEVER);
+            .with(Setting.TOLERABLE_FAILURES, JobSettings.UNLIMITED)
+            .with(Setting.ALIGNMENT_TIMEOUT_MILLIS, JobSettings.NEVER);
     return new Graph(1 + world.random.nextInt(2), 2).spec(JOB, policy);
   }
 

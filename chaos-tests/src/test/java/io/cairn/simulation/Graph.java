@@ -3,7 +3,7 @@ package io.cairn.simulation;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import java.util.List;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ record Graph(int sources, int lanes, boolean apart) {
     return graph.edges().get(0).partitioning() == Edge.Partitioning.FORWARD;
   }
 
-  JobSpec spec(String name, CheckpointPolicy policy) {
+  JobSpec spec(String name, JobSettings policy) {
     List<OperatorNode> operators =
         List.of(
             OperatorNode.of("read", OperatorNode.Kind.SOURCE, sources),

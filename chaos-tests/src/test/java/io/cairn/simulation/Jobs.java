@@ -2,8 +2,8 @@ package io.cairn.simulation;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
@@ -39,17 +39,17 @@ final class Jobs {
               ? new Graph(2, 2, true)
               : new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(2));
       boolean standbys = cluster.setup().newestFormat() && world.chance(0.6);
-      CheckpointPolicy policy = policy(i).with(Setting.STANDBY_COPIES, standbys ? 1 : 0);
+      JobSettings policy = policy(i).with(Setting.STANDBY_COPIES, standbys ? 1 : 0);
       submissions.add(new Event.SubmitJob("submit-" + i, graph.spec("job" + i, policy)));
     }
   }
 
   /** Of the third job, one that gives up early. */
-  CheckpointPolicy policy(int number) {
+  JobSettings policy(int number) {
     boolean patient = faults.coordinatorsOnly;
     boolean fragile = !patient && number == 3;
-    CheckpointPolicy policy =
-        new CheckpointPolicy(
+    JobSettings policy =
+        new JobSettings(
                 world.delay(120, 900),
                 patient ? 15_000 : world.delay(600, 8_000),
                 world.chance(0.5) ? 0 : world.delay(1, 100),
@@ -59,12 +59,12 @@ final class Jobs {
             .with(Setting.MAX_CONCURRENT, patient ? 1 : 1 + world.random.nextInt(3))
             .with(
                 Setting.TOLERABLE_FAILURES,
-                patient || world.chance(0.5) ? CheckpointPolicy.UNLIMITED : world.random.nextInt(3))
+                patient || world.chance(0.5) ? JobSettings.UNLIMITED : world.random.nextInt(3))
             .with(Setting.JITTER_MILLIS, world.chance(0.5) ? 0 : world.delay(1, 500))
             .with(
                 Setting.ALIGNMENT_TIMEOUT_MILLIS,
                 world.chance(cluster.setup().hasScarceSlots() ? 0.75 : 0.4)
-                    ? CheckpointPolicy.NEVER
+                    ? JobSettings.NEVER
                     : world.delay(0, 20));
     return world.chance(0.7)
         ? policy
@@ -156,10 +156,9 @@ final class Jobs {
       case 7 -> values.put(Setting.MAX_CONCURRENT, 1L + world.random.nextInt(3));
       case 8 -> {
         // Whether checkpoints may be unaligned stays as it was: Operations.rescale asks for that.
-        boolean never =
-            job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) == CheckpointPolicy.NEVER;
+        boolean never = job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) == JobSettings.NEVER;
         values.put(
-            Setting.ALIGNMENT_TIMEOUT_MILLIS, never ? CheckpointPolicy.NEVER : world.delay(0, 20));
+            Setting.ALIGNMENT_TIMEOUT_MILLIS, never ? JobSettings.NEVER : world.delay(0, 20));
       }
       case 9 -> {
         boolean goal = job.policy().get(Setting.RECOVERY_GOAL_MILLIS) > 0;
@@ -195,7 +194,7 @@ final class Jobs {
     for (JobState job : known()) {
       SortedMap<Setting, Long> values = new TreeMap<>(Map.of(Setting.INTERVAL_MILLIS, 300L));
       values.put(Setting.PAUSED, 0L);
-      values.put(Setting.TOLERABLE_FAILURES, CheckpointPolicy.UNLIMITED);
+      values.put(Setting.TOLERABLE_FAILURES, JobSettings.UNLIMITED);
       values.put(Setting.TIMEOUT_MILLIS, 15_000L);
       boolean done = job.schedule().settings().entrySet().containsAll(values.entrySet());
       if (!done && !job.status().isEnded()) {

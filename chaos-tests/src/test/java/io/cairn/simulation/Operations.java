@@ -2,7 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
@@ -67,7 +67,7 @@ final class Operations {
 
   /** Who takes the in-flight records of older sinks is beyond what {@link Outputs} follows. */
   static boolean mayBeRescaled(JobState job) {
-    return job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) == CheckpointPolicy.NEVER
+    return job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) == JobSettings.NEVER
         && !Graph.isApart(job.spec().graph());
   }
 
@@ -152,7 +152,7 @@ final class Operations {
 
   void restore() {
     Graph graph = new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(2));
-    CheckpointPolicy policy = jobs.policy(1);
+    JobSettings policy = jobs.policy(1);
     Event.RestoreJob restore =
         foreign.restore("restore-" + requests, graph.spec(RESTORED, policy), graph);
     boolean accepted =

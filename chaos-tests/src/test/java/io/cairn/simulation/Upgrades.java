@@ -3,7 +3,7 @@ package io.cairn.simulation;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
@@ -53,7 +53,7 @@ final class Upgrades {
     requests++;
     JobGraph graph = job.spec().graph();
     List<String> dropped = new ArrayList<>();
-    if (job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) == CheckpointPolicy.NEVER
+    if (job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) == JobSettings.NEVER
         && !Graph.isApart(graph)) {
       if (world.chance(0.4)) {
         Graph other = new Graph(1 + world.random.nextInt(2), 1 + world.random.nextInt(3));

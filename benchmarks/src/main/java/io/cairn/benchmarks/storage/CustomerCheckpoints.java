@@ -10,7 +10,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -164,7 +164,7 @@ record CustomerCheckpoints(String first, String second, long keys, long changedK
                 OperatorNode.of("orders", OperatorNode.Kind.SOURCE, 1)),
             List.of(new Edge("orders", "customers", Edge.Partitioning.HASH)),
             KEY_GROUPS);
-    CheckpointPolicy policy = new CheckpointPolicy(1_000, 60_000, 0, 1, 3, 1_000);
+    JobSettings policy = new JobSettings(1_000, 60_000, 0, 1, 3, 1_000);
     JobSpec spec = new JobSpec("shop", graph, "0".repeat(64), "Shop", new TreeMap<>(), policy);
     CheckpointId checkpoint = new CheckpointId(id);
     Attempt attempt = new Attempt(1);

@@ -14,9 +14,9 @@ import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -75,7 +75,7 @@ final class LoggedJob implements ReplicatedState {
         "0".repeat(64),
         "io.cairn.test.Job",
         new TreeMap<>(),
-        new CheckpointPolicy(1_000, TIMEOUT_MILLIS, 0, 1, 3, 1_000));
+        new JobSettings(1_000, TIMEOUT_MILLIS, 0, 1, 3, 1_000));
   }
 
   JobState job() {

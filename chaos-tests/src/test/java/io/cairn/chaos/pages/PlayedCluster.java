@@ -6,8 +6,8 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -210,7 +210,7 @@ public final class PlayedCluster implements AutoCloseable {
             "0123456789abcdef".repeat(4),
             "com.example.Job",
             new TreeMap<>(Map.of("output", "hdfs://store/" + part.name())),
-            new CheckpointPolicy(part.everyMillis(), 600_000, 0, 3, RESTARTS, 1_000));
+            new JobSettings(part.everyMillis(), 600_000, 0, 3, RESTARTS, 1_000));
     log.append(playedUntil, List.of(new Event.SubmitJob("submit " + part.name(), spec)));
     JobState state = log.state().jobNamed(part.name());
     if (state == null) {

@@ -2,9 +2,9 @@ package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -52,7 +52,7 @@ public final class MetadataCodec {
    */
   public static byte[] encode(String clusterId, JobState job, CheckpointState checkpoint) {
     JobSpec spec = job.specOf(checkpoint);
-    CheckpointPolicy settings = checkpoint.settings();
+    JobSettings settings = checkpoint.settings();
     return encode(
         new StoredMetadata(
             VERSION,

@@ -2,7 +2,7 @@ package io.cairn.coordinator.codec;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import java.io.IOException;
 import java.util.EnumMap;
@@ -20,7 +20,7 @@ final class PolicyFormat implements ValueFormat {
   public void write(WireBuffer out, int field, Object value, boolean always) {
     WireBuffer policy = new WireBuffer(EXPECTED_BYTES);
     for (Setting setting : Setting.values()) {
-      long number = ((CheckpointPolicy) value).get(setting);
+      long number = ((JobSettings) value).get(setting);
       if (setting.field() > 0 && number != setting.usual()) {
         policy.tag(setting.field(), WireFormat.WIRETYPE_VARINT);
         policy.varint(number);
@@ -44,7 +44,7 @@ final class PolicyFormat implements ValueFormat {
       }
     }
     in.popLimit(outer);
-    return CheckpointPolicy.of(values);
+    return JobSettings.of(values);
   }
 
   private static @Nullable Setting of(int field) {
@@ -58,6 +58,6 @@ final class PolicyFormat implements ValueFormat {
 
   @Override
   public Object finish(@Nullable Object read) {
-    return read == null ? CheckpointPolicy.of(Map.of()) : read;
+    return read == null ? JobSettings.of(Map.of()) : read;
   }
 }

@@ -4,8 +4,8 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.protocol.FormatLevel;
@@ -82,7 +82,7 @@ public record RequiredLevel(int level, String feature) {
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotHandle.class), ack.handle()));
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotStats.class), ack.stats()));
       }
-    } else if (value instanceof CheckpointPolicy policy) {
+    } else if (value instanceof JobSettings policy) {
       for (Setting setting : CheckpointSchedule.unusual(policy)) {
         highest = highest.max(ofConstant(setting));
       }

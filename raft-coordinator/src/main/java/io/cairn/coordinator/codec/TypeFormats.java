@@ -3,7 +3,7 @@ package io.cairn.coordinator.codec;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.InlineBytes;
@@ -57,7 +57,7 @@ final class TypeFormats {
       return new ValueFormat.Bytes(
           run -> AckRunCodec.encode((Event.AckRun) run), AckRunCodec::decode);
     }
-    if (plain == CheckpointPolicy.class) {
+    if (plain == JobSettings.class) {
       return new PolicyFormat();
     }
     if (plain.isSealed()) {

@@ -7,10 +7,10 @@ import io.cairn.coordinator.checkpoint.rules.PendingStop;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
@@ -205,7 +205,7 @@ final class CheckpointDuties {
     if (last == null) {
       return first;
     }
-    CheckpointPolicy policy = job.policy();
+    JobSettings policy = job.policy();
     if (policy.hasGoal() && last.abort() != null) {
       long pause = Math.max(MIN_RETRY_MILLIS, policy.get(Setting.MIN_PAUSE_MILLIS));
       return Math.max(first, sum(last.endedElapsedMillis(), pause));

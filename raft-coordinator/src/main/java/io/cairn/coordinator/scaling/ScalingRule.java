@@ -4,9 +4,9 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.SlotShares;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobLoad;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.ParallelismRange;
 import io.cairn.coordinator.checkpoint.state.Scaling;
@@ -288,7 +288,7 @@ final class ScalingRule {
 
   /** Returns the number of measurements for which the load must be low before a step down. */
   private int delay() {
-    CheckpointPolicy policy = job.policy();
+    JobSettings policy = job.policy();
     long measurements =
         policy.get(Setting.SCALE_DOWN_DELAY_MILLIS) / policy.get(Setting.SCALING_INTERVAL_MILLIS);
     return (int) Math.max(CONFIRMATIONS, measurements);

@@ -3,8 +3,8 @@ package io.cairn.coordinator.session;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
@@ -54,7 +54,7 @@ final class JobViews {
       long timeout = job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS);
       if (formatLevel >= SinceLevel.UNALIGNED_CHECKPOINTS
           && open.kind().mayBeUnaligned()
-          && timeout != CheckpointPolicy.NEVER) {
+          && timeout != JobSettings.NEVER) {
         running.setUnalignAfterMillis(timeout);
       }
       view.addRunning(running);

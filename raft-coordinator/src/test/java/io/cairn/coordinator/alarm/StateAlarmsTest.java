@@ -9,7 +9,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Setting;
@@ -79,8 +79,8 @@ class StateAlarmsTest {
         "critical slow: no checkpoint completes; no checkpoint is in progress", after(181, slow));
   }
 
-  private static CheckpointPolicy policy(long interval) {
-    return new CheckpointPolicy(interval, 3_000, 0, 2, 3, 500);
+  private static JobSettings policy(long interval) {
+    return new JobSettings(interval, 3_000, 0, 2, 3, 500);
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -17,12 +17,12 @@ final class RandomSettings {
 
   private RandomSettings() {}
 
-  static CheckpointPolicy policy(Random random) {
+  static JobSettings policy(Random random) {
     long interval = random.nextInt(8) == 0 ? 0 : 1_000;
     long pause = random.nextInt(3) == 0 ? 100 : 0;
     int retained = 1 + random.nextInt(3);
     boolean goal = pause > 0 && retained == 3;
-    return new CheckpointPolicy(interval, 3_000, pause, retained, 3, 500)
+    return new JobSettings(interval, 3_000, pause, retained, 3, 500)
         .with(Setting.MAX_CONCURRENT, 1 + random.nextInt(MOST_AT_ONCE))
         .with(Setting.TOLERABLE_FAILURES, random.nextInt(4) - 1)
         .with(Setting.JITTER_MILLIS, random.nextBoolean() ? 0 : 1 + random.nextInt(2_000))

@@ -10,7 +10,7 @@ import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
@@ -31,11 +31,11 @@ import java.util.TreeMap;
 /** Jobs, handles and events that tests begin with. */
 public final class Samples {
   /** Of every sample job. */
-  public static final CheckpointPolicy POLICY = new CheckpointPolicy(1000, 3000, 100, 2, 3, 500);
+  public static final JobSettings POLICY = new JobSettings(1000, 3000, 100, 2, 3, 500);
 
   /** With every limit of its own: two failures are tolerated, two may be in progress. */
-  public static final CheckpointPolicy STRICT =
-      new CheckpointPolicy(1000, 3000, 0, 2, 3, 500)
+  public static final JobSettings STRICT =
+      new JobSettings(1000, 3000, 0, 2, 3, 500)
           .with(Setting.MAX_CONCURRENT, 2)
           .with(Setting.TOLERABLE_FAILURES, 2)
           .with(Setting.JITTER_MILLIS, 700)
@@ -84,7 +84,7 @@ public final class Samples {
   }
 
   /** A specification with a graph and a policy of its own. */
-  public static JobSpec spec(String name, JobGraph graph, CheckpointPolicy policy) {
+  public static JobSpec spec(String name, JobGraph graph, JobSettings policy) {
     return new JobSpec(
         name,
         graph,

@@ -12,8 +12,8 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -239,7 +239,7 @@ class UpgradeTest {
             .then(Samples.upgrade(1, "up", NEW, List.of(), Map.of(Setting.RETAINED, 9L)));
     assertEquals(2, switched(cut(scenario)).job().policy().get(Setting.RETAINED));
 
-    CheckpointPolicy policy = scenario.completed(2, 3).job().policy();
+    JobSettings policy = scenario.completed(2, 3).job().policy();
 
     assertEquals(OLD.policy().with(Setting.INTERVAL_MILLIS, 77).with(Setting.RETAINED, 9), policy);
     assertEquals("ada", scenario.state().settings().changes().get(2L).who());

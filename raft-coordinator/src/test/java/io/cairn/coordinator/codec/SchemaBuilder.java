@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
@@ -147,7 +147,7 @@ final class SchemaBuilder {
       return Shape.of(message((Class<?>) type, messages.content()));
     }
     if (format instanceof PolicyFormat) {
-      return Shape.of(define("CheckpointPolicy", CheckpointPolicy.class, SchemaBuilder::settings));
+      return Shape.of(define("JobSettings", JobSettings.class, SchemaBuilder::settings));
     }
     if (format instanceof RepeatedFormat repeated) {
       return repeated(type, repeated.element(), entryName);

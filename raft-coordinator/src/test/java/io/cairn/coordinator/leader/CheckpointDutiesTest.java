@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,8 @@ final class CheckpointDutiesTest {
   private static final Event REQUEST =
       new Event.CheckpointRequest(Scenario.JOB, CheckpointKind.PERIODIC, "");
 
-  private static CheckpointPolicy policy(int maxConcurrent, long jitterMillis) {
-    return new CheckpointPolicy(1_000, 5_000, 0, 1, 3, 1_000)
+  private static JobSettings policy(int maxConcurrent, long jitterMillis) {
+    return new JobSettings(1_000, 5_000, 0, 1, 3, 1_000)
         .with(Setting.MAX_CONCURRENT, maxConcurrent)
         .with(Setting.JITTER_MILLIS, jitterMillis);
   }

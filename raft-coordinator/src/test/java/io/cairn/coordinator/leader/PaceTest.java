@@ -8,7 +8,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.Pace;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -26,7 +26,7 @@ final class PaceTest {
 
   private static Scenario job(long recoveryMillis, int overheadPercent) {
     return Scenario.running(
-        new CheckpointPolicy(10_000, 600_000, 0, 3, 100, 0)
+        new JobSettings(10_000, 600_000, 0, 3, 100, 0)
             .with(Setting.RESTART_DOUBLINGS, 0)
             .with(Setting.RECOVERY_GOAL_MILLIS, recoveryMillis)
             .with(Setting.OVERHEAD_PERCENT, overheadPercent));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
@@ -15,7 +15,7 @@ final class RestartPauseTest {
 
   @Test
   void itDoublesWithEachFailureInARowUpToThirtyTwoTimes() {
-    Scenario s = Scenario.running(new CheckpointPolicy(0, 5_000, 0, 1, 100, 200));
+    Scenario s = Scenario.running(new JobSettings(0, 5_000, 0, 1, 100, 200));
     for (long pause : new long[] {200, 400, 800, 1_600, 3_200, 6_400, 6_400}) {
       s.phase(TaskPhase.FAILED, 0);
       s.elapse(pause - 1);
@@ -30,7 +30,7 @@ final class RestartPauseTest {
   void itIsTheSameEachTimeWhenThePolicySaysThatItDoesNotDouble() {
     Scenario s =
         Scenario.running(
-            new CheckpointPolicy(0, 5_000, 0, 1, 100, 200).with(Setting.RESTART_DOUBLINGS, 0));
+            new JobSettings(0, 5_000, 0, 1, 100, 200).with(Setting.RESTART_DOUBLINGS, 0));
     for (int failure = 0; failure < 8; failure++) {
       s.phase(TaskPhase.FAILED, 0);
       s.elapse(199);
@@ -43,7 +43,7 @@ final class RestartPauseTest {
 
   @Test
   void aPauseWithoutEndDoesNotOverflow() {
-    Scenario s = Scenario.running(new CheckpointPolicy(0, 5_000, 0, 1, 100, Long.MAX_VALUE / 2));
+    Scenario s = Scenario.running(new JobSettings(0, 5_000, 0, 1, 100, Long.MAX_VALUE / 2));
     s.phase(TaskPhase.FAILED, 0);
     assertEquals(Long.MAX_VALUE / 2, RestartPause.dueElapsedMillis(s.job()));
   }

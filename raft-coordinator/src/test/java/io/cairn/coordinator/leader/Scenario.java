@@ -14,8 +14,8 @@ import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -62,7 +62,7 @@ public final class Scenario {
   /** The size of each sink's snapshots. Those of the sources are always small. */
   long sinkBytes = 100;
 
-  public static JobSpec spec(CheckpointPolicy policy) {
+  public static JobSpec spec(JobSettings policy) {
     return new JobSpec(
         "job",
         new JobGraph(
@@ -77,8 +77,8 @@ public final class Scenario {
         policy);
   }
 
-  public static CheckpointPolicy policy(long interval, long timeout) {
-    return new CheckpointPolicy(interval, timeout, 0, 1, 3, 1_000);
+  public static JobSettings policy(long interval, long timeout) {
+    return new JobSettings(interval, timeout, 0, 1, 3, 1_000);
   }
 
   static Scenario withAgents(int count) {
@@ -94,7 +94,7 @@ public final class Scenario {
     return running(policy(1_000, 5_000));
   }
 
-  static Scenario running(CheckpointPolicy policy) {
+  static Scenario running(JobSettings policy) {
     Scenario scenario = withAgents(2);
     scenario.submit(policy);
     scenario.start();
@@ -132,7 +132,7 @@ public final class Scenario {
             setting + "=" + value, JOB, "ada", 0, new TreeMap<>(Map.of(setting, value))));
   }
 
-  void submit(CheckpointPolicy policy) {
+  void submit(JobSettings policy) {
     apply(new Event.SubmitJob("r1", spec(policy)));
   }
 

@@ -9,8 +9,8 @@ import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.Setting;
@@ -66,7 +66,7 @@ class JobViewsTest {
   void aJobCanSwitchItOff() {
     JobState job =
         job(
-            Samples.settings(1, "never", Setting.ALIGNMENT_TIMEOUT_MILLIS, CheckpointPolicy.NEVER),
+            Samples.settings(1, "never", Setting.ALIGNMENT_TIMEOUT_MILLIS, JobSettings.NEVER),
             Samples.request(1, CheckpointKind.MANUAL, "one"));
     assertFalse(told(job, FormatLevel.NEWEST).hasUnalignAfterMillis());
   }

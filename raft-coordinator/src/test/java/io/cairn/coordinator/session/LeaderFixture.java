@@ -1,9 +1,9 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -112,7 +112,7 @@ final class LeaderFixture implements AutoCloseable {
     return server.load().sessions();
   }
 
-  void submit(CheckpointPolicy policy) {
+  void submit(JobSettings policy) {
     replicated.applyAsOther(List.of(new Event.SubmitJob("r1", Scenario.spec(policy))));
   }
 

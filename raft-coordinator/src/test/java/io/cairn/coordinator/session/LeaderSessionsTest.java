@@ -9,9 +9,9 @@ import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.StopMode;
@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class LeaderSessionsTest {
-  private static final CheckpointPolicy SLOW = Scenario.policy(3_600_000, 60_000);
+  private static final JobSettings SLOW = Scenario.policy(3_600_000, 60_000);
 
   enum Moment {
     REQUESTED,
@@ -80,7 +80,7 @@ final class LeaderSessionsTest {
     assertEquals(List.of(), leader.faults);
   }
 
-  private void run(CheckpointPolicy policy) {
+  private void run(JobSettings policy) {
     leader.submit(policy);
     ofOne = one.tasks();
     ofTwo = two.tasks();

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Library;
 import io.cairn.coordinator.checkpoint.state.Setting;
@@ -29,7 +29,7 @@ final class LibrarySessionsTest {
         ScriptedAgent standby = new ScriptedAgent("a2", "n2")) {
       leader.replicated.applyAsOther(List.of(new MemberEvent.FormatRaised(FormatLevel.NEWEST)));
       join(leader, owner);
-      CheckpointPolicy policy = Scenario.policy(100, 60_000).with(Setting.STANDBY_COPIES, 1);
+      JobSettings policy = Scenario.policy(100, 60_000).with(Setting.STANDBY_COPIES, 1);
       leader.replicated.applyAsOther(
           List.of(new Event.SubmitJob("r1", Scenario.spec(policy).withLibraries(LIBRARIES))));
       List<Integer> tasks = owner.tasks();

@@ -8,7 +8,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -120,7 +120,7 @@ final class StoredJob {
             "0".repeat(64),
             "io.cairn.test.Job",
             new TreeMap<>(),
-            new CheckpointPolicy(1_000, 60_000, 0, 1, 3, 1_000));
+            new JobSettings(1_000, 60_000, 0, 1, 3, 1_000));
     List<SnapshotHandle> handles = new ArrayList<>();
     handles.add(SnapshotHandle.inline(source, source.length));
     for (StoredSnapshot stored : snapshots) {

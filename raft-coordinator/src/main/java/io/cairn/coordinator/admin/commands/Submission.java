@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.Text;
@@ -94,7 +94,7 @@ record Submission(
         jarSha256,
         entryClass,
         arguments,
-        CheckpointPolicy.of(values),
+        JobSettings.of(values),
         LibraryCommands.Named.checked(libraries));
   }
 }

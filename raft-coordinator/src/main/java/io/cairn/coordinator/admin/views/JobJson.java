@@ -9,12 +9,12 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobScale;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
@@ -89,7 +89,7 @@ final class JobJson {
   }
 
   private static JobInfo.@Nullable Scaling scaling(JobState job, FailingJob failing) {
-    CheckpointPolicy policy = job.policy();
+    JobSettings policy = job.policy();
     if (job.status().isEnded() || !policy.isScaled()) {
       return null;
     }

@@ -14,12 +14,12 @@ import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointTally;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Setting;
@@ -89,9 +89,9 @@ public final class CheckpointRules {
    * Returns the settings with which a job that is restored from the new checkpoint goes on, or null
    * if they are those of the job's specification.
    */
-  private static @Nullable CheckpointPolicy changedSettings(ClusterState state, JobState job) {
+  private static @Nullable JobSettings changedSettings(ClusterState state, JobState job) {
     Upgrade upgrade = job.versions().starting();
-    CheckpointPolicy settings = job.policy();
+    JobSettings settings = job.policy();
     if (upgrade != null) {
       try {
         settings = job.schedule().with(upgrade.request().settings()).policy();

@@ -3,9 +3,9 @@ package io.cairn.coordinator.checkpoint.rules;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -33,7 +33,7 @@ final class FailureRules {
     long tolerable = job.policy().get(Setting.TOLERABLE_FAILURES);
     if (!ended.kind().isProgress()
         || !cause.reason().isFailure()
-        || tolerable == CheckpointPolicy.UNLIMITED
+        || tolerable == JobSettings.UNLIMITED
         || attempt == null
         || !job.isLiveAttempt(ended.attempt())) {
       return state;

@@ -6,9 +6,9 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
@@ -43,7 +43,7 @@ final class UpgradeRules {
     if (refusal != null) {
       return refusal;
     }
-    CheckpointPolicy policy;
+    JobSettings policy;
     try {
       policy = CheckpointSchedule.of(job.spec().policy()).with(request.settings()).policy();
     } catch (IllegalArgumentException outOfRange) {

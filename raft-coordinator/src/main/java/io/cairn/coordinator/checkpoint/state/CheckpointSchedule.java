@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *     the replicated state; 0 if that checkpoint is not delayed
  */
 public record CheckpointSchedule(
-    @Field(14) CheckpointPolicy policy,
+    @Field(14) JobSettings policy,
     @Field(15) boolean paused,
     @Field(16) long notBeforeElapsedMillis) {
   /** Whether periodic checkpoints are taken. */
@@ -41,7 +41,7 @@ public record CheckpointSchedule(
   }
 
   /** Creates the schedule of a new job. */
-  public static CheckpointSchedule of(CheckpointPolicy policy) {
+  public static CheckpointSchedule of(JobSettings policy) {
     return new CheckpointSchedule(policy, false, 0);
   }
 
@@ -61,7 +61,7 @@ public record CheckpointSchedule(
   }
 
   /** Returns the settings of a policy that differ from their defaults. */
-  public static Set<Setting> unusual(CheckpointPolicy policy) {
+  public static Set<Setting> unusual(JobSettings policy) {
     Set<Setting> unusual = EnumSet.allOf(Setting.class);
     unusual.removeIf(setting -> policy.get(setting) == setting.usual());
     return unusual;
@@ -77,7 +77,7 @@ public record CheckpointSchedule(
     all.putAll(changed);
     boolean pause = Setting.PAUSED.checked(all.getOrDefault(Setting.PAUSED, 0L)) == 1;
     all.remove(Setting.PAUSED);
-    return new CheckpointSchedule(CheckpointPolicy.of(all), pause, notBeforeElapsedMillis);
+    return new CheckpointSchedule(JobSettings.of(all), pause, notBeforeElapsedMillis);
   }
 
   /**

@@ -70,11 +70,11 @@ public record CheckpointState(
     @Field({20, 21}) MetadataStamp metadata,
     @Field({24, 25, 26}) @Nullable SavepointInfo savepoint,
     @Field(27) String salvage,
-    @Field(value = 46, level = RuleLevel.NAME_HISTORY) @Nullable CheckpointPolicy settings)
+    @Field(value = 46, level = RuleLevel.NAME_HISTORY) @Nullable JobSettings settings)
     implements HashedWithTexts, CheckpointStateEdit.With {
 
   /** Returns the cluster's elapsed time at which the checkpoint times out. */
-  public long deadlineElapsedMillis(CheckpointPolicy policy) {
+  public long deadlineElapsedMillis(JobSettings policy) {
     long deadline = requestedElapsedMillis + policy.get(Setting.TIMEOUT_MILLIS);
     return deadline < 0 ? Long.MAX_VALUE : deadline;
   }

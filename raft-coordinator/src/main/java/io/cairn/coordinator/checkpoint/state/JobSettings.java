@@ -14,7 +14,7 @@ import java.util.Map;
  * recovery goal limits how much input is processed again after a failure. The overhead goal limits
  * the share of time that checkpoints cost.
  */
-public final class CheckpointPolicy {
+public final class JobSettings {
   /** The alignment timeout that turns unaligned checkpoints off. */
   public static final long NEVER = -1;
 
@@ -30,7 +30,7 @@ public final class CheckpointPolicy {
   private final long[] values;
   private final long hash;
 
-  private CheckpointPolicy(long[] values) {
+  private JobSettings(long[] values) {
     this.values = values;
     for (Setting setting : Setting.values()) {
       setting.checked(get(setting));
@@ -53,24 +53,24 @@ public final class CheckpointPolicy {
     this.hash = all.end();
   }
 
-  /** Returns the hash of the policy alone, which is computed once. */
+  /** Returns the hash of the settings alone, which is computed once. */
   long hash() {
     return hash;
   }
 
-  /** Creates a policy with these values, and with the default for every other setting. */
-  public static CheckpointPolicy of(Map<Setting, Long> named) {
+  /** Creates settings with these values, and with the default for every other setting. */
+  public static JobSettings of(Map<Setting, Long> named) {
     long[] values = Arrays.stream(Setting.values()).mapToLong(Setting::usual).toArray();
     named.forEach((setting, value) -> values[setting.code() - 1] = value);
-    return new CheckpointPolicy(values);
+    return new JobSettings(values);
   }
 
   /**
-   * Creates a policy with the six basic settings. The policy allows one checkpoint at a time and
+   * Creates an instance from the six basic settings. It allows one checkpoint at a time and
    * tolerates any number of failed checkpoints. It adds no random delay before the first
    * checkpoint.
    */
-  public CheckpointPolicy(
+  public JobSettings(
       long intervalMillis,
       long timeoutMillis,
       long minPauseMillis,
@@ -98,7 +98,7 @@ public final class CheckpointPolicy {
    *
    * @throws IllegalArgumentException if the value is out of range
    */
-  public CheckpointPolicy with(Setting setting, long value) {
+  public JobSettings with(Setting setting, long value) {
     Map<Setting, Long> all = all();
     all.put(setting, value);
     return of(all);
@@ -131,7 +131,7 @@ public final class CheckpointPolicy {
     return get(Setting.MAX_PARALLELISM) > 0;
   }
 
-  /** Returns whether the policy asks for periodic checkpoints. */
+  /** Returns whether the settings ask for periodic checkpoints. */
   boolean isPeriodic() {
     return get(Setting.INTERVAL_MILLIS) > 0 || hasGoal();
   }
@@ -145,7 +145,7 @@ public final class CheckpointPolicy {
   }
 
   /**
-   * Adds the policy to a hash. The first six settings are always added. The later settings are
+   * Adds the settings to a hash. The first six settings are always added. The later settings are
    * added in groups, where each group holds settings that were introduced together. A group is
    * added only if one of its settings differs from its default, so that old logs keep their hashes.
    */
@@ -175,7 +175,7 @@ public final class CheckpointPolicy {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof CheckpointPolicy policy && Arrays.equals(values, policy.values);
+    return other instanceof JobSettings policy && Arrays.equals(values, policy.values);
   }
 
   @Override

@@ -33,7 +33,7 @@ public record JobSpec(
     @Field(3) String jarSha256,
     @Field(4) String entryClass,
     @Field(5) SortedMap<String, String> arguments,
-    @Field(6) CheckpointPolicy policy,
+    @Field(6) JobSettings policy,
     @Field(value = 7, level = 10, feature = "a job with libraries") List<Library> libraries) {
   /** The maximum total length of all arguments, in characters. */
   public static final int MAX_ARGUMENTS_LENGTH = 65_536;
@@ -72,7 +72,7 @@ public record JobSpec(
       String jarSha256,
       String entryClass,
       SortedMap<String, String> arguments,
-      CheckpointPolicy policy) {
+      JobSettings policy) {
     this(name, graph, jarSha256, entryClass, arguments, policy, List.of());
   }
 
@@ -92,7 +92,7 @@ public record JobSpec(
   }
 
   /** Returns the same job with other initial settings. */
-  public JobSpec withPolicy(CheckpointPolicy other) {
+  public JobSpec withPolicy(JobSettings other) {
     return new JobSpec(name, graph, jarSha256, entryClass, arguments, other, libraries);
   }
 

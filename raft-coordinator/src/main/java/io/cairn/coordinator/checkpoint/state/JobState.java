@@ -87,7 +87,7 @@ public record JobState(
   /**
    * Returns the policy in force. The specification has the policy with which the job was submitted.
    */
-  public CheckpointPolicy policy() {
+  public JobSettings policy() {
     return schedule.policy();
   }
 

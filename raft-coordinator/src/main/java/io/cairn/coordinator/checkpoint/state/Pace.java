@@ -75,7 +75,7 @@ public record Pace(
    */
   public static Pace of(JobState job, long elapsedMillis) {
     Recent recent = Recent.of(job);
-    CheckpointPolicy policy = job.policy();
+    JobSettings policy = job.policy();
     long every = intervalMillis(job, recent, elapsedMillis);
     if (policy.concurrency() == 1) {
       every = Math.max(every, recent.millis + policy.get(Setting.MIN_PAUSE_MILLIS));
@@ -105,7 +105,7 @@ public record Pace(
   }
 
   private static long chosen(JobState job, Recent recent, long elapsedMillis) {
-    CheckpointPolicy policy = job.policy();
+    JobSettings policy = job.policy();
     long goal = policy.get(Setting.RECOVERY_GOAL_MILLIS);
     if (recent.count == 0) {
       long first =
@@ -138,7 +138,7 @@ public record Pace(
             (Math.sqrt(2 * costMillis * betweenFailures) * (1 + Math.sqrt(ratio) / 3 + ratio / 9));
   }
 
-  private static String replay(CheckpointPolicy policy, Recent recent, long replay) {
+  private static String replay(JobSettings policy, Recent recent, long replay) {
     long goal = policy.get(Setting.RECOVERY_GOAL_MILLIS);
     if (goal > 0 && replay > goal) {
       return ": replay up to %s, not %s, as a checkpoint takes %s"
@@ -147,7 +147,7 @@ public record Pace(
     return ": replay ≤ " + duration(goal > 0 ? goal : replay);
   }
 
-  private static String cost(CheckpointPolicy policy, double cost) {
+  private static String cost(JobSettings policy, double cost) {
     long goal = policy.get(Setting.OVERHEAD_PERCENT);
     String shown = cost < 0.1 ? "under 0.1" : String.format(Locale.ROOT, "%.1f", cost);
     return "; costs " + shown + " %" + (goal > 0 && cost > goal ? ", not " + goal + " %" : "");

@@ -44,8 +44,7 @@ public enum Setting implements Coded {
   JITTER_MILLIS("jitterMillis", 1, 0, Long.MAX_VALUE, 0),
   /**
    * Whether periodic checkpoints are paused, as 1 or 0. It is stored in {@link
-   * CheckpointSchedule#paused} and not in the {@link CheckpointPolicy}, which holds all other
-   * settings.
+   * CheckpointSchedule#paused} and not in the {@link JobSettings}, which holds all other settings.
    */
   PAUSED("paused", 1, 0, 1, 0),
   /**
