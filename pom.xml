@@ -25,6 +25,7 @@
     <module>connectors/formats</module>
     <module>libraries/test-servers</module>
     <module>storage</module>
+    <module>libraries/state-reader</module>
     <module>admin/api</module>
     <module>admin/dashboard</module>
     <module>raft-coordinator</module>
@@ -231,6 +232,11 @@
       <dependency>
         <groupId>io.cairn</groupId>
         <artifactId>cairn-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-state-reader</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

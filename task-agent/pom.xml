@@ -36,6 +36,10 @@
       <artifactId>cairn-storage</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-state-reader</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>
@@ -58,11 +62,6 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Decompresses the blocks of stored state for the look-up of a key. -->
-      <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>

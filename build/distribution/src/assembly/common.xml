@@ -317,6 +317,18 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${maven.multiModuleProjectDirectory}/libraries/state-reader/pom.xml</source>
+      <outputDirectory>repository/io/cairn/cairn-state-reader/${project.version}</outputDirectory>
+      <destName>cairn-state-reader-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/libraries/state-reader/target/cairn-state-reader-${project.version}.jar</source>
+      <outputDirectory>repository/io/cairn/cairn-state-reader/${project.version}</outputDirectory>
+      <destName>cairn-state-reader-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${maven.multiModuleProjectDirectory}/task-agent/pom.xml</source>
       <outputDirectory>repository/io/cairn/cairn-agent/${project.version}</outputDirectory>
       <destName>cairn-agent-${project.version}.pom</destName>

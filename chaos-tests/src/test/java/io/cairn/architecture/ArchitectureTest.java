@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.cairn.cli.CairnMain;
 import io.cairn.localcluster.LocalCluster;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,7 @@ class ArchitectureTest {
 
   private static final String[] PURE = {"io.cairn.coordinator.checkpoint.."};
 
+  private static final String PARTS_OF_THE_STATE_STORE = "io.cairn.storage.state.*..";
   private static JavaClasses cairn;
 
   @BeforeAll
@@ -188,6 +190,9 @@ class ArchitectureTest {
             .resideInAPackage("io.cairn.storage..")
             .and()
             .areDeclaredInClassesThat()
+            .resideOutsideOfPackage(PARTS_OF_THE_STATE_STORE)
+            .and()
+            .areDeclaredInClassesThat()
             .arePublic()
             .and()
             .arePublic()
@@ -201,6 +206,14 @@ class ArchitectureTest {
                             method.getRawParameterTypes().stream().anyMatch(rocks)
                                 || method.getExceptionTypes().stream().anyMatch(rocks)))),
         "translate it in storage.state");
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackage("io.cairn.storage.state..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(PARTS_OF_THE_STATE_STORE),
+        "go through KeyedStateStore, or widen it");
   }
 
   @Test
@@ -378,6 +391,11 @@ class ArchitectureTest {
     slices().matching("io.cairn.coordinator.(*)..").should().beFreeOfCycles().check(cairn);
     slices().matching("io.cairn.storage.(*)..").should().beFreeOfCycles().check(cairn);
     slices().matching("io.cairn.process.(*)..").should().beFreeOfCycles().check(cairn);
+    for (String parent :
+        List.of("agent.task", "coordinator.leader", "coordinator.replication", "storage.state")) {
+      JavaClasses classes = cairn.that(resideInAPackage("io.cairn." + parent + ".."));
+      slices().matching("io.cairn.(**)").should().beFreeOfCycles().check(classes);
+    }
   }
 
   @Test

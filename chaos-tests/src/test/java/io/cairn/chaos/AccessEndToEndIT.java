@@ -12,7 +12,7 @@ import io.cairn.admin.answer.AgentInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.Problem;
 import io.cairn.admin.answer.SettingsInfo;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterAccess;
 import io.cairn.localcluster.ClusterPlan;

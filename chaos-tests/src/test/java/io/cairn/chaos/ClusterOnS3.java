@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.admin.answer.AlarmInfo;
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;

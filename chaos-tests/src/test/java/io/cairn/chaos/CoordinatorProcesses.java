@@ -7,7 +7,7 @@ import io.cairn.admin.Restore;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.GraphInfo;
 import io.cairn.api.JobBuilder;
-import io.cairn.cli.admin.AdminClients;
+import io.cairn.cli.client.AdminClients;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.Leaders;

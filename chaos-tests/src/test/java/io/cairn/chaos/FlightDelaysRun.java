@@ -3,7 +3,7 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.Restore;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.examples.flights.FlightDelays;
 import io.cairn.examples.flights.verdict.CommittedOutput;
 import io.cairn.examples.flights.verdict.ExpectedResults;

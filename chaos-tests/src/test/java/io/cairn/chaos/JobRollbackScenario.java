@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.hdfs.HdfsServers;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import java.net.URI;

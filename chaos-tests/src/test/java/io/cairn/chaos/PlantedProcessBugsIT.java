@@ -7,7 +7,7 @@ import io.cairn.agent.channel.WishForgotten;
 import io.cairn.chaos.harness.ChaosOptions;
 import io.cairn.chaos.harness.ChaosResult;
 import io.cairn.chaos.harness.ChaosRun;
-import io.cairn.coordinator.replication.ReadAtOnce;
+import io.cairn.coordinator.replication.node.ReadAtOnce;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,7 +63,7 @@ class PlantedProcessBugsIT {
   @Test
   void aFenceOfReadsThatIsDroppedIsCaught() throws Exception {
     mustBeCaught(
-        COORDINATOR + "replication.LinearizableReads",
+        COORDINATOR + "replication.node.LinearizableReads",
         Advice.to(ReadAtOnce.class).on(named("read")),
         "registers are linearizable",
         "--nemesis pause-leader@time --rounds 2 --workload registers --seed 1");

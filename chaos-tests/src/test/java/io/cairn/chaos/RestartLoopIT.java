@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.answer.FailureInfo;
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.ClusterAccess;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;

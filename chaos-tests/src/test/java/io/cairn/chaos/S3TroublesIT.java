@@ -3,8 +3,8 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.servers.MemoryS3.Fault;
 import io.cairn.storage.blob.StoreTrouble;

@@ -11,7 +11,7 @@ import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.LinkState;
 import io.cairn.chaos.faults.net.Partition;
 import io.cairn.chaos.nemesis.Need;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.examples.wordcount.WordCount;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;

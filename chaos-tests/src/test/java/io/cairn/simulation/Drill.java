@@ -2,11 +2,11 @@ package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.leader.PreparedMove;
 import io.cairn.protocol.FormatLevel;

@@ -1,9 +1,9 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.HashMap;
 import java.util.Map;

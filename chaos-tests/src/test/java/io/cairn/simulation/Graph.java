@@ -3,7 +3,7 @@ package io.cairn.simulation;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import java.util.List;
 import java.util.TreeMap;

@@ -2,11 +2,11 @@ package io.cairn.simulation;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import java.util.ArrayList;
 import java.util.List;

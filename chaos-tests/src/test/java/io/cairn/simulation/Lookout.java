@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.replication.LeaderWatch;
+import io.cairn.coordinator.replication.election.LeaderWatch;
 import io.cairn.process.Patience;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.replication.LeaderWatch.ProbeResult;
+import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.replication.SimulatedReplica;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.coordinator.replication.node.SimulatedReplica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

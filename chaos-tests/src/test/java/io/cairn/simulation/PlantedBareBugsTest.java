@@ -20,7 +20,7 @@ class PlantedBareBugsTest {
         Walk.BARE,
         "twice",
         Map.of(
-            "io.cairn.agent.task.BareInputs",
+            "io.cairn.agent.task.bare.BareInputs",
             MemberSubstitution.relaxed().method(named("isHeld")).stub().on(named("queue"))));
   }
 
@@ -30,7 +30,7 @@ class PlantedBareBugsTest {
         Walk.BARE,
         "the job has ended with",
         Map.of(
-            "io.cairn.agent.task.BareMachine",
+            "io.cairn.agent.task.bare.BareMachine",
             MemberSubstitution.relaxed()
                 .method(named("areFinished"))
                 .replaceWith(BareWalk.class.getMethod("yes", Object.class, long.class))
@@ -43,7 +43,7 @@ class PlantedBareBugsTest {
         Walk.BARE,
         "the job is stuck",
         Map.of(
-            "io.cairn.agent.task.BareMachine",
+            "io.cairn.agent.task.bare.BareMachine",
             MemberSubstitution.relaxed()
                 .method(named("release"))
                 .stub()

@@ -6,12 +6,12 @@ import static net.bytebuddy.matcher.ElementMatchers.named;
 import static net.bytebuddy.matcher.ElementMatchers.takesArguments;
 
 import io.cairn.agent.channel.WishForgotten;
-import io.cairn.agent.task.Barrier;
-import io.cairn.agent.task.CutTooEarly;
-import io.cairn.agent.task.OutputPort;
 import io.cairn.agent.task.ReadOnAfterTheCut;
 import io.cairn.agent.task.Receiver;
 import io.cairn.agent.task.Twice;
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.CutTooEarly;
+import io.cairn.agent.task.exchange.OutputPort;
 import io.cairn.coordinator.checkpoint.DrainedInVain;
 import io.cairn.coordinator.checkpoint.FloorsForgotten;
 import io.cairn.coordinator.checkpoint.LastAckAfterTimeout;
@@ -27,10 +27,10 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.HistoryLost;
-import io.cairn.coordinator.leader.MetadataFiles;
 import io.cairn.coordinator.leader.PublishAborted;
 import io.cairn.coordinator.leader.PublishTooEarly;
-import io.cairn.coordinator.replication.ReadAtOnce;
+import io.cairn.coordinator.leader.files.MetadataFiles;
+import io.cairn.coordinator.replication.node.ReadAtOnce;
 import io.cairn.coordinator.session.ConfirmTooEarly;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -97,7 +97,7 @@ class PlantedBugsTest {
         Walk.CLUSTER_WITH_TRANSFERS,
         "was put into the log of term",
         Map.of(
-            COORDINATOR + "replication.Proposer",
+            COORDINATOR + "replication.node.Proposer",
             MemberSubstitution.relaxed()
                 .method(named("equals"))
                 .replaceWith(wrong("equal", Object.class, Object.class))
@@ -145,7 +145,7 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "is published, and the checkpoint is COMMITTING",
         Map.of(
-            COORDINATOR + "leader.MetadataFiles",
+            COORDINATOR + "leader.files.MetadataFiles",
             Advice.to(PublishTooEarly.class).on(named("writePending"))));
   }
 
@@ -234,7 +234,7 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "was applied before it began",
         Map.of(
-            COORDINATOR + "replication.LinearizableReads",
+            COORDINATOR + "replication.node.LinearizableReads",
             Advice.to(ReadAtOnce.class).on(named("read"))));
   }
 
@@ -354,7 +354,8 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "with which the attempt ends",
         Map.of(
-            "io.cairn.agent.task.Barrier", Advice.to(ReadOnAfterTheCut.class).on(named("halts"))));
+            "io.cairn.agent.task.exchange.Barrier",
+            Advice.to(ReadOnAfterTheCut.class).on(named("halts"))));
   }
 
   @Test
@@ -372,7 +373,7 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "a second time",
         Map.of(
-            "io.cairn.agent.task.BarrierAligner",
+            "io.cairn.agent.task.exchange.BarrierAligner",
             Advice.to(CutTooEarly.class).on(named("barrier"))));
   }
 
@@ -405,7 +406,7 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "reads a record of",
         Map.of(
-            "io.cairn.agent.task.WatermarkCombiner",
+            "io.cairn.agent.task.time.WatermarkCombiner",
             MemberSubstitution.relaxed()
                 .method(named("min"))
                 .replaceWith(wrong("greatest", long.class, long.class))
@@ -483,7 +484,7 @@ class PlantedBugsTest {
         Walk.CLUSTER,
         "for dead, which leads in term",
         Map.of(
-            COORDINATOR + "replication.LeaderWatch",
+            COORDINATOR + "replication.election.LeaderWatch",
             MemberSubstitution.relaxed()
                 .method(named("isRefused"))
                 .replaceWith(wrong("yes", Object.class))

@@ -3,7 +3,7 @@ package io.cairn.simulation;
 import static net.bytebuddy.matcher.ElementMatchers.any;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
-import io.cairn.coordinator.replication.LeaderWatch.ProbeResult;
+import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import io.cairn.storage.snapshot.SnapshotFile;
 import java.util.Map;
 import net.bytebuddy.asm.MemberSubstitution;

@@ -2,7 +2,7 @@ package io.cairn.simulation;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
-import io.cairn.agent.task.AheadAfterRestore;
+import io.cairn.agent.task.time.AheadAfterRestore;
 import java.util.Map;
 import net.bytebuddy.asm.MemberSubstitution;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +79,7 @@ class PlantedWindowBugsTest {
         Walk.OUTAGES,
         "punctual records are late",
         Map.of(
-            "io.cairn.agent.task.WatermarkCombiner",
+            "io.cairn.agent.task.time.WatermarkCombiner",
             MemberSubstitution.relaxed()
                 .method(named("isProven"))
                 .replaceWith(OutageWalk.class.getMethod("always", Object.class, long.class))
@@ -102,7 +102,7 @@ class PlantedWindowBugsTest {
         Walk.OUTAGES,
         "held back",
         Map.of(
-            "io.cairn.agent.task.SplitWatermark",
+            "io.cairn.agent.task.time.SplitWatermark",
             MemberSubstitution.relaxed().method(named("proved")).stub().on(named("polled"))));
   }
 

@@ -1,8 +1,8 @@
 package io.cairn.simulation;
 
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;

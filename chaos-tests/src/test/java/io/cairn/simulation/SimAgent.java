@@ -46,7 +46,7 @@ final class SimAgent {
     private final HostedJobs jobs;
     private final SimStore store;
     private final Uploads uploads;
-    private final SimFollower follower = new SimFollower(SimAgent.this);
+    private final SimCopier copier = new SimCopier(SimAgent.this);
     private final PeerGrace grace = new PeerGrace();
 
     /** By job, then by region. */
@@ -145,12 +145,12 @@ final class SimAgent {
           follow.getSnapshotsCount(),
           follow.getJobId(),
           follow.getCheckpointId());
-      follower.follow(follow);
+      copier.follow(follow);
     }
 
     @Override
     public List<io.cairn.protocol.v1.JobCopies> copies() {
-      return follower.report();
+      return copier.report();
     }
 
     /** An earlier process of this agent took the snapshot. */
@@ -335,8 +335,8 @@ final class SimAgent {
     return copies;
   }
 
-  SimFollower follower() {
-    return running.follower;
+  SimCopier copier() {
+    return running.copier;
   }
 
   SimStore store() {

@@ -4,7 +4,7 @@ import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.ReplicaGroup;
 import io.cairn.coordinator.replication.ReplicaStatus;
-import io.cairn.coordinator.replication.SimulatedReplica;
+import io.cairn.coordinator.replication.node.SimulatedReplica;
 import io.cairn.process.HostPort;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.replication.SimulatedReplica;
+import io.cairn.coordinator.replication.node.SimulatedReplica;
 
 /** As the shipped {@code Rebuilding}, whose mark is a file. */
 record SimRebuilding(RaftDisk disk, SimulatedReplica replica, World world, World.Life life) {

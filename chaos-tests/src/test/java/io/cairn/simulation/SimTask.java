@@ -1,7 +1,5 @@
 package io.cairn.simulation;
 
-import io.cairn.agent.task.Alignment;
-import io.cairn.agent.task.OperatorStateNames;
 import io.cairn.agent.task.OperatorTaskCode;
 import io.cairn.agent.task.RecordCode;
 import io.cairn.agent.task.SimulatedTime;
@@ -11,6 +9,7 @@ import io.cairn.agent.task.SourceReport;
 import io.cairn.agent.task.TaskCode;
 import io.cairn.agent.task.TaskOutput;
 import io.cairn.agent.task.TaskSnapshots;
+import io.cairn.agent.task.exchange.Alignment;
 import io.cairn.api.EventTime;
 import io.cairn.api.Operator;
 import io.cairn.api.Output;
@@ -19,6 +18,7 @@ import io.cairn.api.Sink;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.protocol.v1.TaskPhase;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

@@ -11,7 +11,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.Standby;
-import io.cairn.coordinator.leader.TaskKey;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +55,7 @@ final class Standbys {
     return board
         .of(new JobId(copy.jobId()))
         .orElse(JobCopies.NONE)
-        .followers()
+        .copiers()
         .getOrDefault(agent, Set.of())
         .contains(new TaskKey(copy.operator(), copy.instance(), copy.parallelism()));
   }
@@ -143,7 +143,7 @@ final class Standbys {
           return agent.id + " deletes " + copy + ", whose job has ended";
         }
         boolean settled =
-            agent.follower().isReleased(copy)
+            agent.copier().isReleased(copy)
                 || (leader != null && isAskedFor(leader.board(), new AgentId(agent.id), copy));
         if (!settled || agent.copies().isRestoring(copy.jobId())) {
           return agent.id + " is told to release " + copy;
@@ -155,10 +155,10 @@ final class Standbys {
 
   /**
    * Ends the run, and checks that released copies are deleted. That takes a minute. Only the
-   * followers live through it, because simulating the whole cluster for so long would be slow.
+   * copiers live through it, because simulating the whole cluster for so long would be slow.
    */
   void releasedCopiesAreDeleted() {
-    world.endAllBut(living().stream().map(agent -> agent.follower().life()).toList());
+    world.endAllBut(living().stream().map(agent -> agent.copier().life()).toList());
     long until = world.micros() + DELETED_WITHIN;
     while (world.next(until)) {
       Violation.check();
@@ -166,7 +166,7 @@ final class Standbys {
     for (SimAgent agent : living()) {
       for (CopyId copy : agent.copies().copies()) {
         Violation.unless(
-            !agent.follower().isReleased(copy), "%s keeps %s, which is released", agent.id, copy);
+            !agent.copier().isReleased(copy), "%s keeps %s, which is released", agent.id, copy);
       }
     }
   }

@@ -12,7 +12,7 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.PreparedMove;
 import io.cairn.coordinator.leader.Standby;
-import io.cairn.coordinator.leader.TaskKey;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -19,7 +19,7 @@ final class ExceptionPhrases {
   /** The exceptions in which Cairn names states, files and positions, but quotes no record. */
   private static final Set<String> WITHOUT_VALUES =
       Set.of(
-          "io.cairn.agent.app.DeploymentException",
+          "io.cairn.agent.code.DeploymentException",
           "io.cairn.agent.channel.ChannelException",
           "io.cairn.api.BadRecordException",
           "io.cairn.api.files.StoreAwayException",

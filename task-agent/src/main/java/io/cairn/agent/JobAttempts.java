@@ -41,9 +41,9 @@ public final class JobAttempts {
     }
     for (RegionAttempt one : view.getPartsList()) {
       if (one.getPart() == region) {
-        return one.getAttempt() == attempt && !one.getHeld() && !view.getHeld();
+        return one.getAttempt() == attempt && !one.getHalted() && !view.getHalted();
       }
     }
-    return attempt == oldest(view) && !view.getHeld();
+    return attempt == oldest(view) && !view.getHalted();
   }
 }

@@ -5,7 +5,7 @@ import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.runtime.TaskListener;
 import io.cairn.agent.runtime.TaskSnapshot;
-import io.cairn.agent.task.Barrier;
+import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.api.GraphDescription;
 import io.cairn.api.OperatorKind;
 import io.cairn.api.bare.BarrierKind;

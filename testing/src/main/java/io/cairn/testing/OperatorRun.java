@@ -2,10 +2,10 @@ package io.cairn.testing;
 
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.InheritedStates;
-import io.cairn.agent.task.KeyAddress;
 import io.cairn.agent.task.KeyedTaskCode;
 import io.cairn.agent.task.OperatorTaskCode;
 import io.cairn.agent.task.RecordCode;
+import io.cairn.agent.task.exchange.KeyAddress;
 import io.cairn.api.Internal;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyBy;

@@ -1,6 +1,6 @@
 package io.cairn.trial;
 
-import io.cairn.agent.app.JobClassPath;
+import io.cairn.agent.code.JobClassPath;
 import io.cairn.api.Job;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.cairn.localcluster;
 
 import io.cairn.admin.AdminClient;
-import io.cairn.cli.admin.AdminClients;
+import io.cairn.cli.client.AdminClients;
 import io.cairn.process.HostPort;
 import io.cairn.process.security.Role;
 import java.io.IOException;

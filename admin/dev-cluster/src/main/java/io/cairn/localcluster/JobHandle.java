@@ -7,7 +7,7 @@ import io.cairn.admin.JobClient;
 import io.cairn.admin.JobRequest;
 import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -137,6 +137,7 @@ final class DocumentedCommandsTest {
             ".java",
             "raft-coordinator/src/main",
             "task-agent/src/main",
+            "libraries/state-reader/src/main",
             "testing/src/main",
             "admin/cli/src/main",
             "admin/dev-cluster/src/main")) {

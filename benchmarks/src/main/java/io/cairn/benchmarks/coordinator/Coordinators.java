@@ -2,7 +2,7 @@ package io.cairn.benchmarks.coordinator;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.ClusterInfo;
-import io.cairn.cli.admin.AdminClients;
+import io.cairn.cli.client.AdminClients;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
 import io.cairn.process.ParentWatch;

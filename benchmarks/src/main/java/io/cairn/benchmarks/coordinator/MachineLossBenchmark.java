@@ -3,7 +3,7 @@ package io.cairn.benchmarks.coordinator;
 import io.cairn.admin.AdminClient;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.cli.admin.AdminClients;
+import io.cairn.cli.client.AdminClients;
 import io.cairn.process.HostPort;
 import io.cairn.process.launch.Finished;
 import io.cairn.process.launch.Launch;

@@ -7,7 +7,7 @@ import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.BusyLoops;
 import io.cairn.benchmarks.report.Target;
-import io.cairn.cli.admin.AdminClients;
+import io.cairn.cli.client.AdminClients;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Launch;
 import java.io.IOException;

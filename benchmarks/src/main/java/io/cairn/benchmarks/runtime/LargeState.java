@@ -2,8 +2,8 @@ package io.cairn.benchmarks.runtime;
 
 import io.cairn.admin.Answers;
 import io.cairn.admin.answer.CheckpointInfo;
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.ClusterPlan;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.servers.Servers;
 import io.cairn.chaos.nemesis.Cluster;
 import io.cairn.chaos.nemesis.Need;
-import io.cairn.cli.admin.AdminClients;
+import io.cairn.cli.client.AdminClients;
 import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;

@@ -1,6 +1,6 @@
 package io.cairn.chaos.workload;
 
-import io.cairn.agent.task.InFlightRecords;
+import io.cairn.agent.task.exchange.InFlightRecords;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.chaos.check.CheckpointReader;

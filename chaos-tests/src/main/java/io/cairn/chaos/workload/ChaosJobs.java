@@ -1,8 +1,8 @@
 package io.cairn.chaos.workload;
 
 import io.cairn.api.Job;
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.JobHandle;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,9 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.EventTime;
 import io.cairn.protocol.FormatLevel;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;

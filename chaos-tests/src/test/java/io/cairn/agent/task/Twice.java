@@ -1,5 +1,8 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.OutputPort;
+
 /** Bugs to plant: what is called once is done twice. */
 public final class Twice {
   private Twice() {}

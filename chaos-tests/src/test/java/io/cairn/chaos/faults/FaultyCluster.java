@@ -3,7 +3,7 @@ package io.cairn.chaos.faults;
 import io.cairn.admin.AdminClient;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.FrontedAddress;
-import io.cairn.cli.admin.AdminClients;
+import io.cairn.cli.client.AdminClients;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;

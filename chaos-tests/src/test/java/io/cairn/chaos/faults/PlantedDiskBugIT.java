@@ -11,8 +11,8 @@ import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.chaos.workload.RegisterClients;
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.JobHandle;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class PlantedDiskBugIT {
     try (PlantedClasses classes = PlantedClasses.in(root.resolve("planted"))) {
       PlantedClasses unused =
           classes.plant(
-              "io.cairn.coordinator.replication.JraftNodeOptions",
+              "io.cairn.coordinator.replication.node.JraftNodeOptions",
               MemberSubstitution.relaxed()
                   .method(named("setSync"))
                   .replaceWith(Wrong.class.getMethod("never", RaftOptions.class, boolean.class))

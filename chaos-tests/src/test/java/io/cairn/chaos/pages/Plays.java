@@ -5,7 +5,7 @@ import io.cairn.coordinator.checkpoint.graph.Edge.Partitioning;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode.Kind;
-import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import java.io.IOException;
 import java.util.ArrayList;

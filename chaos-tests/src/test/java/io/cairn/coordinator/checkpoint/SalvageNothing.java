@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint;
 
-import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 
 /** A bug to plant: a failure ends a cut that is on disks. */
 public final class SalvageNothing {

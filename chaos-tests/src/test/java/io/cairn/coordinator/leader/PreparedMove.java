@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.Set;

@@ -5,6 +5,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.coordinator.leader.files.MetadataFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

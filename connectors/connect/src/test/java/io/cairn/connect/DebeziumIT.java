@@ -3,8 +3,8 @@ package io.cairn.connect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.servers.PostgresServer;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.JobHandle;
 import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;

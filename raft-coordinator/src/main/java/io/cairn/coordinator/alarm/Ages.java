@@ -1,10 +1,10 @@
 package io.cairn.coordinator.alarm;
 
 import io.cairn.coordinator.checkpoint.member.LeaderChange;
+import io.cairn.coordinator.checkpoint.setting.SettingsChange;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.SettingsChange;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.HashMap;

@@ -1,21 +1,21 @@
 package io.cairn.coordinator.alarm;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.setting.SettingsChange;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
-import io.cairn.coordinator.checkpoint.state.Setting;
-import io.cairn.coordinator.checkpoint.state.SettingsChange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.PeerClient;
-import io.cairn.coordinator.leader.AgentLiveness;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.Repeated;

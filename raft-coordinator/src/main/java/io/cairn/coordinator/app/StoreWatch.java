@@ -2,11 +2,11 @@ package io.cairn.coordinator.app;
 
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.cluster.PeerClient;
-import io.cairn.coordinator.leader.StoreClaim;
-import io.cairn.coordinator.leader.StoreFit;
+import io.cairn.coordinator.leader.files.StoreClaim;
+import io.cairn.coordinator.leader.files.StoreFit;
 import io.cairn.coordinator.replication.ClusterMember;
-import io.cairn.coordinator.replication.JraftReplicatedState;
 import io.cairn.coordinator.replication.SuspendableLeader;
+import io.cairn.coordinator.replication.node.JraftReplicatedState;
 import io.cairn.process.Repeated;
 import java.time.Duration;
 import java.util.Optional;

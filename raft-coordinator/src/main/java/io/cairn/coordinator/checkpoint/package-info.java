@@ -18,6 +18,8 @@
  * graph       the graph of a job
  * member      the coordinators
  * snapshot    the snapshots of tasks
+ * setting     the settings of a job
+ * failure     the failures of a job
  * state       jobs, attempts, checkpoints, agents
  * event       the events of the log
  * rules       the effect of each event, with one class for each subject

@@ -2,8 +2,8 @@ package io.cairn.coordinator.codec;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
-import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;

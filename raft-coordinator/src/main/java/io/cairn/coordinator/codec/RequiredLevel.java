@@ -1,12 +1,12 @@
 package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.protocol.FormatLevel;
 import java.lang.reflect.AnnotatedElement;

@@ -7,7 +7,7 @@ import io.cairn.coordinator.alarm.SupervisorAdvice;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
 import io.cairn.coordinator.http.Failures;
-import io.cairn.coordinator.leader.FailedLinks;
+import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;

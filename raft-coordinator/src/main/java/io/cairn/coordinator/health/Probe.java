@@ -1,7 +1,7 @@
 package io.cairn.coordinator.health;
 
 import io.cairn.admin.answer.ReplicaInfo.Trouble;
-import io.cairn.coordinator.leader.BlobOwnership;
+import io.cairn.coordinator.leader.files.BlobOwnership;
 import io.cairn.process.Repeated;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;

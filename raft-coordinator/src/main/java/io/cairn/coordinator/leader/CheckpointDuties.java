@@ -4,17 +4,17 @@ import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.rules.JobChange;
 import io.cairn.coordinator.checkpoint.rules.PendingStop;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Pace;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.process.PrivateText;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * Plans the checkpoints of one job. It requests them when they are due, has their metadata written,
  * and aborts them when they time out.
  */
-final class CheckpointDuties {
+public final class CheckpointDuties {
   /**
    * The minimum delay before a checkpoint is requested again after an abort. It applies even if the
    * policy allows a shorter one.
    */
-  static final long MIN_RETRY_MILLIS = 1_000;
+  public static final long MIN_RETRY_MILLIS = 1_000;
 
   private CheckpointDuties() {}
 

@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,14 +32,12 @@ public final class CopyBoard {
     return known == null ? Optional.empty() : Optional.of(known.getOrDefault(job, JobCopies.NONE));
   }
 
-  /**
-   * Sets the only listener. It runs when the followers of a job have changed, and must not block.
-   */
-  public void onNewFollowers(Runnable changed) {
+  /** Sets the only listener. It runs when the copiers of a job have changed, and must not block. */
+  public void onNewCopiers(Runnable changed) {
     listener = changed;
   }
 
-  /** Returns the jobs that have followers, standbys or a move. */
+  /** Returns the jobs that have copiers, standbys or a move. */
   public Set<JobId> jobs() {
     Map<JobId, JobCopies> known = jobs;
     return known == null ? Set.of() : known.keySet();
@@ -48,7 +47,7 @@ public final class CopyBoard {
   public void publish(Map<JobId, JobCopies> now) {
     Map<JobId, JobCopies> before = jobs;
     jobs = Collections.unmodifiableMap(new TreeMap<>(now));
-    if (before == null || !followers(before).equals(followers(now))) {
+    if (before == null || !copiers(before).equals(copiers(now))) {
       listener.run();
     }
   }
@@ -57,9 +56,9 @@ public final class CopyBoard {
     jobs = null;
   }
 
-  private static Map<JobId, Map<AgentId, Set<TaskKey>>> followers(Map<JobId, JobCopies> all) {
-    Map<JobId, Map<AgentId, Set<TaskKey>>> followers = new HashMap<>();
-    all.forEach((job, copies) -> followers.put(job, copies.followers()));
-    return followers;
+  private static Map<JobId, Map<AgentId, Set<TaskKey>>> copiers(Map<JobId, JobCopies> all) {
+    Map<JobId, Map<AgentId, Set<TaskKey>>> copiers = new HashMap<>();
+    all.forEach((job, copies) -> copiers.put(job, copies.copiers()));
+    return copiers;
   }
 }

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

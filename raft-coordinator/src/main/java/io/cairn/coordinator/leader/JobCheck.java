@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.files.StorePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

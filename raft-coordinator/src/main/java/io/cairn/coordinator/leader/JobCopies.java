@@ -2,6 +2,8 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.leader.agents.TaskCopy;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * <p>A standby is an agent that keeps a copy of an operator chain's state, so that it can take the
  * chain over.
  *
- * @param followers for each agent that follows the job, the tasks whose snapshots it copies
+ * @param copiers for each agent that follows the job, the tasks whose snapshots it copies
  * @param standbys one element for each operator chain. The list is empty unless the job wants
  *     standby copies and is RUNNING
  * @param move the progress of a drain or rescale that is being prepared, or null if there is none
  */
 public record JobCopies(
-    Map<AgentId, Set<TaskKey>> followers, List<Standby> standbys, @Nullable MoveProgress move) {
+    Map<AgentId, Set<TaskKey>> copiers, List<Standby> standbys, @Nullable MoveProgress move) {
   /** The value for a job that nobody follows. */
   public static final JobCopies NONE = new JobCopies(Map.of(), List.of(), null);
 

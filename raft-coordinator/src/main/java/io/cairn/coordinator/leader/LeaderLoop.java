@@ -1,6 +1,10 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.agents.AgentTroubles;
+import io.cairn.coordinator.leader.files.RefusedDeletions;
+import io.cairn.coordinator.leader.files.StoreThreads;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.ReplicatedState;

@@ -6,6 +6,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.leader.LeaderView.Seen;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.replication.Lateness;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
-import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import java.util.ArrayList;
 import java.util.List;
 

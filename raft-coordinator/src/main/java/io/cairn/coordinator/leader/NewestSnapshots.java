@@ -5,6 +5,7 @@ import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.Map;
 
 /**

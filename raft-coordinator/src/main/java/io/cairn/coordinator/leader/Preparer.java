@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The preparations include standbys and moves. The table of words in docs/architecture.md
  * defines standbys and moves. The agents that copy a job's state for either purpose are the job's
- * <em>followers</em>.
+ * <em>copiers</em>.
  */
 final class Preparer {
   /**
-   * How often the standbys are chosen again and the board is renewed, unless the followers of a job
+   * How often the standbys are chosen again and the board is renewed, unless the copiers of a job
    * must change sooner. Doing this work in every turn of the leader's loop would take too long for
    * a job with thousands of tasks.
    */
@@ -127,25 +128,25 @@ final class Preparer {
       if (move == null && !isMoving && !current.standbys().containsKey(job.id())) {
         continue;
       }
-      Map<AgentId, Set<TaskKey>> followers = new HashMap<>();
-      List<Standby> standbys = addStandbys(view, job, followers);
+      Map<AgentId, Set<TaskKey>> copiers = new HashMap<>();
+      List<Standby> standbys = addStandbys(view, job, copiers);
       if (move != null) {
-        move.copies().forEach((agent, tasks) -> add(followers, agent, tasks));
+        move.copies().forEach((agent, tasks) -> add(copiers, agent, tasks));
         if (JobChange.nextMove(view.state(), job) instanceof PendingUpgrade) {
-          // A follower without tasks fetches only the jars.
-          move.targets().forEach(agent -> add(followers, agent, List.of()));
+          // A copier without tasks fetches only the jars.
+          move.targets().forEach(agent -> add(copiers, agent, List.of()));
         }
       }
       JobCopies.MoveProgress progress =
           isMoving ? JobCopies.MoveProgress.of(view, job, move) : null;
-      all.put(job.id(), new JobCopies(followers, standbys, progress));
+      all.put(job.id(), new JobCopies(copiers, standbys, progress));
     }
     board.publish(all);
   }
 
-  /** Adds the job's standbys to its followers, and returns their descriptions. */
+  /** Adds the job's standbys to its copiers, and returns their descriptions. */
   private List<Standby> addStandbys(
-      LeaderView view, JobState job, Map<AgentId, Set<TaskKey>> followers) {
+      LeaderView view, JobState job, Map<AgentId, Set<TaskKey>> copiers) {
     Map<TaskKey, AgentId> chosen = current.standbys().get(job.id());
     List<Standby> standbys = new ArrayList<>();
     if (chosen == null) {
@@ -161,7 +162,7 @@ final class Preparer {
             (head, tasks) -> {
               AgentId standby = chosen.get(tasks.get(0));
               if (standby != null && (!heldBack || hasCopy(view, job, standby, tasks))) {
-                add(followers, standby, tasks);
+                add(copiers, standby, tasks);
               }
               AgentState owner = running.isEmpty() ? null : state.agent(running.get(head).agent());
               if (owner != null) {
@@ -178,7 +179,7 @@ final class Preparer {
   }
 
   private static void add(
-      Map<AgentId, Set<TaskKey>> followers, AgentId agent, Collection<TaskKey> tasks) {
-    followers.computeIfAbsent(agent, absent -> new LinkedHashSet<>()).addAll(tasks);
+      Map<AgentId, Set<TaskKey>> copiers, AgentId agent, Collection<TaskKey> tasks) {
+    copiers.computeIfAbsent(agent, absent -> new LinkedHashSet<>()).addAll(tasks);
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -7,8 +8,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,8 @@ package io.cairn.coordinator.leader;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.leader.agents.TaskCopy;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

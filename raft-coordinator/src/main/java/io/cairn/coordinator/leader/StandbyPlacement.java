@@ -8,6 +8,8 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.leader.agents.TaskCopy;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

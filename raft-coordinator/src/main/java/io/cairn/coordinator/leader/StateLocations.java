@@ -9,6 +9,8 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

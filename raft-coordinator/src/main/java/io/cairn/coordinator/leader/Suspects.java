@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.leader.agents.AgentKills;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.metrics;
 
 import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.progress;
 
-import io.cairn.coordinator.checkpoint.state.Failure;
+import io.cairn.coordinator.checkpoint.failure.Failure;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import java.util.Comparator;

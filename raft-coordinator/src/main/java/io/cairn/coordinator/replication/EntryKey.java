@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 public record EntryKey(long index, int checksum) {
   private static final Pattern TEXT = Pattern.compile("[1-9][0-9]{0,17}-[0-9a-f]{8}");
 
-  static EntryKey of(long index, long term, ByteBuffer data) {
+  public static EntryKey of(long index, long term, ByteBuffer data) {
     CRC32C crc = new CRC32C();
     crc.update(ByteBuffer.allocate(Long.BYTES).putLong(0, term));
     crc.update(data.duplicate());

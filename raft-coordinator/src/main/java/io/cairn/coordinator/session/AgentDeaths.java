@@ -2,8 +2,8 @@ package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.leader.AgentLiveness;
-import io.cairn.coordinator.replication.LeaderWatch.ProbeResult;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;

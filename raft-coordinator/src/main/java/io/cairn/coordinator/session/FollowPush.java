@@ -15,8 +15,8 @@ import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.JobCopies;
 import io.cairn.coordinator.leader.NewestSnapshots;
-import io.cairn.coordinator.leader.StorePaths;
-import io.cairn.coordinator.leader.TaskKey;
+import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.CoordinatorMessage;
@@ -104,9 +104,8 @@ final class FollowPush {
     }
     JobState job = state.job(id);
     boolean ended = job == null || job.status().isEnded();
-    Set<TaskKey> tasks = ended ? Set.of() : copies.followers().getOrDefault(agent, Set.of());
-    Code code =
-        job == null || ended || !copies.followers().containsKey(agent) ? null : Code.of(job);
+    Set<TaskKey> tasks = ended ? Set.of() : copies.copiers().getOrDefault(agent, Set.of());
+    Code code = job == null || ended || !copies.copiers().containsKey(agent) ? null : Code.of(job);
     if (code == null && !sent.containsKey(id) && !reported.contains(id)) {
       return;
     }

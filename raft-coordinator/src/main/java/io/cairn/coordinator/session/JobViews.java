@@ -2,14 +2,14 @@ package io.cairn.coordinator.session;
 
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.SavepointName;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.protocol.v1.JobView;
@@ -38,7 +38,7 @@ final class JobViews {
             .setSettledCheckpoint(job.settled().value())
             .setCompletedCheckpoint(job.newestCompleted().value())
             .setDraining(job.draining() || hasStopped(job))
-            .setHeld(isHeld(job.status()));
+            .setHalted(isHalted(job.status()));
     if (!ended && job.attempt() != null) {
       addRegions(view, job.attempt());
     }
@@ -66,7 +66,7 @@ final class JobViews {
     RegionAttempts regions = attempt.regions();
     if (!regions.isWhole()) {
       view.setWholeAttempt(regions.whole().value());
-      view.setHeld(view.getHeld() && !attempt.isPartlyDown());
+      view.setHalted(view.getHalted() && !attempt.isPartlyDown());
       regions
           .apart()
           .forEach(
@@ -75,7 +75,7 @@ final class JobViews {
                       RegionAttempt.newBuilder()
                           .setPart(region)
                           .setAttempt(one.attempt().value())
-                          .setHeld(one.down())));
+                          .setHalted(one.down())));
     }
   }
 
@@ -83,7 +83,7 @@ final class JobViews {
    * Returns whether the job's tasks must not run in this status. In the status SALVAGING the tasks
    * are stopped too, but the uploads of their snapshots continue.
    */
-  private static boolean isHeld(JobStatus status) {
+  private static boolean isHalted(JobStatus status) {
     return status == JobStatus.RESTARTING
         || status == JobStatus.SALVAGING
         || status == JobStatus.HELD;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.replication.LeaderWatch.ProbeResult;
+import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import java.util.function.Consumer;
 
 /** Tries to connect to the data ports of agents. Implementations are thread-safe. */

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.codec.AckRunCodec;
 import io.cairn.coordinator.codec.RecordCodec;

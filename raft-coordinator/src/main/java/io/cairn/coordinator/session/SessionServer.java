@@ -1,7 +1,7 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.process.FaultHandler;

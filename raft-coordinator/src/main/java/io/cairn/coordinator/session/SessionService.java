@@ -1,8 +1,8 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.coordinator.replication.CurrentMembership;
@@ -96,7 +96,7 @@ public final class SessionService {
             progress,
             settings,
             owner);
-    progress.copies().onNewFollowers(() -> owner.thread().execute(sessions::followersChanged));
+    progress.copies().onNewCopiers(() -> owner.thread().execute(sessions::copiersChanged));
   }
 
   /**

@@ -8,10 +8,10 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.leader.AgentKills;
-import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.CopyBoard;
 import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.leader.agents.AgentKills;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.tls.PeerName;
@@ -288,7 +288,7 @@ final class Sessions {
   }
 
   /** Tells the agents what they are to copy, because the leader has changed its choice. */
-  void followersChanged() {
+  void copiersChanged() {
     ClusterState state = replicated.state();
     for (ConnectedAgent agent : new ArrayList<>(active.values())) {
       AgentSession session = agent.session();

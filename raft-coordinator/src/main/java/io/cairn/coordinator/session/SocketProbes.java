@@ -1,7 +1,7 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.replication.LeaderWatch.ProbeResult;
-import io.cairn.coordinator.replication.PortProber;
+import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
+import io.cairn.coordinator.replication.election.PortProber;
 import io.cairn.process.Daemons;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;

@@ -16,7 +16,7 @@ import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.RecordCodec;
-import io.cairn.coordinator.leader.StorePaths;
+import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.OperatorRestore;
 import io.cairn.protocol.v1.TaskRestore;

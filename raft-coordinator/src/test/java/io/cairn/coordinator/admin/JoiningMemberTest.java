@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.cluster.Cluster;
-import io.cairn.coordinator.leader.OrphanSweep;
+import io.cairn.coordinator.leader.files.OrphanSweep;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;

@@ -4,6 +4,7 @@ import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -14,7 +15,6 @@ import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobCounters;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import java.util.EnumMap;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.setting.SettingsHistory;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Setting;
-import io.cairn.coordinator.checkpoint.state.SettingsHistory;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;

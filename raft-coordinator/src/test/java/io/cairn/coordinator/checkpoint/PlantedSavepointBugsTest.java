@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.rules.Change;
 import io.cairn.coordinator.checkpoint.rules.Ending;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -15,7 +16,6 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import java.util.List;
 import org.junit.jupiter.api.Test;

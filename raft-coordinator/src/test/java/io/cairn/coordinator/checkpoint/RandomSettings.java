@@ -1,8 +1,8 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
-import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.Random;

@@ -4,13 +4,13 @@ import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.setting.SettingsChange;
+import io.cairn.coordinator.checkpoint.setting.SettingsHistory;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.state.Setting;
-import io.cairn.coordinator.checkpoint.state.SettingsChange;
-import io.cairn.coordinator.checkpoint.state.SettingsHistory;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import java.util.Map;
 import java.util.SortedMap;

@@ -2,10 +2,10 @@ package io.cairn.coordinator.checkpoint;
 
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A leader whose state is as it is: for what only reads. */
-class FixedState implements ReplicatedState {
+public class FixedState implements ReplicatedState {
   private final ClusterState state;
 
-  FixedState(ClusterState state) {
+  public FixedState(ClusterState state) {
     this.state = state;
   }
 

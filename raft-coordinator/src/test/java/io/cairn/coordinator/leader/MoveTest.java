@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.JobScale;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.leader.agents.TaskCopy;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +54,7 @@ final class MoveTest {
   void aDrainCopiesFirstAndKeepsCheckpointingMeanwhile() {
     drain();
     assertEquals(List.of(), requested());
-    assertTrue(s.published().followers().get(A3).contains(OUT_0));
+    assertTrue(s.published().copiers().get(A3).contains(OUT_0));
     assertEquals(GIGABYTE, s.published().move().missingBytes());
     s.elapse(30_000);
     s.copies("a3", Map.of(OUT_0, lacking(5)));
@@ -127,9 +129,9 @@ final class MoveTest {
   void aRescaleCopiesTheOldTasksThatEachNewOneNeedsAndUsesTheIdleAgent() {
     rescale();
     assertEquals(List.of(), requested());
-    Map<AgentId, Set<TaskKey>> followers = s.published().followers();
-    assertFalse(followers.get(A3).isEmpty());
-    followers.forEach(
+    Map<AgentId, Set<TaskKey>> copiers = s.published().copiers();
+    assertFalse(copiers.get(A3).isEmpty());
+    copiers.forEach(
         (agent, tasks) -> {
           Map<TaskKey, TaskCopy> copies = new HashMap<>();
           tasks.forEach(task -> copies.put(task, Scenario.copyOf(1)));
@@ -145,8 +147,7 @@ final class MoveTest {
       String agent = sinks.get(instance);
       for (TaskKey old : new TaskKey("out", instance, 3).builtFrom(before)) {
         boolean ranThere = agent.equals(old.equals(OUT_0) ? "a1" : "a2");
-        assertTrue(
-            ranThere || followers.get(new AgentId(agent)).contains(old), old + " on " + agent);
+        assertTrue(ranThere || copiers.get(new AgentId(agent)).contains(old), old + " on " + agent);
       }
     }
   }

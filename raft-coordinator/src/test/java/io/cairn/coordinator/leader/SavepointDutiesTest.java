@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.leader.files.StorePaths;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -8,6 +8,9 @@ import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.SalvageWait;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
@@ -15,13 +18,10 @@ import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.state.SalvageWait;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -29,6 +29,12 @@ import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.leader.LeaderView.Seen;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.agents.AgentTroubles;
+import io.cairn.coordinator.leader.agents.FailedLinks;
+import io.cairn.coordinator.leader.agents.KeptSnapshots;
+import io.cairn.coordinator.leader.agents.TaskCopy;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import io.cairn.protocol.FormatLevel;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,9 +54,9 @@ public final class Scenario {
   public static final JobId JOB = new JobId(1);
   public static final long LEASE = 3_000;
 
-  ClusterState state = ClusterState.empty();
+  public ClusterState state = ClusterState.empty();
   LeaderMemory memory = LeaderMemory.EMPTY;
-  long sinceBatch;
+  public long sinceBatch;
   boolean mayHandOver = true;
   AgentTroubles troubles = AgentTroubles.NONE;
   final CopyBoard board = new CopyBoard();
@@ -90,11 +96,11 @@ public final class Scenario {
     return scenario;
   }
 
-  static Scenario running() {
+  public static Scenario running() {
     return running(policy(1_000, 5_000));
   }
 
-  static Scenario running(JobSettings policy) {
+  public static Scenario running(JobSettings policy) {
     Scenario scenario = withAgents(2);
     scenario.submit(policy);
     scenario.start();
@@ -282,11 +288,11 @@ public final class Scenario {
     }
   }
 
-  void request(CheckpointKind kind) {
+  public void request(CheckpointKind kind) {
     apply(new Event.CheckpointRequest(JOB, kind, ""));
   }
 
-  void ack(long checkpoint, int... tasks) {
+  public void ack(long checkpoint, int... tasks) {
     for (int task : tasks) {
       Attempt attempt = job().attemptNumber();
       apply(
@@ -321,21 +327,21 @@ public final class Scenario {
         io.cairn.coordinator.checkpoint.value.InlineBytes.EMPTY);
   }
 
-  void complete(long checkpoint) {
+  public void complete(long checkpoint) {
     apply(new Event.MetadataDurable(JOB, new CheckpointId(checkpoint), 100, 1));
   }
 
-  void elapse(long millis) {
+  public void elapse(long millis) {
     state = StateMachine.apply(state, new Batch(millis, 0, List.of())).next();
   }
 
-  Outcome apply(Event event) {
+  public Outcome apply(Event event) {
     Step step = StateMachine.apply(state, new Batch(0, 0, List.of(event)));
     state = step.next();
     return step.outcomes().get(0);
   }
 
-  JobState job() {
+  public JobState job() {
     return Objects.requireNonNull(state.job(JOB));
   }
 
@@ -364,7 +370,7 @@ public final class Scenario {
   }
 
   /** The events that are to be proposed. */
-  List<Event> proposals() {
+  public List<Event> proposals() {
     return plan().actions().stream()
         .filter(action -> action instanceof Action.Propose)
         .map(action -> ((Action.Propose) action).event())

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.leader.agents.TaskCopy;
+import io.cairn.coordinator.leader.agents.TaskKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +38,7 @@ final class StandbyPlacementTest {
   }
 
   @Test
-  void aJobThatWantsNoStandbysHasNoFollowers() {
+  void aJobThatWantsNoStandbysHasNoCopiers() {
     assertEquals(JobCopies.NONE, Scenario.withState(GIGABYTE, "", "", "").published());
   }
 
@@ -139,13 +141,13 @@ final class StandbyPlacementTest {
       s.copies(standbys(s).get(2), Map.of(OUT_0, Scenario.copyOf(1)));
       s.lose("a1");
       s.run();
-      assertEquals(Map.of(), s.published().followers());
+      assertEquals(Map.of(), s.published().copiers());
       if (completes) {
         long unused = s.checkpoint(CheckpointKind.PERIODIC);
       } else {
         s.elapse(Resumption.FIRST_CHECKPOINT_MILLIS + Resumption.HOLDS_COPIES_MILLIS);
       }
-      assertEquals(2, s.published().followers().size());
+      assertEquals(2, s.published().copiers().size());
     }
   }
 

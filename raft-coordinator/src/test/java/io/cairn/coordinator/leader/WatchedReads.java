@@ -13,17 +13,17 @@ import java.util.Map;
  * Records which files of a store are opened, and lets that fail for chosen files until they are
  * deleted.
  */
-final class WatchedReads {
+public final class WatchedReads {
 
-  final List<String> opened = new ArrayList<>();
-  final Map<String, IOException> failures = new HashMap<>();
+  public final List<String> opened = new ArrayList<>();
+  public final Map<String, IOException> failures = new HashMap<>();
   private final BlobStore real;
 
-  WatchedReads(BlobStore real) {
+  public WatchedReads(BlobStore real) {
     this.real = real;
   }
 
-  BlobStore store() {
+  public BlobStore store() {
     return (BlobStore)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),

@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.member.MemberChange;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
 import io.cairn.coordinator.replication.MembershipChanges.Order;
+import io.cairn.coordinator.replication.node.QuorumRule;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,11 @@
 package io.cairn.coordinator.replication;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.replication.node.JraftReplicatedState;
+import io.cairn.coordinator.replication.node.TestCluster;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.ParentWatch;

@@ -1,10 +1,12 @@
 package io.cairn.coordinator.replication;
 
-import static io.cairn.coordinator.replication.TestCluster.freePort;
-import static io.cairn.coordinator.replication.TestCluster.loopback;
+import static io.cairn.coordinator.replication.node.TestCluster.freePort;
+import static io.cairn.coordinator.replication.node.TestCluster.loopback;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.replication.node.JraftReplicatedState;
+import io.cairn.coordinator.replication.node.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -9,6 +9,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
+import io.cairn.coordinator.replication.node.JraftReplicatedState;
+import io.cairn.coordinator.replication.node.TestCluster;
 import io.cairn.process.Patience;
 import java.nio.file.Path;
 import java.time.Duration;

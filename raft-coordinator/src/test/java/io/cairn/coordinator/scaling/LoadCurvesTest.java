@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,18 +1,18 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
-import io.cairn.coordinator.checkpoint.state.JobSettings;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
-import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.LeaderLoop;
 import io.cairn.coordinator.leader.LeaderSettings;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.Scenario;
-import io.cairn.coordinator.leader.StoreThreads;
+import io.cairn.coordinator.leader.agents.AgentLiveness;
+import io.cairn.coordinator.leader.files.StoreThreads;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;

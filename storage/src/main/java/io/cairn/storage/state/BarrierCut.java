@@ -1,6 +1,8 @@
 package io.cairn.storage.state;
 
 import io.cairn.storage.snapshot.DurableFiles;
+import io.cairn.storage.state.compaction.Compactor;
+import io.cairn.storage.state.compaction.SstFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;

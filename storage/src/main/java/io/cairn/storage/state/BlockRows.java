@@ -2,6 +2,7 @@ package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.TaskBlocks;
+import io.cairn.storage.state.rows.CurrentKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

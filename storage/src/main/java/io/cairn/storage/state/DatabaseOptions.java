@@ -1,5 +1,7 @@
 package io.cairn.storage.state;
 
+import io.cairn.storage.state.compaction.CompactionThrottle;
+import io.cairn.storage.state.compaction.RunLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,8 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
+import io.cairn.storage.state.compaction.FamilyClip;
+import io.cairn.storage.state.rows.CurrentKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

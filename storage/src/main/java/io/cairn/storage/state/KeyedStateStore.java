@@ -9,6 +9,7 @@ import io.cairn.api.ValueState;
 import io.cairn.api.bare.RowStore;
 import io.cairn.encoding.typed.DeclaredType;
 import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.state.rows.CurrentKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,6 +1,10 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.bare.ByteRange;
+import io.cairn.storage.state.rows.EncodedKey;
+import io.cairn.storage.state.rows.EntryMap;
+import io.cairn.storage.state.rows.PackedRows;
+import io.cairn.storage.state.rows.WriteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

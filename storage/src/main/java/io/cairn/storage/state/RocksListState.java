@@ -2,6 +2,7 @@ package io.cairn.storage.state;
 
 import io.cairn.api.ListState;
 import io.cairn.api.Serializer;
+import io.cairn.storage.state.rows.CurrentKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.cairn.storage.state;
 
 import io.cairn.api.MapState;
 import io.cairn.api.Serializer;
+import io.cairn.storage.state.rows.CurrentKey;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.cairn.storage.state;
 
 import io.cairn.api.Serializer;
 import io.cairn.api.ValueState;
+import io.cairn.storage.state.rows.CurrentKey;
 import org.jspecify.annotations.Nullable;
 
 /**

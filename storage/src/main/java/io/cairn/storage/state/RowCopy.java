@@ -1,6 +1,7 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
+import io.cairn.storage.state.rows.CurrentKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

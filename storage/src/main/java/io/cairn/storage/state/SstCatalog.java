@@ -2,6 +2,7 @@ package io.cairn.storage.state;
 
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotFile;
+import io.cairn.storage.state.compaction.SstFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,5 +1,12 @@
 package io.cairn.storage.state;
 
+import io.cairn.storage.state.compaction.CompactionPicker;
+import io.cairn.storage.state.compaction.CompactionSettings;
+import io.cairn.storage.state.compaction.Compactor;
+import io.cairn.storage.state.compaction.DeletedRows;
+import io.cairn.storage.state.compaction.RunLimits;
+import io.cairn.storage.state.compaction.SstFile;
+import io.cairn.storage.state.compaction.UnpacedPurge;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

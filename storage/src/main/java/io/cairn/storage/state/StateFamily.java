@@ -1,6 +1,13 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
+import io.cairn.storage.state.rows.Appends;
+import io.cairn.storage.state.rows.CurrentKey;
+import io.cairn.storage.state.rows.RecentRows;
+import io.cairn.storage.state.rows.RowCache;
+import io.cairn.storage.state.rows.RowHash;
+import io.cairn.storage.state.rows.WriteBuffer;
+import io.cairn.storage.state.rows.WrittenSpans;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.cairn.storage.state;
 
 import io.cairn.storage.library.RocksLibrary;
 import io.cairn.storage.snapshot.Bytes;
+import io.cairn.storage.state.compaction.CompactionPicker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,8 @@
 package io.cairn.storage.state;
 
 import io.cairn.storage.library.RocksLibrary;
+import io.cairn.storage.state.compaction.CompactionSettings;
+import io.cairn.storage.state.rows.ObjectBudget;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -86,7 +88,7 @@ public final class StateResources implements AutoCloseable {
 
   /**
    * The rate to which RocksDB first slows writes down. This is its usual value, which it would
-   * replace by the rate of the {@link CompactionThrottle}.
+   * replace by the rate of the {@link io.cairn.storage.state.compaction.CompactionThrottle}.
    */
   private static final long DELAYED_BYTES_PER_SECOND = 16L << 20;
 

@@ -1,6 +1,7 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
+import io.cairn.storage.state.compaction.CompactionSettings;
 import java.util.Objects;
 
 /**

@@ -1,5 +1,9 @@
 package io.cairn.storage.state;
 
+import io.cairn.storage.state.rows.EncodedKey;
+import io.cairn.storage.state.rows.EntryMap;
+import io.cairn.storage.state.rows.RowOrder;
+import io.cairn.storage.state.rows.WriteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,6 +1,12 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
+import io.cairn.storage.state.rows.CurrentKey;
+import io.cairn.storage.state.rows.EncodedKey;
+import io.cairn.storage.state.rows.KeyFilter;
+import io.cairn.storage.state.rows.PackedRows;
+import io.cairn.storage.state.rows.RowHash;
+import io.cairn.storage.state.rows.WriteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package io.cairn.storage.state;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.encoding.migration.SchemaHistory;
 import io.cairn.encoding.migration.StoredValues;
+import io.cairn.storage.state.rows.CurrentKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -11,6 +11,7 @@ import io.cairn.api.bare.RowKey;
 import io.cairn.api.bare.RowStore;
 import io.cairn.api.bare.Rows;
 import io.cairn.api.bare.TableMetadata;
+import io.cairn.storage.state.rows.EncodedKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

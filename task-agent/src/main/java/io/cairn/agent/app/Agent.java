@@ -2,12 +2,14 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.channel.ChannelGuard;
 import io.cairn.agent.channel.DataPlane;
+import io.cairn.agent.code.JobJars;
+import io.cairn.agent.code.JobLoaders;
 import io.cairn.agent.runtime.RuntimeServices;
 import io.cairn.agent.session.Dialer;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.session.SessionClient;
 import io.cairn.agent.session.SessionClientSettings;
-import io.cairn.agent.snapshot.Follower;
+import io.cairn.agent.snapshot.Copier;
 import io.cairn.agent.snapshot.LocalMirrors;
 import io.cairn.agent.snapshot.LocalSnapshots;
 import io.cairn.agent.snapshot.SnapshotPipeline;
@@ -293,7 +295,7 @@ public final class Agent implements AutoCloseable {
     LocalSnapshots local = LocalSnapshots.open(directory.snapshots());
     LocalMirrors mirrors =
         LocalMirrors.open(directory.copies(), store, local, room::hasRoomForCopies);
-    WorkerPool copiers = pool("copy", Follower.PARALLEL_STEPS, faults);
+    WorkerPool copyThreads = pool("copy", Copier.PARALLEL_STEPS, faults);
     StateResources memory = resources.own(new StateResources(config.stateMemory()));
     meters.watch(memory, uploader, config.slots());
     JobJars jars = new JobJars(store, directory.jars());
@@ -315,7 +317,7 @@ public final class Agent implements AutoCloseable {
         jars,
         loaders(jars, workers),
         new TaskRestorer(local, mirrors, store),
-        new Follower(mirrors, thread, copiers, System::nanoTime, config.copyBytesPerSecond()),
+        new Copier(mirrors, thread, copyThreads, System::nanoTime, config.copyBytesPerSecond()),
         new SnapshotPipeline(config.id(), local, uploader, reporter, thread, workers),
         local,
         reporter,

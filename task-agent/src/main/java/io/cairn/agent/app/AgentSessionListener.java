@@ -1,8 +1,9 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.channel.FailedLinks;
+import io.cairn.agent.code.JarPrefetch;
 import io.cairn.agent.session.SessionListener;
-import io.cairn.agent.snapshot.Follower;
+import io.cairn.agent.snapshot.Copier;
 import io.cairn.agent.snapshot.SnapshotId;
 import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.tap.Taps;
@@ -78,7 +79,7 @@ final class AgentSessionListener implements SessionListener {
   private final Taps taps;
   private final KeyQuestions keys;
   private final ClientQuestions clients;
-  private final Follower follower;
+  private final Copier copier;
   private final JarPrefetch prefetch;
   private volatile boolean registered;
 
@@ -120,7 +121,7 @@ final class AgentSessionListener implements SessionListener {
     this.keys = services.keys();
     this.clients = services.clients();
     this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
-    this.follower = services.follower();
+    this.copier = services.copier();
     this.prefetch =
         new JarPrefetch(
             services.jars(), services.loaders(), services.workers(), room::hasRoomForCopies);
@@ -195,7 +196,7 @@ final class AgentSessionListener implements SessionListener {
   @Override
   public void follow(Follow follow) {
     prefetch.follow(follow);
-    follower.follow(follow);
+    copier.follow(follow);
   }
 
   @Override
@@ -205,12 +206,12 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public List<JobCopies> copies() {
-    return prefetch.addTo(follower.report());
+    return prefetch.addTo(copier.report());
   }
 
   @Override
   public boolean hasNewCopies() {
-    return follower.hasNews() || prefetch.hasNews();
+    return copier.hasNews() || prefetch.hasNews();
   }
 
   @Override

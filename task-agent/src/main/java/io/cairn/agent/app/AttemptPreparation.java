@@ -2,6 +2,9 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.OneLine;
 import io.cairn.agent.channel.DataAddress;
+import io.cairn.agent.code.DeploymentException;
+import io.cairn.agent.code.JobCode;
+import io.cairn.agent.code.SharedCode;
 import io.cairn.agent.runtime.CopiedSnapshots;
 import io.cairn.agent.runtime.OfflineJob;
 import io.cairn.agent.snapshot.AttemptDirectories;

@@ -1,9 +1,12 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.code.DeploymentException;
+import io.cairn.agent.code.JobClassLoader;
+import io.cairn.agent.code.JobClassPath;
+import io.cairn.agent.code.JobCode;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.OperatorPreflight;
-import io.cairn.agent.task.OperatorStateNames;
 import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.api.JobArguments;
@@ -14,6 +17,7 @@ import io.cairn.api.Serializer;
 import io.cairn.api.TaskMetrics;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.JobCheck;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;

@@ -1,7 +1,9 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.code.JobJars;
+import io.cairn.agent.code.JobLoaders;
 import io.cairn.agent.runtime.RuntimeServices;
-import io.cairn.agent.snapshot.Follower;
+import io.cairn.agent.snapshot.Copier;
 import io.cairn.agent.snapshot.LocalSnapshots;
 import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.snapshot.TaskRestorer;
@@ -10,8 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The services that all attempts on this agent share. An attempt is one run of a job's tasks, until
- * they are restarted.
+ * The services that all attempts on this agent share.
  *
  * @param clusterId the id of the cluster that this agent belongs to
  * @param work the directory for the state of running tasks
@@ -28,7 +29,7 @@ record HostServices(
     JobJars jars,
     JobLoaders loaders,
     TaskRestorer restorer,
-    Follower follower,
+    Copier copier,
     SnapshotPipeline pipeline,
     LocalSnapshots local,
     AgentReporter reporter,

@@ -171,8 +171,8 @@ public final class HostedJobs {
   }
 
   private static boolean mayBegin(JobView view, long attempt) {
-    boolean held = view.getHeld() && attempt <= view.getAttempt();
-    return !view.getEnded() && !held && attempt >= view.getAttempt();
+    boolean halted = view.getHalted() && attempt <= view.getAttempt();
+    return !view.getEnded() && !halted && attempt >= view.getAttempt();
   }
 
   /**

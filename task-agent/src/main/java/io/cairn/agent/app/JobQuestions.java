@@ -2,6 +2,10 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.GraphJson;
 import io.cairn.agent.OneLine;
+import io.cairn.agent.code.DeploymentException;
+import io.cairn.agent.code.EntryClasses;
+import io.cairn.agent.code.JobCode;
+import io.cairn.agent.code.JobJars;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobPlan;
 import io.cairn.process.Daemons;

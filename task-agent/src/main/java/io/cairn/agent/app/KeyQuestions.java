@@ -1,13 +1,13 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.OneLine;
-import io.cairn.agent.inspect.InspectException;
-import io.cairn.agent.inspect.KeyLookup;
-import io.cairn.agent.inspect.StoredOperator;
 import io.cairn.agent.snapshot.SnapshotHandles;
 import io.cairn.process.Daemons;
 import io.cairn.protocol.v1.KeyAnswer;
 import io.cairn.protocol.v1.KeyQuestion;
+import io.cairn.statereader.InspectException;
+import io.cairn.statereader.KeyLookup;
+import io.cairn.statereader.StoredOperator;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.ArrayList;

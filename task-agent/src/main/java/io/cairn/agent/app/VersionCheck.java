@@ -1,8 +1,6 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.channel.DataAddress;
-import io.cairn.agent.inspect.OperatorReader;
-import io.cairn.agent.inspect.StoredOperator;
 import io.cairn.agent.runtime.RuntimeServices;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.snapshot.Directories;
@@ -26,6 +24,8 @@ import io.cairn.process.ShortLine;
 import io.cairn.protocol.v1.JobCheck;
 import io.cairn.protocol.v1.OperatorCheck;
 import io.cairn.protocol.v1.OperatorSnapshot;
+import io.cairn.statereader.OperatorReader;
+import io.cairn.statereader.StoredOperator;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.BlockCopies;
 import io.cairn.storage.state.IncompatibleStateException;

@@ -1,7 +1,7 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.runtime.Orders;
-import io.cairn.agent.task.Barrier;
+import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.protocol.v1.CheckpointKind;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;

@@ -1,9 +1,9 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.agent.task.AligningTask;
-import io.cairn.agent.task.BareMachine;
 import io.cairn.agent.task.TaskSnapshots;
+import io.cairn.agent.task.bare.BareMachine;
+import io.cairn.agent.task.exchange.AligningTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.channel.ChannelException;
 import io.cairn.agent.channel.WaitingBytes;
-import io.cairn.agent.task.ChainOutputs;
+import io.cairn.agent.task.exchange.ChainOutputs;
 import org.jspecify.annotations.Nullable;
 
 /**

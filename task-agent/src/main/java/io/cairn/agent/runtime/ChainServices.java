@@ -9,8 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The services that all operator chains of an attempt share. An attempt is one run of a job between
- * restarts.
+ * The services that all operator chains of an attempt share.
  *
  * @param hadoopSettings the settings for the file stores that user code opens
  * @param metrics the metrics of user code

@@ -1,12 +1,12 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.snapshot.Directories;
-import io.cairn.agent.task.OperatorStateNames;
 import io.cairn.agent.task.Task;
 import io.cairn.api.Serializer;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.bare.RowStore;
 import io.cairn.api.bare.StoredJob;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;

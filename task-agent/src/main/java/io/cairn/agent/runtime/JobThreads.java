@@ -3,9 +3,9 @@ package io.cairn.agent.runtime;
 import java.util.Arrays;
 
 /**
- * Tracks the threads that run the tasks of one attempt, and all threads that those tasks start. An
- * attempt is one run of a job between restarts. A process can have only on the order of ten
- * thousand threads, and one job must not use them all up. This class is thread-safe.
+ * Tracks the threads that run the tasks of one attempt, and all threads that those tasks start. A
+ * process can have only on the order of ten thousand threads, and one job must not use them all up.
+ * This class is thread-safe.
  */
 final class JobThreads {
   /**

@@ -1,6 +1,6 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.task.SendingThreads;
+import io.cairn.agent.task.bare.SendingThreads;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 

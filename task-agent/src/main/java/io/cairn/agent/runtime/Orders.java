@@ -1,6 +1,6 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.task.Barrier;
+import io.cairn.agent.task.exchange.Barrier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.task.EdgeWriter;
-import io.cairn.agent.task.KeyAddress;
 import io.cairn.agent.task.NeighbourEdge;
 import io.cairn.agent.task.OperatorOutput;
-import io.cairn.agent.task.OutputPort;
 import io.cairn.agent.task.SideOutputs;
 import io.cairn.agent.task.StepEdge;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskOutput;
+import io.cairn.agent.task.exchange.EdgeWriter;
+import io.cairn.agent.task.exchange.KeyAddress;
+import io.cairn.agent.task.exchange.OutputPort;
 import io.cairn.api.JobPlan;
 import io.cairn.api.Partitioning;
 import io.cairn.api.Serializer;

@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * The services that all attempts on this agent share. An attempt is one run of a job between
- * restarts.
+ * The services that all attempts on this agent share.
  *
  * @param agentId the id of this agent, as it appears in {@link io.cairn.agent.task.TaskPlace}
  * @param hadoopSettings the settings for the file stores that user code opens

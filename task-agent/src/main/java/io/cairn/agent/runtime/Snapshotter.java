@@ -1,9 +1,9 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
-import io.cairn.agent.task.Alignment;
 import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.TaskSnapshots;
+import io.cairn.agent.task.exchange.Alignment;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.state.CorruptStateException;

@@ -1,9 +1,9 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.task.BareMachine;
 import io.cairn.agent.task.TapPoint;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskOutput;
+import io.cairn.agent.task.bare.BareMachine;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorKind;
 import io.cairn.api.RecordTimestamp;

@@ -2,10 +2,7 @@ package io.cairn.agent.runtime;
 
 import java.nio.file.Path;
 
-/**
- * Names the local directories of an attempt's tasks. An attempt is one run of a job between
- * restarts. Implementations must be thread-safe.
- */
+/** Names the local directories of an attempt's tasks. Implementations must be thread-safe. */
 public interface TaskDirectories {
 
   /**

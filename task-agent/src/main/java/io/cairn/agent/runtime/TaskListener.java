@@ -3,9 +3,8 @@ package io.cairn.agent.runtime;
 import java.io.IOException;
 
 /**
- * Receives the events of an attempt's tasks. An attempt is one run of a job between restarts.
- * Several tasks may call this listener at the same time, and an exception from any method fails the
- * task.
+ * Receives the events of an attempt's tasks. Several tasks may call this listener at the same time,
+ * and an exception from any method fails the task.
  *
  * <p>{@link #snapshot} and {@link #declined} are called on the threads that finish local snapshots,
  * and never after the task has stopped. {@link #failed} and {@link #committed} may be called on any

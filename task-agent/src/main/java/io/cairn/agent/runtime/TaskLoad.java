@@ -1,6 +1,6 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.task.ChainWatermark;
+import io.cairn.agent.task.time.ChainWatermark;
 import io.cairn.api.InputProgress;
 import io.cairn.api.bare.BareEndpoint;
 import java.util.List;

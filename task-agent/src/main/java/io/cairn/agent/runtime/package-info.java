@@ -1,7 +1,7 @@
 /**
- * Runs the tasks of an attempt on this agent. An attempt is one run of a job between restarts. Each
- * operator chain is a state machine from {@code agent.task}. A dedicated thread drives each
- * machine, and blocks only in {@link io.cairn.agent.runtime.ChainInbox}.
+ * Runs the tasks of an attempt on this agent. Each operator chain is a state machine from {@code
+ * agent.task}. A dedicated thread drives each machine, and blocks only in {@link
+ * io.cairn.agent.runtime.ChainInbox}.
  *
  * <p>This package knows the job API, the channels and the local state store. It must not know the
  * coordinators, uploads or the snapshot journal. The code that starts an attempt receives the

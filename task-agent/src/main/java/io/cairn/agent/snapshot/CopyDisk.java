@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.Collection;
 
 /**
- * The place where the {@link Follower} keeps its copies. A copy holds the snapshot files of one
- * task that runs on another agent. Implementations are thread-safe. The follower never has two
- * calls for the same copy running at once.
+ * The place where the {@link Copier} keeps its copies. A copy holds the snapshot files of one task
+ * that runs on another agent. Implementations are thread-safe. The copier never has two calls for
+ * the same copy running at once.
  */
 public interface CopyDisk {
   /** Returns the copies that are on the disk. It does not block. */

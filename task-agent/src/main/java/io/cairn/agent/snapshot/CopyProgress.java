@@ -5,7 +5,7 @@ import io.cairn.protocol.v1.TaskCopy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how far one copy of the {@link Follower} is behind its task, and when the copy next needs
+ * Tracks how far one copy of the {@link Copier} is behind its task, and when the copy next needs
  * work. A copy holds the snapshot files of one task that runs on another agent. All times are
  * milliseconds of one monotonic clock. This class is not thread-safe.
  */

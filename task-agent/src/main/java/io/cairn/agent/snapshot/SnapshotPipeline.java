@@ -143,14 +143,14 @@ public final class SnapshotPipeline {
   }
 
   /**
-   * Returns the local snapshots of held jobs, which are jobs whose tasks must not run for now. Only
-   * the snapshots of each job's newest completed checkpoint are listed.
+   * Returns the local snapshots of halted jobs, which are jobs whose tasks must not run for now.
+   * Only the snapshots of each job's newest completed checkpoint are listed.
    */
   public List<KeptSnapshots> keptOfHeldJobs() {
     List<KeptSnapshots> kept = new ArrayList<>();
     for (JobView view : views.values()) {
       long completed = view.getCompletedCheckpoint();
-      if (view.getHeld() && completed > 0) {
+      if (view.getHalted() && completed > 0) {
         List<Integer> tasks =
             local.ofJob(view.getJobId()).stream()
                 .filter(id -> id.checkpointId() == completed)

@@ -2,10 +2,10 @@ package io.cairn.agent.tap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.agent.OneLine;
-import io.cairn.agent.inspect.values.ValueCodec;
 import io.cairn.api.Serializer;
 import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.protocol.v1.TapSample;
+import io.cairn.statereader.values.ValueCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.util.Optional;

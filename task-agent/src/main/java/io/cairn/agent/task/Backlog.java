@@ -1,5 +1,7 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.ElementReader;
+import io.cairn.agent.task.exchange.InFlightRecords;
 import io.cairn.api.Serializer;
 import java.io.IOException;
 import java.util.ArrayDeque;

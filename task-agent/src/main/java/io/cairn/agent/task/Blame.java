@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * upstream operators. The failure still belongs to the task that threw it, even if an upstream
  * operator catches the exception or throws another one.
  */
-final class Blame {
+public final class Blame {
   private final BooleanSupplier interrupted;
   private volatile @Nullable TaskException first;
 
@@ -27,7 +27,7 @@ final class Blame {
   /**
    * Records a task's failure if it is the first one in the chain, and returns the first failure.
    */
-  TaskException of(int task, Throwable thrown) {
+  public TaskException of(int task, Throwable thrown) {
     TaskException known = first;
     if (known == null) {
       known = thrown instanceof TaskException inner ? inner : new TaskException(task, thrown);
@@ -40,7 +40,7 @@ final class Blame {
    * Checks the chain after a task's code has returned. Throws the first failure, even if user code
    * has caught it. An interrupt counts as a failure of the given task.
    */
-  void check(int task) throws TaskException {
+  public void check(int task) throws TaskException {
     if (first != null) {
       throw first;
     }

@@ -21,7 +21,7 @@ public final class Chain {
     this.times = times;
   }
 
-  Blame blame() {
+  public Blame blame() {
     return blame;
   }
 

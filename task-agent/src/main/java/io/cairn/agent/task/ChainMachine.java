@@ -3,6 +3,13 @@ package io.cairn.agent.task;
 import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.channel.ChannelException;
 import io.cairn.agent.channel.InputChannel;
+import io.cairn.agent.task.exchange.AligningTask;
+import io.cairn.agent.task.exchange.Alignment;
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.ChainOutputs;
+import io.cairn.agent.task.exchange.Elements;
+import io.cairn.agent.task.exchange.InFlightRecords;
+import io.cairn.agent.task.time.ChainWatermark;
 import io.cairn.api.Serializer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChainMachine implements Machine {
   /** The longest pause between two steps. The limit only keeps computed times from overflowing. */
-  static final long LONGEST_REST_NANOS = TimeUnit.HOURS.toNanos(1);
+  public static final long LONGEST_REST_NANOS = TimeUnit.HOURS.toNanos(1);
 
   /**
    * The longest pause while a timer is set. It is short, because the wall clock may be adjusted.

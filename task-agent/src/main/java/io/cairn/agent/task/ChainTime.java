@@ -1,5 +1,11 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.ChainOutputs;
+import io.cairn.agent.task.time.ChainWatermark;
+import io.cairn.agent.task.time.FutureTimestamps;
+import io.cairn.agent.task.time.ReportedWatermark;
+import io.cairn.agent.task.time.WatermarkCombiner;
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.EventClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,9 +16,9 @@ import java.util.List;
  * chain's first operator and then forwards it to the chain's outputs. In a job without event time,
  * the watermark stays unknown. Only the chain's thread may use this class.
  *
- * <p>This class stores nothing in checkpoints. Only {@link GroupTimes} and {@link SourceTime} store
- * watermarks there. After a restore, each source sends its watermark again. The chain reads that
- * watermark once it has processed the restored in-flight records.
+ * <p>This class stores nothing in checkpoints. Only {@link io.cairn.agent.task.time.GroupTimes} and
+ * {@link SourceTime} store watermarks there. After a restore, each source sends its watermark
+ * again. The chain reads that watermark once it has processed the restored in-flight records.
  *
  * <p>An idle sender reports the wall-clock time at which it last found nothing to read. The sender
  * is said to be idle <em>as of</em> that time.

@@ -1,5 +1,7 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.CheckpointView;
 import java.util.List;
 import java.util.SortedMap;
 

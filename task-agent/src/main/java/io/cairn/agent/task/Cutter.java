@@ -1,5 +1,8 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.Alignment;
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.InFlightRecords;
 import java.util.List;
 
 /**

@@ -2,6 +2,7 @@ package io.cairn.agent.task;
 
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
+import io.cairn.storage.entries.ListSchemas;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.OperatorStateStore;
 import io.cairn.storage.state.SchemaRules;

@@ -2,6 +2,8 @@ package io.cairn.agent.task;
 
 import io.cairn.api.CheckFinding;
 import io.cairn.api.bare.StoredJob;
+import io.cairn.storage.entries.ListSchemas;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import java.util.ArrayList;

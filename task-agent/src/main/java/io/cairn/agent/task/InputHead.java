@@ -1,6 +1,14 @@
 package io.cairn.agent.task;
 
 import io.cairn.agent.channel.ChannelBuffer;
+import io.cairn.agent.task.exchange.AligningTask;
+import io.cairn.agent.task.exchange.Alignment;
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.BarrierAligner;
+import io.cairn.agent.task.exchange.ChainOutputs;
+import io.cairn.agent.task.exchange.ElementReader;
+import io.cairn.agent.task.exchange.InFlightRecords;
+import io.cairn.agent.task.exchange.PiecedRecord;
 import io.cairn.encoding.bytes.ByteReader;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -2,6 +2,10 @@ package io.cairn.agent.task;
 
 import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.channel.InputChannel;
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.ElementReader;
+import io.cairn.agent.task.exchange.InFlightRecords;
+import io.cairn.agent.task.exchange.PiecedRecord;
 import io.cairn.api.Serializer;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -1,6 +1,5 @@
 package io.cairn.agent.task;
 
-import io.cairn.agent.inspect.values.MadeUpValues;
 import io.cairn.api.CheckFinding;
 import io.cairn.api.JobPlan;
 import io.cairn.api.KeyBy;
@@ -8,6 +7,8 @@ import io.cairn.api.OperatorCode;
 import io.cairn.api.SinceLevel;
 import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.encoding.bytes.ByteWriter;
+import io.cairn.statereader.values.MadeUpValues;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,11 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.KeyAddress;
+import io.cairn.agent.task.time.FutureTimestamps;
+import io.cairn.agent.task.time.GroupTimes;
+import io.cairn.agent.task.time.KeyTimers;
+import io.cairn.agent.task.time.TaskClock;
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.EventClock;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Keys;

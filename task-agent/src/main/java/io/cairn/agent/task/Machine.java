@@ -2,12 +2,13 @@ package io.cairn.agent.task;
 
 import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.channel.ChannelException;
+import io.cairn.agent.task.time.ChainWatermark;
 
 /**
  * The state machine that one thread drives: a {@link ChainMachine} for Cairn's own operators, or a
- * {@link BareMachine} for a bare operator. A bare operator is a low-level operator that exchanges
- * raw bytes and handles keys, timers and watermarks itself. Cairn runs Flink's operators inside
- * bare operators.
+ * {@link io.cairn.agent.task.bare.BareMachine} for a bare operator. A bare operator is a low-level
+ * operator that exchanges raw bytes and handles keys, timers and watermarks itself. Cairn runs
+ * Flink's operators inside bare operators.
  *
  * <p>A <em>port</em> is the number of one of the machine's input or output channels. All times
  * called {@code now} are nanoseconds of one monotonic clock.

@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.RecordCopier;
 import java.io.IOException;
 
 /**

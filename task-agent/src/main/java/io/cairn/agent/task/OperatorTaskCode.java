@@ -3,6 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.api.Operator;
 import io.cairn.api.TaskContext;
 import io.cairn.api.WakingOperator;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import io.cairn.api.Sink;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
 import io.cairn.process.failpoint.Failpoint;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import io.cairn.api.SplitSource;
 import io.cairn.api.TaskContext;
 import io.cairn.process.PrivateText;
 import io.cairn.process.SafePhrases;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.util.List;
 import java.util.Map;

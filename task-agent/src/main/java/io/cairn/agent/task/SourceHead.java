@@ -1,5 +1,9 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.Alignment;
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.ChainOutputs;
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.Poll;
 import java.util.List;
 

@@ -1,11 +1,18 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.time.FutureTimestamps;
+import io.cairn.agent.task.time.ReportedWatermark;
+import io.cairn.agent.task.time.SplitWatermark;
+import io.cairn.agent.task.time.SplitWatermarks;
+import io.cairn.agent.task.time.WatermarkCombiner;
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
 import io.cairn.api.SideOutput;
 import io.cairn.api.SinceLevel;
 import io.cairn.api.TaskMetrics;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.RecordCopier;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.Output;

@@ -1,5 +1,8 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.KeyAddress;
+import io.cairn.agent.task.time.KeyTimers;
+import io.cairn.agent.task.time.TaskClock;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.CheckFinding;
 import io.cairn.api.DeadLetter;
@@ -25,6 +28,7 @@ import io.cairn.api.Timers;
 import io.cairn.api.ValueState;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
@@ -185,7 +189,7 @@ public final class StoreContext implements KeyedContext {
   }
 
   /** Sets the processing time that {@link #clock} returns from now on. */
-  void now(long millis) {
+  public void now(long millis) {
     wallMillis = millis;
     parameters.now(millis);
   }
@@ -254,24 +258,14 @@ public final class StoreContext implements KeyedContext {
 
   /** Returns the names of the stored operator state lists that the code has not declared. */
   SortedSet<String> undeclaredLists() {
-    SortedSet<String> undeclared = storedLists();
+    SortedSet<String> undeclared = OperatorStateNames.listsIn(store.operatorState());
     undeclared.removeAll(lists.keySet());
     return undeclared;
   }
 
   /** Returns whether the code has declared a list that is not in the restored state. */
   boolean hasNewLists() {
-    return !storedLists().containsAll(lists.keySet());
-  }
-
-  private SortedSet<String> storedLists() {
-    SortedSet<String> stored = new TreeSet<>();
-    for (String name : store.operatorState().names()) {
-      if (name.startsWith(OperatorStateNames.LIST)) {
-        stored.add(name.substring(OperatorStateNames.LIST.length()));
-      }
-    }
-    return stored;
+    return !OperatorStateNames.listsIn(store.operatorState()).containsAll(lists.keySet());
   }
 
   @Override

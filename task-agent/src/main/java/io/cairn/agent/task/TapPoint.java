@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.Immutability;
 import io.cairn.api.Serializer;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,5 +1,11 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.Alignment;
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.ChainOutputs;
+import io.cairn.agent.task.exchange.InFlightRecords;
+import io.cairn.agent.task.exchange.OutputPort;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.util.List;
 

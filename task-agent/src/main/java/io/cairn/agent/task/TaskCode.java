@@ -26,7 +26,8 @@ public interface TaskCode {
   /**
    * Passes the input watermark to the code.
    *
-   * @param millis the watermark, or a special value of {@link WatermarkValues}
+   * @param millis the watermark, or a special value of {@link
+   *     io.cairn.agent.task.time.WatermarkValues}
    * @return the output watermark, which may be lower while the code holds results back
    */
   default long time(long millis) {

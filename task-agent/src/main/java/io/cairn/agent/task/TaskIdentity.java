@@ -5,7 +5,7 @@ import io.cairn.api.KeyGroupRange;
 import io.cairn.storage.state.KeyGroups;
 
 /**
- * Identifies one task of one attempt of a job. An attempt is one run of the job between restarts.
+ * Identifies one task of one attempt of a job.
  *
  * @param task the task's number in the job
  * @param operator the index of the task's operator in the job's plan

@@ -1,5 +1,8 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.EdgeWriter;
+import io.cairn.agent.task.exchange.OutputPort;
+import io.cairn.agent.task.exchange.RecordEncoder;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.Serializer;
 import io.cairn.api.SideOutput;

@@ -1,5 +1,7 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.time.GroupTimes;
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.EventClock;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.OperatorKind;
@@ -7,6 +9,8 @@ import io.cairn.api.OperatorState.Redistribution;
 import io.cairn.api.ParameterStore;
 import io.cairn.api.Serializers;
 import io.cairn.api.SinceLevel;
+import io.cairn.storage.entries.OperatorStateNames;
+import io.cairn.storage.entries.ParameterEntry;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.OperatorStateStore;

@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.Alignment;
 import java.util.concurrent.CompletableFuture;
 
 /**

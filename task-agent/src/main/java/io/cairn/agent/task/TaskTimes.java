@@ -69,7 +69,7 @@ public final class TaskTimes {
   /**
    * Notes that the task at this position starts to process a record, or that the source is polled.
    */
-  void begin(int stage) {
+  public void begin(int stage) {
     inside = stage;
     read[stage]++;
     if (nanos.length > 1 && ++records == ONE_OF) {
@@ -80,7 +80,7 @@ public final class TaskTimes {
   }
 
   /** Counts records that the task at this position has read without being called for each. */
-  void count(int stage, long more) {
+  public void count(int stage, long more) {
     read[stage] += more;
   }
 

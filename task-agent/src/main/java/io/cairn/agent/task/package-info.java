@@ -8,17 +8,17 @@
  * <ul>
  *   <li>{@link io.cairn.agent.task.SourceHead} polls a source. In other chains, {@link
  *       io.cairn.agent.task.InputHead} reads the input channels, and {@link
- *       io.cairn.agent.task.BarrierAligner} decides when to take a snapshot.
+ *       io.cairn.agent.task.exchange.BarrierAligner} decides when to take a snapshot.
  *   <li>{@link io.cairn.agent.task.Task} is one operator instance, with its {@link
  *       io.cairn.agent.task.TaskCode}, its state and its snapshots.
  *   <li>{@link io.cairn.agent.task.NeighbourEdge} passes records from one task of the chain to the
  *       next.
- *   <li>{@link io.cairn.agent.task.ChainOutputs} buffers the records that leave the chain, and
- *       holds them while a channel has no credit.
+ *   <li>{@link io.cairn.agent.task.exchange.ChainOutputs} buffers the records that leave the chain,
+ *       and holds them while a channel has no credit.
  *   <li>{@link io.cairn.agent.task.ChainTime} tracks the chain's watermark.
  * </ul>
  *
- * <p>{@link io.cairn.agent.task.BareMachine} takes the place of the chain's machine for a bare
+ * <p>{@link io.cairn.agent.task.bare.BareMachine} takes the place of the chain's machine for a bare
  * operator, and shares the output buffers and the barrier alignment with it.
  *
  * <p>The package depends on the job API, the two ends of a channel, and the state store. The thread

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.app.testjob.TallyJob;
+import io.cairn.agent.code.JobClassLoader;
 import io.cairn.agent.session.ScriptedCoordinator;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.history.HistoryEvent;
@@ -206,7 +207,7 @@ class AgentTest {
     send(view(1, 1).toBuilder().setSettledCheckpoint(1).build()); // aborted
     await(() -> localSnapshots() == 0);
     assertEquals(List.of(), committed());
-    send(view(1, 1).toBuilder().setHeld(true).build());
+    send(view(1, 1).toBuilder().setHalted(true).build());
     await(() -> events("task", "stopped").size() == TASKS);
   }
 

@@ -15,7 +15,7 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
 /** A job's jar, made of the compiled test classes of one package. */
-final class JobJarFixture {
+public final class JobJarFixture {
 
   private JobJarFixture() {}
 
@@ -24,12 +24,12 @@ final class JobJarFixture {
    *
    * @return its SHA-256
    */
-  static String publish(Class<?> entry, Path blobStore) throws Exception {
+  public static String publish(Class<?> entry, Path blobStore) throws Exception {
     return publish(entry, blobStore, Map.of());
   }
 
   /** The same, with other files in the jar: their lines by name. */
-  static String publish(Class<?> entry, Path blobStore, Map<String, String> others)
+  public static String publish(Class<?> entry, Path blobStore, Map<String, String> others)
       throws Exception {
     byte[] jar = jarOf(entry, others);
     String sha256 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(jar));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.agent.app.testjob.TallyJob;
+import io.cairn.agent.code.JobJars;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.storage.blob.BlobStore;

@@ -16,23 +16,23 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /** A blob store in memory with jars that hold small texts. */
-final class StoredJars {
-  final InMemoryBlobStore blobs = new InMemoryBlobStore();
+public final class StoredJars {
+  public final InMemoryBlobStore blobs = new InMemoryBlobStore();
 
   /** Stores a job's jar with these files, and returns its hash. */
-  String jar(Map<String, String> files) throws Exception {
+  public String jar(Map<String, String> files) throws Exception {
     byte[] jar = bytesOf(files);
     write(JobPaths.jar(hashOf(jar)), jar);
     return hashOf(jar);
   }
 
   /** Stores a library with these files. */
-  Library library(String name, Map<String, String> files) throws Exception {
+  public Library library(String name, Map<String, String> files) throws Exception {
     return library(name, bytesOf(files));
   }
 
   /** Stores a library with one class. */
-  Library libraryOf(Class<?> one) throws Exception {
+  public Library libraryOf(Class<?> one) throws Exception {
     String path = one.getName().replace('.', '/') + ".class";
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JarOutputStream jar = new JarOutputStream(bytes);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.task.Barrier;
+import io.cairn.agent.task.exchange.Barrier;
 import io.cairn.api.InputProgress;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinition;

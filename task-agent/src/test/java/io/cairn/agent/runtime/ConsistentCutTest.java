@@ -3,14 +3,14 @@ package io.cairn.agent.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.task.Barrier;
-import io.cairn.agent.task.InFlightRecords;
-import io.cairn.agent.task.OperatorStateNames;
+import io.cairn.agent.task.exchange.Barrier;
+import io.cairn.agent.task.exchange.InFlightRecords;
 import io.cairn.api.GraphDescription;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.StateSettings;

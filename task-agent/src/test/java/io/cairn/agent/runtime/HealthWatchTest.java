@@ -2,7 +2,7 @@ package io.cairn.agent.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.agent.task.ChainWatermark;
+import io.cairn.agent.task.time.ChainWatermark;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -3,11 +3,11 @@ package io.cairn.agent.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.task.OperatorStateNames;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.Serializers;
 import io.cairn.api.generator.GeneratorSource;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.OperatorStateStore;
 import io.cairn.storage.state.StateSettings;
@@ -49,7 +49,7 @@ class InFlightRecordTypeTest {
     }
   }
 
-  /** As {@link io.cairn.agent.task.InFlightRecords} writes them, without a record. */
+  /** As {@link io.cairn.agent.task.exchange.InFlightRecords} writes them, without a record. */
   private TaskSnapshot holding(String schema, LoopbackAgents agents) throws Exception {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);

@@ -1,8 +1,10 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.exchange.ChainOutputs;
+
 /** What waits may take all there is; counts it. */
-final class EndlessRoom implements ChainOutputs.Room {
-  long bytes;
+public final class EndlessRoom implements ChainOutputs.Room {
+  public long bytes;
 
   @Override
   public void take(int more) {

@@ -6,8 +6,10 @@ import static io.cairn.agent.task.PolledSource.YEAR_2099;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.InputSplit;
 import io.cairn.protocol.FormatLevel;
+import io.cairn.storage.entries.OperatorStateNames;
 import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.time.Duration;

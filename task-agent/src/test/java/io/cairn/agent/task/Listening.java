@@ -6,11 +6,11 @@ import io.cairn.agent.channel.OutputChannel;
 import java.util.Queue;
 
 /** A channel that keeps what is sent, and gives as much credit as the test says. */
-final class Listening implements OutputChannel {
+public final class Listening implements OutputChannel {
   private final Queue<ChannelBuffer> sent;
-  int credits = Integer.MAX_VALUE;
+  public int credits = Integer.MAX_VALUE;
 
-  Listening(Queue<ChannelBuffer> sent) {
+  public Listening(Queue<ChannelBuffer> sent) {
     this.sent = sent;
   }
 

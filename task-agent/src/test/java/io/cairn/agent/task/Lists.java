@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a task that has only lists. */
-final class Lists implements OperatorStateStore {
+public final class Lists implements OperatorStateStore {
   private final Map<String, List<byte[]>> lists = new HashMap<>();
 
   @Override

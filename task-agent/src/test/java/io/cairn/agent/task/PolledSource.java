@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
 import io.cairn.api.Watermarks;
@@ -10,40 +11,40 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Drives a {@link SourceTime} as a source task does. Times are milliseconds from {@link #NOW}. */
-final class PolledSource {
-  static final long NOW = 1_800_000_000_000L;
-  static final long DAY = TimeUnit.DAYS.toMillis(1);
+public final class PolledSource {
+  public static final long NOW = 1_800_000_000_000L;
+  public static final long DAY = TimeUnit.DAYS.toMillis(1);
   static final long YEAR_2099 = 4_070_908_800_000L - NOW;
 
   /** A record may be a second late. */
-  static final Watermarks DEFAULTS = Watermarks.boundedOutOfOrderness(Duration.ofSeconds(1));
+  public static final Watermarks DEFAULTS = Watermarks.boundedOutOfOrderness(Duration.ofSeconds(1));
 
   /** The machine's other clock has any zero. */
   private static final long ZERO = -77_000_000;
 
-  final SourceTime<Long> time;
+  public final SourceTime<Long> time;
   long futureRecords;
   private long now;
   private long watermark;
 
-  PolledSource(Watermarks settings) throws IOException {
+  public PolledSource(Watermarks settings) throws IOException {
     this(settings, new Lists(), false, FormatLevel.NEWEST);
   }
 
-  PolledSource(Watermarks settings, Lists state, boolean rewinds, int formatLevel)
+  public PolledSource(Watermarks settings, Lists state, boolean rewinds, int formatLevel)
       throws IOException {
     EventTime<Long> rule = new EventTime<>(record -> record, settings, Optional.empty(), rewinds);
     time = new SourceTime<>(rule, state, more -> futureRecords += more, formatLevel);
   }
 
   /** The source after a restart from a checkpoint that is taken now. */
-  PolledSource restarted(Watermarks settings) throws IOException {
+  public PolledSource restarted(Watermarks settings) throws IOException {
     Lists state = new Lists();
     time.keep(state);
     return new PolledSource(settings, state, false, FormatLevel.NEWEST);
   }
 
-  void emit(InputSplit split, long... timestamps) {
+  public void emit(InputSplit split, long... timestamps) {
     split.begin();
     for (long timestamp : timestamps) {
       var unused = time.record(NOW + timestamp);
@@ -51,11 +52,11 @@ final class PolledSource {
   }
 
   /** Polls once at a time, and returns the watermark. The poll returns {@code Poll.idle}. */
-  long poll(long millis, Runnable poll) {
+  public long poll(long millis, Runnable poll) {
     return poll(millis, true, poll);
   }
 
-  long poll(long millis, boolean idle, Runnable poll) {
+  public long poll(long millis, boolean idle, Runnable poll) {
     now = millis;
     step();
     poll.run();
@@ -65,22 +66,22 @@ final class PolledSource {
   }
 
   /** Polls every 100 ms until a time, and returns the watermark. */
-  long pollUntil(long millis, Runnable poll) {
+  public long pollUntil(long millis, Runnable poll) {
     while (now < millis) {
       poll(now + 100, poll);
     }
     return watermark();
   }
 
-  long idleUntil(long millis) {
+  public long idleUntil(long millis) {
     return pollUntil(millis, () -> {});
   }
 
-  long now() {
+  public long now() {
     return now;
   }
 
-  boolean isIdle() {
+  public boolean isIdle() {
     return time.idleAsOf() != WatermarkValues.ACTIVE;
   }
 

@@ -9,6 +9,7 @@ import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
 import io.cairn.api.ParameterStore.Generation;
 import io.cairn.api.generator.Generator;
+import io.cairn.storage.entries.ParameterEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

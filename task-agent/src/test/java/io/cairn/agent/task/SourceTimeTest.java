@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.task.time.WatermarkValues;
 import io.cairn.api.InputSplit;
 import java.io.IOException;
 import java.time.Duration;

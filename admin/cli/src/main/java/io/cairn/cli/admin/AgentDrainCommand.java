@@ -3,6 +3,8 @@ package io.cairn.cli.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.admin.answer.AgentInfo;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.WaitOption;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.cairn.cli.admin;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.AgentInfo;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.process.ExitCode;

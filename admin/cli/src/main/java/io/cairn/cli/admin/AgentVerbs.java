@@ -2,6 +2,7 @@ package io.cairn.cli.admin;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.Accepted;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -6,6 +6,7 @@ import io.cairn.admin.answer.AgentInfo;
 import io.cairn.admin.answer.JobCopyInfo;
 import io.cairn.admin.answer.StandbyInfo;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;

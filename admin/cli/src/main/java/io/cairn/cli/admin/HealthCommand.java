@@ -3,6 +3,7 @@ package io.cairn.cli.admin;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.AlarmInfo;
 import io.cairn.admin.answer.HealthInfo;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;

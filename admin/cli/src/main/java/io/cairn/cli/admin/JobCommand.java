@@ -4,6 +4,8 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.process.ExitCode;

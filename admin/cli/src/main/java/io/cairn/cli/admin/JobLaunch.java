@@ -6,6 +6,8 @@ import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.util.List;

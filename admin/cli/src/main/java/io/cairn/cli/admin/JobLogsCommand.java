@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.LogLine;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.LeaderFirst;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.ExitCode;
 import io.cairn.process.PrivateText;

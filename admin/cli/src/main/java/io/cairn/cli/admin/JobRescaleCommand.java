@@ -7,6 +7,8 @@ import io.cairn.admin.answer.GraphInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.MoveInfo;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.WaitOption;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;

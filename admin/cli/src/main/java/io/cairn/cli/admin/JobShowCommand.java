@@ -6,6 +6,7 @@ import io.cairn.admin.answer.CheckpointCounts;
 import io.cairn.admin.answer.GraphInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.ProgressInfo;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.Advice;
 import io.cairn.process.ExitCode;

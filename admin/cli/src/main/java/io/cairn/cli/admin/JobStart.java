@@ -4,6 +4,7 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
 import java.time.Duration;

@@ -2,6 +2,10 @@ package io.cairn.cli.admin;
 
 import io.cairn.admin.Restore;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.wanted.DroppedComponents;
+import io.cairn.cli.wanted.JobSubmission;
+import io.cairn.cli.wanted.LibraryJars;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;

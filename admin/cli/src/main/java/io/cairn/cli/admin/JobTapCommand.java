@@ -4,6 +4,7 @@ import io.cairn.admin.AdminException;
 import io.cairn.admin.TapOptions;
 import io.cairn.admin.answer.TapPage;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Words;
 import io.cairn.coordinator.inspection.TapRequest;
 import io.cairn.process.Daemons;

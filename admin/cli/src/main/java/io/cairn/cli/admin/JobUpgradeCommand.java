@@ -1,6 +1,12 @@
 package io.cairn.cli.admin;
 
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.wanted.ApplyOptions;
+import io.cairn.cli.wanted.DeployedJob;
+import io.cairn.cli.wanted.FlinkSource;
+import io.cairn.cli.wanted.LibraryJars;
+import io.cairn.cli.wanted.WantedJob;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package io.cairn.cli.admin;
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.Confirmation;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,9 +2,11 @@ package io.cairn.cli.admin;
 
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.VersionsInfo;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
+import io.cairn.cli.wanted.JobVersion;
 import io.cairn.process.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -4,6 +4,8 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.Confirmation;
 import io.cairn.process.ExitCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,7 @@ import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.MemberHealth;
 import io.cairn.cli.CliException;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;

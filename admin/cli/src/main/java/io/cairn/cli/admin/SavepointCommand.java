@@ -3,6 +3,8 @@ package io.cairn.cli.admin;
 import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.SavepointInfo;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;

@@ -1,7 +1,7 @@
 package io.cairn.cli.checkpoint;
 
-import io.cairn.cli.admin.AdminOptions;
-import io.cairn.cli.admin.CheckpointName;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.CheckpointName;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

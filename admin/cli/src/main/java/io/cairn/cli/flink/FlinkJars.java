@@ -2,8 +2,8 @@ package io.cairn.cli.flink;
 
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.FlinkSource;
-import io.cairn.cli.admin.LibraryJars;
+import io.cairn.cli.wanted.FlinkSource;
+import io.cairn.cli.wanted.LibraryJars;
 import io.cairn.process.ExitCode;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.cairn.cli.flink;
 
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.FlinkPlanner;
-import io.cairn.cli.admin.FlinkSource;
-import io.cairn.cli.admin.LibraryJars;
+import io.cairn.cli.wanted.FlinkPlanner;
+import io.cairn.cli.wanted.FlinkSource;
+import io.cairn.cli.wanted.LibraryJars;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

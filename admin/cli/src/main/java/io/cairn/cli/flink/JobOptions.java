@@ -2,8 +2,8 @@ package io.cairn.cli.flink;
 
 import io.cairn.admin.Restore;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminOptions;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.cairn.cli.offline;
 
 import io.cairn.cli.CliException;
 import io.cairn.cli.TypedPlace;
-import io.cairn.cli.admin.CheckpointName;
+import io.cairn.cli.client.CheckpointName;
 import io.cairn.process.ExitCode;
 import java.net.URI;
 import java.util.regex.Matcher;

@@ -1,6 +1,5 @@
 package io.cairn.cli.offline;
 
-import io.cairn.agent.inspect.StoredOperator;
 import io.cairn.agent.runtime.OfflineJob;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -8,7 +7,8 @@ import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
-import io.cairn.coordinator.leader.StorePaths;
+import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.statereader.StoredOperator;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.Bytes;

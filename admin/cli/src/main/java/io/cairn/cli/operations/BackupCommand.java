@@ -9,7 +9,7 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.TypedPlace;
-import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.offline.Publication;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;

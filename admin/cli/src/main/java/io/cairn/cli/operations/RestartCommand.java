@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

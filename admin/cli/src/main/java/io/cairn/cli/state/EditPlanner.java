@@ -1,13 +1,13 @@
 package io.cairn.cli.state;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.agent.inspect.InspectException;
-import io.cairn.agent.inspect.OperatorReader;
-import io.cairn.agent.inspect.RowsByKey;
-import io.cairn.agent.inspect.StateLayout;
 import io.cairn.cli.state.file.StateTable;
 import io.cairn.cli.terminal.Words;
 import io.cairn.encoding.bytes.ByteWriter;
+import io.cairn.statereader.InspectException;
+import io.cairn.statereader.OperatorReader;
+import io.cairn.statereader.RowsByKey;
+import io.cairn.statereader.StateLayout;
 import io.cairn.storage.snapshot.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;

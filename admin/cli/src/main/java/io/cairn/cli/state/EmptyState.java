@@ -1,9 +1,9 @@
 package io.cairn.cli.state;
 
 import io.cairn.agent.app.DeclaredState;
-import io.cairn.cli.admin.DescribedJob;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.offline.StoredCheckpoint;
+import io.cairn.cli.wanted.DescribedJob;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;

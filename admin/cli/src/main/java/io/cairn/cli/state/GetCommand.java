@@ -2,13 +2,13 @@ package io.cairn.cli.state;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.agent.inspect.KeyLookup;
-import io.cairn.agent.inspect.OperatorReader;
-import io.cairn.agent.inspect.StateLayout;
-import io.cairn.agent.inspect.StoredOperator;
-import io.cairn.agent.inspect.UnkeyedState;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.process.ExitCode;
+import io.cairn.statereader.KeyLookup;
+import io.cairn.statereader.OperatorReader;
+import io.cairn.statereader.StateLayout;
+import io.cairn.statereader.StoredOperator;
+import io.cairn.statereader.UnkeyedState;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.cairn.cli.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.agent.inspect.StateLayout;
-import io.cairn.agent.inspect.rows.RowCursor;
-import io.cairn.agent.inspect.rows.RowSorter;
-import io.cairn.agent.inspect.values.BadValueException;
 import io.cairn.cli.state.file.CellReader;
 import io.cairn.cli.state.file.GivenValue;
 import io.cairn.cli.state.file.StateTable;
+import io.cairn.statereader.StateLayout;
+import io.cairn.statereader.rows.RowCursor;
+import io.cairn.statereader.rows.RowSorter;
+import io.cairn.statereader.values.BadValueException;
 import io.cairn.storage.state.KeyGroups;
 import java.io.Closeable;
 import java.io.IOException;

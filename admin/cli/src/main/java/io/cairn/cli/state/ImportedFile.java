@@ -1,16 +1,16 @@
 package io.cairn.cli.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.agent.inspect.InspectException;
-import io.cairn.agent.inspect.OperatorReader;
-import io.cairn.agent.inspect.StateLayout;
-import io.cairn.agent.inspect.values.BadValueException;
-import io.cairn.agent.inspect.values.ValueCodec;
 import io.cairn.cli.state.file.CellReader;
 import io.cairn.cli.state.file.FileKind;
 import io.cairn.cli.state.file.ReadOptions;
 import io.cairn.cli.state.file.Spellings;
 import io.cairn.cli.state.file.StateTable;
+import io.cairn.statereader.InspectException;
+import io.cairn.statereader.OperatorReader;
+import io.cairn.statereader.StateLayout;
+import io.cairn.statereader.values.BadValueException;
+import io.cairn.statereader.values.ValueCodec;
 import io.cairn.storage.blob.BlobInput;
 import java.io.Closeable;
 import java.io.IOException;

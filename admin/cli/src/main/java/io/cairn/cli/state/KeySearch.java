@@ -1,15 +1,15 @@
 package io.cairn.cli.state;
 
-import io.cairn.agent.inspect.InspectException;
-import io.cairn.agent.inspect.KeyRows;
-import io.cairn.agent.inspect.OperatorReader;
-import io.cairn.agent.inspect.StateLayout;
-import io.cairn.agent.inspect.StoredOperator;
-import io.cairn.agent.inspect.rows.KeyTraces;
-import io.cairn.agent.inspect.values.JsonText;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.cli.terminal.Words;
-import io.cairn.coordinator.leader.StorePaths;
+import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.statereader.InspectException;
+import io.cairn.statereader.KeyRows;
+import io.cairn.statereader.OperatorReader;
+import io.cairn.statereader.StateLayout;
+import io.cairn.statereader.StoredOperator;
+import io.cairn.statereader.rows.KeyTraces;
+import io.cairn.statereader.values.JsonText;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.BlockCopies;
 import io.cairn.storage.snapshot.SegmentContents;

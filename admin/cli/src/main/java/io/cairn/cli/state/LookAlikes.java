@@ -1,10 +1,10 @@
 package io.cairn.cli.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.agent.inspect.rows.RowCursor;
-import io.cairn.agent.inspect.rows.RowSorter;
-import io.cairn.agent.inspect.values.JsonText;
 import io.cairn.cli.state.file.Spellings;
+import io.cairn.statereader.rows.RowCursor;
+import io.cairn.statereader.rows.RowSorter;
+import io.cairn.statereader.values.JsonText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

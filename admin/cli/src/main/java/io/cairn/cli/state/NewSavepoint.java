@@ -1,17 +1,17 @@
 package io.cairn.cli.state;
 
-import io.cairn.agent.inspect.InspectException;
-import io.cairn.agent.inspect.OperatorReader;
-import io.cairn.agent.inspect.StoredOperator;
-import io.cairn.agent.inspect.rows.RowCursor;
-import io.cairn.agent.inspect.rows.StoredRows;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.offline.StoredCheckpoint;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
-import io.cairn.coordinator.leader.StorePaths;
+import io.cairn.coordinator.leader.files.StorePaths;
+import io.cairn.statereader.InspectException;
+import io.cairn.statereader.OperatorReader;
+import io.cairn.statereader.StoredOperator;
+import io.cairn.statereader.rows.RowCursor;
+import io.cairn.statereader.rows.StoredRows;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.state.SnapshotBuilder;

@@ -1,9 +1,9 @@
 package io.cairn.cli.state;
 
-import io.cairn.agent.inspect.StateLayout;
-import io.cairn.agent.inspect.StoredOperator;
-import io.cairn.agent.inspect.rows.RowCursor;
-import io.cairn.agent.inspect.rows.RowSorter;
+import io.cairn.statereader.StateLayout;
+import io.cairn.statereader.StoredOperator;
+import io.cairn.statereader.rows.RowCursor;
+import io.cairn.statereader.rows.RowSorter;
 import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.SnapshotBuilder;
 import java.io.Closeable;

@@ -1,16 +1,16 @@
 package io.cairn.cli.state;
 
 import io.cairn.agent.app.DeclaredState;
-import io.cairn.agent.app.JobClassPath;
-import io.cairn.agent.inspect.InspectException;
+import io.cairn.agent.code.JobClassPath;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.LibraryJars;
 import io.cairn.cli.flink.FlinkStateCode;
 import io.cairn.cli.offline.CheckpointAddress;
 import io.cairn.cli.output.OutputOptions;
+import io.cairn.cli.wanted.LibraryJars;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.leader.StorePaths;
+import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.process.ExitCode;
+import io.cairn.statereader.InspectException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

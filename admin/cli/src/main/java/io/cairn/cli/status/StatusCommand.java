@@ -2,7 +2,7 @@ package io.cairn.cli.status;
 
 import io.cairn.admin.AdminException;
 import io.cairn.cli.CliException;
-import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.client.AdminOptions;
 import io.cairn.process.ExitCode;
 import java.io.PrintWriter;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.cairn.admin.answer.CheckpointHistory;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.HealthInfo;
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.cli.admin.Majority;
+import io.cairn.cli.client.Majority;
 import io.cairn.process.Daemons;
 import java.util.ArrayList;
 import java.util.Comparator;

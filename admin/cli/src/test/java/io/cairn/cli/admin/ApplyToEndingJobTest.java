@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CairnMain;
+import io.cairn.cli.wanted.LibraryJars;
 import io.cairn.process.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -88,7 +88,7 @@ public final class RecordedApi implements AutoCloseable {
   }
 
   /** The header of each that was asked; empty when it had none. */
-  List<String> authorizations() {
+  public List<String> authorizations() {
     return authorizations;
   }
 

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Api;
-import io.cairn.agent.inspect.values.JsonText;
+import io.cairn.statereader.values.JsonText;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

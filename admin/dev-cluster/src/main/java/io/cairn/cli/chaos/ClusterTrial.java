@@ -4,7 +4,7 @@ import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.Answers;
 import io.cairn.admin.answer.JobInfo;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.VisibleText;
 import io.cairn.trial.Proof;

@@ -1,10 +1,10 @@
 package io.cairn.cli.chaos;
 
-import io.cairn.agent.app.JobClassPath;
+import io.cairn.agent.code.JobClassPath;
 import io.cairn.api.Job;
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.flink.PlannedJob;
 import io.cairn.cli.flink.ProgramTemplate;
+import io.cairn.cli.wanted.JobSubmission;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;

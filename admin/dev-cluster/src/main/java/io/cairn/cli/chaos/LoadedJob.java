@@ -2,7 +2,7 @@ package io.cairn.cli.chaos;
 
 import io.cairn.api.Job;
 import io.cairn.api.JobDefinitionException;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,7 +1,7 @@
 package io.cairn.cli.chaos;
 
 import io.cairn.api.Job;
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import java.io.Closeable;
 import java.util.Map;
 

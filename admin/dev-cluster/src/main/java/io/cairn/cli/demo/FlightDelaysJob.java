@@ -1,6 +1,6 @@
 package io.cairn.cli.demo;
 
-import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.examples.flights.FlightDelays;
 import io.cairn.localcluster.LocalCluster;
 import java.io.IOException;

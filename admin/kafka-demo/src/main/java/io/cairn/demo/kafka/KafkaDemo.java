@@ -2,8 +2,8 @@ package io.cairn.demo.kafka;
 
 import io.cairn.admin.AdminException;
 import io.cairn.admin.answer.Accepted;
-import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.cli.wanted.JobSubmission;
 import io.cairn.demo.kafka.Totals.Total;
 import io.cairn.kafka.Kafka;
 import io.cairn.localcluster.ClusterPlan;

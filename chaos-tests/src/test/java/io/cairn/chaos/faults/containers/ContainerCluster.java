@@ -3,7 +3,7 @@ package io.cairn.chaos.faults.containers;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Network.Ipam;
 import io.cairn.admin.AdminClient;
-import io.cairn.cli.admin.AdminClients;
+import io.cairn.cli.client.AdminClients;
 import io.cairn.localcluster.Await;
 import io.cairn.process.HostPort;
 import io.cairn.process.launch.Jvm;

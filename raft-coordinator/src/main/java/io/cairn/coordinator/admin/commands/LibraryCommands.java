@@ -11,7 +11,7 @@ import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
-import io.cairn.coordinator.leader.LibraryFiles;
+import io.cairn.coordinator.leader.files.LibraryFiles;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;

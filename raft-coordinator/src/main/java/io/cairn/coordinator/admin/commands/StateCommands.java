@@ -18,7 +18,7 @@ import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.inspection.KeyLookups;
-import io.cairn.coordinator.leader.StorePaths;
+import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.time.Duration;
 import java.util.ArrayList;

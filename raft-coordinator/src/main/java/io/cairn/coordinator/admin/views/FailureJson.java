@@ -1,7 +1,7 @@
 package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.FailureInfo;
-import io.cairn.coordinator.checkpoint.state.Failure;
+import io.cairn.coordinator.checkpoint.failure.Failure;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.process.PrivateText;

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -8,7 +9,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import java.util.function.Predicate;
 
 /** The rules for completing a checkpoint once its metadata is durable. */

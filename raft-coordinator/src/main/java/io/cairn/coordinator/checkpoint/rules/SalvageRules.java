@@ -1,5 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.failure.RestartBudget;
+import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
@@ -7,8 +9,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.RestartBudget;
-import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;

@@ -1,6 +1,8 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;

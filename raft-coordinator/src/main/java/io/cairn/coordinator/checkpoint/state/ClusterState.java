@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
+import io.cairn.coordinator.checkpoint.setting.SettingsHistory;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Hash64;

@@ -1,6 +1,9 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.api.SinceLevel;
+import io.cairn.coordinator.checkpoint.failure.FailureGap;
+import io.cairn.coordinator.checkpoint.failure.FailureHistory;
+import io.cairn.coordinator.checkpoint.failure.Restores;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Editable;

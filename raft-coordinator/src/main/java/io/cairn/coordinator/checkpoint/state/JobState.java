@@ -1,6 +1,9 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.failure.RestartBudget;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Editable;

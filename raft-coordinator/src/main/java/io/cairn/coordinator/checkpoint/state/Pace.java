@@ -1,5 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.setting.JobSettings;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import java.util.Locale;
 
 /**

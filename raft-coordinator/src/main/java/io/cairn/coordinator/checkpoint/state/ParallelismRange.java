@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

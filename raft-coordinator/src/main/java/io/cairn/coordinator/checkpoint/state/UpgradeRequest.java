@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;

@@ -11,13 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
+import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.setting.SettingsHistory;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
-import io.cairn.coordinator.checkpoint.state.Setting;
-import io.cairn.coordinator.checkpoint.state.SettingsHistory;
 import io.cairn.coordinator.http.Body;
 import io.cairn.process.security.Principal;
 import io.cairn.protocol.FormatLevel;

@@ -3,9 +3,9 @@ package io.cairn.cli.state.file;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.agent.inspect.values.BadValueException;
-import io.cairn.agent.inspect.values.JsonText;
-import io.cairn.agent.inspect.values.ValueCodec;
+import io.cairn.statereader.values.BadValueException;
+import io.cairn.statereader.values.JsonText;
+import io.cairn.statereader.values.ValueCodec;
 import java.util.Arrays;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.cairn.cli.state.file;
 
-import io.cairn.agent.inspect.values.BadValueException;
-import io.cairn.agent.inspect.values.Shape;
 import io.cairn.cli.state.file.ReadOptions.DecimalMark;
+import io.cairn.statereader.values.BadValueException;
+import io.cairn.statereader.values.Shape;
 import java.io.IOException;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -2,12 +2,12 @@ package io.cairn.cli.state.file;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.cairn.agent.inspect.values.BadValueException;
-import io.cairn.agent.inspect.values.Shape;
 import io.cairn.api.files.RecordWriter;
 import io.cairn.cli.CliException;
 import io.cairn.formats.text.TextEncoding;
 import io.cairn.process.ExitCode;
+import io.cairn.statereader.values.BadValueException;
+import io.cairn.statereader.values.Shape;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;

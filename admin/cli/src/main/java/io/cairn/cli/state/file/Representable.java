@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.cairn.agent.inspect.values.TimeNode;
+import io.cairn.statereader.values.TimeNode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

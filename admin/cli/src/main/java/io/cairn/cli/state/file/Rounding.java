@@ -1,8 +1,8 @@
 package io.cairn.cli.state.file;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.agent.inspect.values.BadValueException;
-import io.cairn.agent.inspect.values.Shape;
+import io.cairn.statereader.values.BadValueException;
+import io.cairn.statereader.values.Shape;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -1,0 +1,141 @@
+package io.cairn.cli.wanted;
+
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.cli.CliException;
+import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.process.ExitCode;
+import io.cairn.process.config.ConfigException;
+import io.cairn.protocol.FormatLevel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A set of job files that are applied together. Each job that is applied with {@code --prune} gets
+ * the list's number as a setting. The replicated log therefore knows which jobs are on the list,
+ * and no job that somebody has submitted by hand is ever stopped.
+ */
+public final class JobList {
+  private static final long POLL_MILLIS = 500;
+
+  private final AdminClient client;
+  private final Duration timeout;
+
+  public JobList(AdminClient client, Duration timeout) {
+    this.client = client.retryingFor(Deployments.PATIENCE);
+    this.timeout = timeout;
+  }
+
+  /**
+   * Reads job files, and the YAML files in directories.
+   *
+   * @param mistakes receives the mistake of each file that cannot be read
+   * @throws CliException if two files describe the same job
+   */
+  public static List<JobFile> read(List<Path> named, Consumer<ConfigException> mistakes) {
+    Map<String, Path> files = new HashMap<>();
+    List<JobFile> jobs = new ArrayList<>();
+    for (Path path : named) {
+      for (Path file : Files.isDirectory(path) ? filesIn(path) : List.of(path)) {
+        JobFile job;
+        try {
+          job = JobFile.read(file);
+        } catch (ConfigException e) {
+          mistakes.accept(e);
+          continue;
+        }
+        Path other = files.put(job.name(), file);
+        if (other != null) {
+          throw new CliException(
+              ExitCode.USAGE,
+              "%s and %s both describe the job %s; give one another name"
+                  .formatted(other, file, job.name()));
+        }
+        jobs.add(job);
+      }
+    }
+    return jobs;
+  }
+
+  private static List<Path> filesIn(Path directory) {
+    try (Stream<Path> all = Files.list(directory)) {
+      return all.filter(file -> String.valueOf(file.getFileName()).matches("(?i)[^.].*\\.ya?ml"))
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw new CliException(ExitCode.USAGE, directory + " cannot be listed: " + e, e);
+    }
+  }
+
+  /** Returns the format level at which a cluster can store all that these files say. */
+  public static int formatLevel(List<JobFile> files) {
+    int level = files.isEmpty() ? FormatLevel.FIRST : Setting.JOB_LIST.level();
+    for (Setting setting : Setting.values()) {
+      if (files.stream().anyMatch(file -> file.job().settings().containsKey(setting.shown()))) {
+        level = Math.max(level, setting.level());
+      }
+    }
+    return level;
+  }
+
+  /** Returns the newest job of a name, or null if there is none. */
+  public @Nullable JobInfo find(String name) throws InterruptedException {
+    try {
+      return client.job("name:" + name).info();
+    } catch (AdminException e) {
+      if (e.isNotFound()) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  /** Returns the jobs that belong to the list and have not ended, but have no file any more. */
+  public List<JobInfo> takenOff(int list, List<JobFile> wanted) throws InterruptedException {
+    Set<String> names = wanted.stream().map(JobFile::name).collect(Collectors.toSet());
+    List<JobInfo> found = new ArrayList<>();
+    for (JobInfo job : client.jobs()) {
+      if (!job.hasEnded() && !names.contains(job.name())) {
+        Map<String, Long> settings = client.job(job.id()).settings(1).numbers();
+        if (settings.getOrDefault(Setting.JOB_LIST.shown(), 0L) == list) {
+          found.add(job);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Stops a job with a savepoint. If {@code waits} is set, this returns when the job has ended. */
+  public void stop(JobInfo job, boolean waits) throws InterruptedException {
+
+    if (!job.aboutToEnd()) {
+      client.job(job.id()).stopWithSavepoint("");
+    }
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (waits) {
+      JobInfo now = client.job(job.id()).info();
+      String state = now.state();
+      if (state.equals("FINISHED")) {
+        return;
+      }
+      if (now.hasEnded() || System.nanoTime() - deadline > 0) {
+        throw new CliException(
+            ExitCode.FAILED,
+            "it has not stopped with a savepoint, and is " + state + "; see 'cairn job show'");
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.cairn.statereader.rows;
+
+import io.cairn.api.bare.Rows;
+import io.cairn.storage.snapshot.Bytes;
+import io.cairn.storage.snapshot.CorruptSnapshotException;
+import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.snapshot.SnapshotReader;
+import io.cairn.storage.snapshot.StoredSnapshot;
+import io.cairn.storage.state.SchemaRows;
+import io.cairn.storage.state.TaskStateFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The rows and the operator state in the snapshot of one task. Opening it reads only the list of
+ * files and RocksDB's manifest. Only one thread may use an instance.
+ */
+public final class StoredRows {
+  /** The column family with the schemas and other metadata. */
+  public static final String METADATA = Manifest.DEFAULT_FAMILY;
+
+  /** As a limit for values, this asks for a cursor that knows their sizes and may omit them. */
+  public static final int SIZES_ONLY = 0;
+
+  private static final String DATABASE = "db/";
+
+  private final String task;
+  private final Map<String, SnapshotReader.StoredFile> files;
+  private final Map<String, List<Manifest.LiveFile>> live;
+  private final Map<String, List<Map.Entry<Bytes, Bytes>>> small;
+
+  /** Opens the snapshot of the task with the given name. */
+  public StoredRows(SnapshotReader reader, String task, StoredSnapshot snapshot)
+      throws IOException {
+    this.task = task;
+    this.files = reader.files(task, snapshot);
+    if (files.containsKey(DATABASE + "CURRENT")) {
+      String manifest = new String(whole(DATABASE + "CURRENT"), StandardCharsets.UTF_8).strip();
+      this.live = Manifest.read(file(DATABASE + manifest));
+      this.small = Map.of();
+    } else {
+      this.live = Map.of();
+      this.small = taskState().families();
+    }
+  }
+
+  /** Returns the metadata of a table of a bare operator, for each range of key groups. */
+  public List<byte[]> tableMetadata(String family) throws IOException {
+    String rows = SchemaRows.TABLE_METADATA + family;
+    byte[] from = (rows + '/').getBytes(StandardCharsets.UTF_8);
+    byte[] until = (rows + (char) ('/' + 1)).getBytes(StandardCharsets.UTF_8);
+    List<byte[]> all = new ArrayList<>();
+    for (RowCursor cursor = rows(METADATA, from, until, Rows.MAX_METADATA_BYTES); cursor.next(); ) {
+      all.add(cursor.value());
+    }
+    return all;
+  }
+
+  /** Reads the task's operator state. */
+  public SortedMap<String, TaskStateFile.Entry> operatorState() throws IOException {
+    return taskState().entries();
+  }
+
+  /**
+   * Returns the size of the files that hold a column family. A small state has no files of its own,
+   * so the size of its rows is returned.
+   */
+  public long storedBytes(String family) throws IOException {
+    long bytes = 0;
+    for (Manifest.LiveFile one : live.getOrDefault(family, List.of())) {
+      bytes += sst(one).length();
+    }
+    for (Map.Entry<Bytes, Bytes> row : small.getOrDefault(family, List.of())) {
+      bytes += row.getKey().length() + row.getValue().length();
+    }
+    return bytes;
+  }
+
+  /** Returns the files that hold rows, by their level. Compactions replace low levels soonest. */
+  public SortedMap<Integer, List<SnapshotReader.StoredFile>> filesByLevel() throws IOException {
+    SortedMap<Integer, List<SnapshotReader.StoredFile>> levels = new TreeMap<>();
+    levels.put(-1, List.of(file(LocalSnapshot.TASK_STATE_FILE)));
+    for (List<Manifest.LiveFile> family : live.values()) {
+      for (Manifest.LiveFile one : family) {
+        levels.computeIfAbsent(one.level(), level -> new ArrayList<>()).add(sst(one));
+      }
+    }
+    return levels;
+  }
+
+  /**
+   * Returns a cursor over the rows of a column family, which is empty if there is no such family.
+   *
+   * @param from the first key
+   * @param until the key at which the cursor ends, exclusive
+   * @param maxValueBytes the size above which a row causes a {@link RowTooLargeException}
+   */
+  public RowCursor.Seekable rows(String family, byte[] from, byte[] until, int maxValueBytes)
+      throws IOException {
+    List<Manifest.LiveFile> ssts = live.get(family);
+    RowCursor.Seekable rows =
+        ssts == null
+            ? new Listed(small.getOrDefault(family, List.of()), until)
+            : new MergedRuns(ssts, one -> new SstTable(sst(one)), until, maxValueBytes);
+    rows.skipTo(from);
+    return rows;
+  }
+
+  /** Returns whether any file of the snapshot has a trace of a key. */
+  public boolean has(KeyTraces traces) throws IOException {
+    for (Map.Entry<String, SnapshotReader.StoredFile> file : files.entrySet()) {
+      if (traces.areIn(file.getKey(), file.getValue())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  static IOException unsupported(String what) {
+    return new IOException(
+        "the state has " + what + ", which this release cannot read: use a newer release");
+  }
+
+  private TaskStateFile taskState() throws IOException {
+    return TaskStateFile.parse(whole(LocalSnapshot.TASK_STATE_FILE), task);
+  }
+
+  private SnapshotReader.StoredFile sst(Manifest.LiveFile one) throws IOException {
+    return file(String.format(Locale.ROOT, "%s%06d.sst", DATABASE, one.number()));
+  }
+
+  private byte[] whole(String name) throws IOException {
+    SnapshotReader.StoredFile file = file(name);
+    return file.open().read(0, file.length());
+  }
+
+  private SnapshotReader.StoredFile file(String name) throws IOException {
+    SnapshotReader.StoredFile file = files.get(name);
+    if (file == null) {
+      throw new CorruptSnapshotException(name, 0, task, "is missing from the snapshot");
+    }
+    return file;
+  }
+
+  /** A cursor over the rows of a small state, which are in memory. */
+  private static final class Listed implements RowCursor.Seekable {
+    private final Iterator<Map.Entry<Bytes, Bytes>> rest;
+    private final byte[] until;
+    private byte[] from = {};
+    private byte[] key = {};
+    private byte[] value = {};
+
+    Listed(List<Map.Entry<Bytes, Bytes>> rows, byte[] until) {
+      this.rest = rows.iterator();
+      this.until = until;
+    }
+
+    @Override
+    public void skipTo(byte[] target) {
+      from = target;
+    }
+
+    @Override
+    public boolean next() {
+      while (rest.hasNext()) {
+        Map.Entry<Bytes, Bytes> row = rest.next();
+        key = row.getKey().toByteArray();
+        if (Arrays.compareUnsigned(key, from) >= 0) {
+          value = row.getValue().toByteArray();
+          return Arrays.compareUnsigned(key, until) < 0;
+        }
+      }
+      return false;
+    }
+
+    @Override
+    public byte[] key() {
+      return key;
+    }
+
+    @Override
+    public byte[] value() {
+      return value;
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package io.cairn.coordinator.leader.agents;
+
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.progress.TaskPace;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * The upload errors, connection failures and counters of tasks that agents report in their
+ * heartbeats, and the leader's own trouble with the blob store. Implementations are thread-safe.
+ */
+@FunctionalInterface
+public interface AgentTroubles {
+  /** An instance that reports no problems. */
+  AgentTroubles NONE = (job, checkpoint, task) -> "";
+
+  /**
+   * Returns the error of the task's last upload, or an empty string if there was no error. The task
+   * retries a failed upload.
+   */
+  String trouble(JobId job, CheckpointId checkpoint, int task);
+
+  /** Returns why this coordinator cannot use the blob store, or an empty string if it can. */
+  default String storeTrouble() {
+    return "";
+  }
+
+  /** Returns the agents that this agent cannot connect to. */
+  default Set<AgentId> unreachable(AgentState from, ClusterState state) {
+    return Set.of();
+  }
+
+  /** Returns the recent ends of agents that a job may have caused, oldest first. */
+  default List<AgentKills.Kill> killsIn(ClusterState state) {
+    return List.of();
+  }
+
+  /** Returns the recent reports of a job's tasks, by task number. */
+  default SortedMap<Integer, TaskPace> tasksOf(JobId job) {
+    return Collections.emptySortedMap();
+  }
+}

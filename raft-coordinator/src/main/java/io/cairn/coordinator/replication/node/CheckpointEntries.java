@@ -1,0 +1,25 @@
+package io.cairn.coordinator.replication.node;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import java.util.List;
+
+/**
+ * Recognizes the Raft log entries that advance a checkpoint. Some failpoints, which let tests
+ * inject a fault at a chosen place in the code, fire only for such entries.
+ */
+final class CheckpointEntries {
+  private CheckpointEntries() {}
+
+  /** Returns whether any of the events advances a checkpoint. */
+  static boolean isOne(List<Event> events) {
+    for (Event event : events) {
+      if (event instanceof Event.CheckpointRequest
+          || event instanceof Event.Acked
+          || event instanceof Event.MetadataDurable
+          || (event instanceof Event.TaskStatusUpdate update && update.checkpoint().value() > 0)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
