@@ -56,11 +56,15 @@ final class RoundTripTest {
 
   @Test
   void everyKindOfStateGoesToCairnAndBackAtOtherParallelisms() throws Exception {
-    Trip trip = trip(Medley::later);
-    OnFlink.Job first = flink.start(trip.leg(2, 500).with(Medley::first));
-    Path imported =
-        first.readTo(200).awaitEndedSubtask(Medley.RULES).readTo(500).savepointAndCancel();
-    assertTrue(trip.pendingFiles() > 0);
+    Trip trip;
+    Path imported;
+    int tries = 0;
+    do { // The savepoint must have files to commit. In rare runs, Flink leaves none.
+      trip = new Trip(directory.resolve("trip-" + tries), END, Medley::later);
+      OnFlink.Job first = flink.start(trip.leg(2, 500).with(Medley::first));
+      imported = first.readTo(200).awaitEndedSubtask(Medley.RULES).readTo(500).savepointAndCancel();
+    } while (trip.pendingFiles() == 0 && ++tries < 3);
+    assertTrue(trip.pendingFiles() > 0, "Flink has left no file to commit");
     assertTrue(Savepoints.operator(imported, Medley.RULES).isFullyFinished());
     long importedId = Savepoints.metadata(imported).getCheckpointId();
 
