@@ -177,6 +177,27 @@ class KubernetesIT {
     assertEquals(before, node.type(secrets));
   }
 
+  /** The later tests of this release then run on the slim image. */
+  @Test
+  @Order(5)
+  void theClusterMovesToTheSlimImage() throws Exception {
+    Path archives = Path.of("../build/distribution/target/slim").toAbsolutePath();
+    node.type(
+        "mkdir ../slim; cd ../slim; tar xzf %s/cairn-*.tar.gz; cd cairn-*/; deploy/docker/build"
+            .formatted(archives));
+    node.type("docker save cairn:slim | ctr -n k8s.io images import -");
+    Files.writeString(
+        directory.resolve("numbers.yaml"), "image: {tag: slim}\n", StandardOpenOption.APPEND);
+
+    step("helm upgrade to the slim image", 0, () -> node.type(UPGRADE));
+
+    for (String pod : List.of(COORDINATOR + 0, AGENT + 0)) {
+      String size = node.type("kubectl exec " + pod + " -- du -sb /opt/cairn");
+      System.out.print(size);
+      assertTrue(Long.parseLong(size.split("\\s", 2)[0]) <= 150_000_000, size);
+    }
+  }
+
   private Set<String> uids() throws Exception {
     String selected = "kubectl get pods -l 'app in (cairn-coordinator,cairn-agent)'";
     return Set.of(node.type(selected + " -o 'jsonpath={.items[*].metadata.uid}'").split(" ", -1));
@@ -195,7 +216,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void anAgentIsEvictedAndTheAgentsAreScaled() throws Exception {
     step("an agent evicted", 0, () -> evict(busyAgent()));
     step(
@@ -215,7 +236,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void anAgentsTokenIsGoodForItsOwnPodAndOnlyWhileThatExists() throws Exception {
     String pod = AGENT + 0;
     assertEquals(
@@ -251,7 +272,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void aCoordinatorsVolumeIsLostAndAllCertificatesAreRenewed() throws Exception {
     step(
         "the leader's volume lost",
@@ -276,7 +297,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void aRolloutWithAWrongImageOrSecretStopsAtTheFirstPod() throws Exception {
     node.type(
         "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=other -keyout"
@@ -310,7 +331,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void allPodsAreDeletedAndComeBackByThemselves() throws Exception {
     step(
         "all pods deleted",
@@ -322,7 +343,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void aFlinkJarAndSqlAreInstalledChangedAndRolledBackByHelmAlone() throws Exception {
     ChartFlinkJobs jobs = new ChartFlinkJobs(node.volume("cairn-shared"));
     ChartFlinkJobs.writeImage(directory.resolve("flink"));
@@ -343,7 +364,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void aBackupIsMadeAndTheOutputIsExact() throws Exception {
     node.type(
         "kubectl create job backup --from=cronjob/cairn-backup; kubectl wait"
@@ -360,7 +381,7 @@ class KubernetesIT {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void aWrongFirstInstallIsCorrectedByAnUpgrade() throws Exception {
     String values = " deploy/helm -n second -f deploy/helm/one-node.yaml --set jobs.flights=null";
     node.type("helm install --create-namespace cairn" + values + " --set image.tag=wrong");
