@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
@@ -25,6 +26,7 @@ class PrometheusFilesTest {
   private static final Pattern PAGE = Pattern.compile("docs/(\\w+\\.md)(?:#([\\w-]+))?");
 
   @Test
+  @Tag("full")
   void promtoolAcceptsAllFilesAndTheirTests() throws Exception {
     Tool promtool = Tool.named("promtool");
     promtool.run(FILES, "check", "rules", "cairn-rules.yaml");

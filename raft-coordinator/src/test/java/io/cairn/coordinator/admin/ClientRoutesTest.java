@@ -36,10 +36,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls every method of the client, through a proxy that notes what the real server answers. */
+@Tag("slow") // Some routes wait for what never happens here.
 class ClientRoutesTest {
   /** These routes are other spellings of routes that the client uses. */
   private static final Set<String> ALIASES =

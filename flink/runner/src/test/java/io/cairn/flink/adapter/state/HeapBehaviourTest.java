@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares state that holds objects with Flink's heap backend, through evictions and restores. */
 final class HeapBehaviourTest {
-  private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 30 : 2;
+  private static final int SEEDS = Boolean.getBoolean("cairn.full") ? 30 : 1;
   private static final VoidNamespaceSerializer NAMESPACES = VoidNamespaceSerializer.INSTANCE;
 
   /** Its version is stored, but is no part of its identity. */
