@@ -35,6 +35,9 @@ final class PendingLimit {
   private long interval;
   private long intervalBefore;
 
+  /** The first snapshot is delayed at random, so the lowest limit could last long before it. */
+  private int dueRows = USUAL_ROWS;
+
   /**
    * Creates an instance.
    *
@@ -53,6 +56,7 @@ final class PendingLimit {
     intervalBefore = interval;
     interval = now - lastNanos;
     lastNanos = now;
+    dueRows = LEAST_ROWS;
   }
 
   /** Returns the current limit. */
@@ -63,6 +67,6 @@ final class PendingLimit {
       return USUAL_ROWS;
     }
     double left = Math.max(0, EARLY * expected - passed);
-    return (int) Math.min(MOST_ROWS, LEAST_ROWS + left / NANOS_PER_ROW);
+    return (int) Math.min(MOST_ROWS, dueRows + left / NANOS_PER_ROW);
   }
 }

@@ -17,6 +17,9 @@ final class PendingLimitTest {
   void theLimitHasFallenBeforeTheSnapshotIsDue() {
     PendingLimit limit = new PendingLimit(Duration.ofSeconds(10), () -> nanos);
     assertEquals(PendingLimit.MOST_ROWS, limit.rows());
+    passSeconds(10);
+    assertEquals(PendingLimit.USUAL_ROWS, limit.rows());
+    limit.snapshot();
     passSeconds(8.5);
     assertTrue(PendingLimit.LEAST_ROWS < limit.rows() && limit.rows() < PendingLimit.MOST_ROWS);
     passSeconds(1);
@@ -47,6 +50,8 @@ final class PendingLimitTest {
   void theLowestLimitDoesNotLastIfNoSnapshotComes() {
     assertEquals(PendingLimit.USUAL_ROWS, new PendingLimit(Duration.ZERO, () -> nanos).rows());
     PendingLimit limit = new PendingLimit(Duration.ofSeconds(10), () -> nanos);
+    passSeconds(10);
+    limit.snapshot();
     passSeconds(19);
     assertEquals(PendingLimit.LEAST_ROWS, limit.rows());
     passSeconds(1);
