@@ -4,10 +4,12 @@ import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -35,9 +37,14 @@ final class SavepointInvariants {
       return;
     }
     boolean takenBack = event instanceof Event.StopJob stop && stop.mode() == StopMode.CONTINUE;
-    require(
-        takenBack || old.savepoints().stop() == null || isSame(old, job),
-        "a stop with a savepoint was forgotten");
+    if (!takenBack && old.savepoints().stop() != null) {
+      require(
+          isSame(old, job),
+          "a stop with a savepoint was forgotten: "
+              + old.savepoints().stop()
+              + " became "
+              + job.savepoints().stop());
+    }
     require(
         Objects.equals(provenOrigin(old), provenOrigin(job)), "where the job began was changed");
     for (CheckpointState was : old.checkpoints().values()) {
@@ -57,7 +64,7 @@ final class SavepointInvariants {
     return job.savepoints().proven().origin();
   }
 
-  /** It may only have been put off. */
+  /** Returns whether the job has the same request to stop, which may have been postponed. */
   private static boolean isSame(JobState old, JobState job) {
     JobSavepoints.Stop was = old.savepoints().stop();
     JobSavepoints.Stop now = job.savepoints().stop();
@@ -65,7 +72,28 @@ final class SavepointInvariants {
         && now != null
         && was.name().equals(now.name())
         && was.who().equals(now.who())
-        && was.notBeforeElapsedMillis() <= now.notBeforeElapsedMillis();
+        && (was.notBeforeElapsedMillis() <= now.notBeforeElapsedMillis()
+            || abortsAtEndOfInput(old, job));
+  }
+
+  /**
+   * A job whose input has ended takes its savepoint without waiting for the pause to end. If that
+   * savepoint is aborted too, the new pause can end before the previous one would have.
+   */
+  private static boolean abortsAtEndOfInput(JobState old, JobState job) {
+    AttemptState attempt = old.attempt();
+    boolean aborts = false;
+    for (CheckpointState was : old.checkpoints().values()) {
+      CheckpointState now = job.checkpoint(was.id());
+      aborts |=
+          was.kind() == CheckpointKind.FINAL_SAVEPOINT
+              && was.status() != CheckpointStatus.ABORTED
+              && now != null
+              && now.status() == CheckpointStatus.ABORTED;
+    }
+    return aborts
+        && attempt != null
+        && attempt.sourcesAtEnd() == old.spec().graph().countOf(OperatorNode.Kind.SOURCE);
   }
 
   /** Whoever restores from a cut of another job, it is there. */
