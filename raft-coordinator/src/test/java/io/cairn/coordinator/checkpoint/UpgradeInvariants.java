@@ -102,8 +102,9 @@ final class UpgradeInvariants {
         JobGraph ran = job.graphOf(job.attemptNumber());
         int instance = Math.min(graph.instanceOf(task), ran.operator(sink).parallelism() - 1);
         AttemptTask row = job.attempt().tasks().get(ran.firstTask(sink) + instance);
+        // After a restart from an older checkpoint, the sink has committed more than the cut.
         require(
-            row != null && row.committed().equals(job.newestCompleted()),
+            row != null && row.committed().compareTo(job.newestCompleted()) >= 0,
             "a sink is dropped before it has committed the cut");
       }
     }
