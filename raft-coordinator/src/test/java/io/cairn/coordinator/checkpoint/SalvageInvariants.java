@@ -36,7 +36,7 @@ final class SalvageInvariants {
     if (old != null
         && old.status() == JobStatus.SALVAGING
         && job.status() == JobStatus.RESTARTING
-        && !job.newestCompleted().equals(old.newestCompleted())) {
+        && job.newestCompleted().compareTo(old.newestCompleted()) > 0) {
       CheckpointState restored = job.checkpoint(job.newestCompleted());
       require(
           restored != null && restored.attempt().equals(job.attemptNumber()),
