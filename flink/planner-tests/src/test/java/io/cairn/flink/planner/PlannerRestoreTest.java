@@ -30,6 +30,11 @@ final class PlannerRestoreTest {
   /** A test of an endless job waits for its rows without a limit. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
 
+  private static final Pattern PROCESSING_TIME_WINDOW = Pattern.compile("window.*proc-?time");
+
+  /** In Flink's tests, a window in processing time ends at every multiple of this time. */
+  private static final long WINDOW_MILLIS = 5_000;
+
   private static final int MIN_RESTORED = FlinkVersions.current().startsWith("1.") ? 170 : 200;
   private static final AtomicInteger restored = new AtomicInteger();
 
@@ -42,12 +47,27 @@ final class PlannerRestoreTest {
         .map(test -> dynamicTest(test.name(), () -> run(test)));
   }
 
-  private static void run(RestoreCase test) {
+  private static void run(RestoreCase test) throws InterruptedException {
+    if (PROCESSING_TIME_WINDOW.matcher(test.name()).find()) {
+      awaitFirstSecondOfWindow();
+    }
     List<Plan> plans =
-        assertTimeoutPreemptively(TIME_LIMIT, () -> CairnEnvironment.run(directory, test::run));
+        assertTimeoutPreemptively(
+            TIME_LIMIT, () -> CairnEnvironment.run(directory, test::run), test.name());
     assertEquals(1, plans.size(), "jobs that have run on Cairn");
     if (plans.get(0).savepoint().isPresent()) {
       restored.incrementAndGet();
+    }
+  }
+
+  /**
+   * Flink's tests of windows in processing time expect all input rows in one window. They would
+   * wait for ever if the clock passed the end of a window between two rows.
+   */
+  private static void awaitFirstSecondOfWindow() throws InterruptedException {
+    long elapsed = System.currentTimeMillis() % WINDOW_MILLIS;
+    if (elapsed > 1_000) {
+      Thread.sleep(WINDOW_MILLIS - elapsed);
     }
   }
 
