@@ -3,7 +3,6 @@ package io.cairn.chaos;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.agent.channel.WishForgotten;
 import io.cairn.chaos.harness.ChaosOptions;
 import io.cairn.chaos.harness.ChaosResult;
 import io.cairn.chaos.harness.ChaosRun;
@@ -37,6 +36,17 @@ class PlantedProcessBugsIT {
     }
   }
 
+  /** Keeps a chain paused once one of its buffers has had to wait for credit. */
+  public static final class NeverResumed {
+    private NeverResumed() {}
+
+    @SuppressWarnings("UnusedVariable") // the assignment changes the field
+    @Advice.OnMethodExit
+    static void exit(@Advice.FieldValue(value = "pausing", readOnly = false) int pausing) {
+      pausing = 1;
+    }
+  }
+
   @Test
   void aFileThatIsDeletedOneCheckpointEarlyIsCaught() throws Exception {
     mustBeCaught(
@@ -49,12 +59,12 @@ class PlantedProcessBugsIT {
         "--nemesis kill-follower@time --rounds 3 --workload sequence --seed 1");
   }
 
-  /** Its checkpoints complete all the same. */
+  /** The job's checkpoints still complete, so only the check of its output can find this bug. */
   @Test
   void aSenderThatPausesAndIsNeverWokenIsCaught() throws Exception {
     mustBeCaught(
-        "io.cairn.agent.channel.Credits",
-        Advice.to(WishForgotten.class).on(named("isReady")),
+        "io.cairn.agent.task.exchange.ChainOutputs",
+        Advice.to(NeverResumed.class).on(named("sent")),
         "output comes as long as there is input",
         "--nemesis kill-follower@time --rounds 2 --workload slow --seed 18");
   }
