@@ -79,6 +79,11 @@ class DashboardForLongIT {
     return looks.stream().mapToDouble(metric).sorted().skip(looks.size() / 2).findFirst().orElse(0);
   }
 
+  /** A look may include an answer that the page is just reading, which has about a megabyte. */
+  private static long leastBytes(List<Look> looks) {
+    return looks.stream().mapToLong(Look::bytes).min().orElseThrow();
+  }
+
   @Test
   void neitherThePageNorItsCostGrows() throws Exception {
     Browser.assumeInstalled();
@@ -97,7 +102,7 @@ class DashboardForLongIT {
       System.out.println("left open for " + LONG + ": " + looks);
       List<Look> first = looks.subList(0, LOOKS);
       List<Look> second = looks.subList(LOOKS, 2 * LOOKS);
-      assertGrowsLess(MORE_HELD, median(first, Look::bytes), median(second, Look::bytes));
+      assertGrowsLess(MORE_HELD, leastBytes(first), leastBytes(second));
       assertGrowsLess(MORE_HELD, median(first, Look::nodes), median(second, Look::nodes));
       assertGrowsLess(MORE_WORK, median(first, Look::cores), median(second, Look::cores));
     }
