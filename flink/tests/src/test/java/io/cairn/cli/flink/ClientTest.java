@@ -216,7 +216,7 @@ class ClientTest {
   @Test
   void batchModeIsRefused() {
     assertSays(
-        "a.sql:1: job .* cannot run on Cairn: it is in batch mode.*",
+        "a.sql:1: Cairn has no batch mode; set execution.runtime-mode to STREAMING.*",
         () ->
             new Commands("", Map.of())
                 .sql(
