@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,7 +56,6 @@ abstract class ErasureScenario extends SharedClusterScenario {
   }
 
   @Test
-  @Tag("full")
   void afterTheStepsOfTheManualNoFileHasTheKey() throws Exception {
     var unused = JobJar.withLibraries(directory.resolve("job.jar"), Customers.class);
     String file =

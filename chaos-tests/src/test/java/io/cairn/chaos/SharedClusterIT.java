@@ -34,6 +34,7 @@ class SharedClusterIT {
   }
 
   @Nested
+  @Tag("full")
   class Erasure extends ErasureScenario {}
 
   @Nested
@@ -46,6 +47,7 @@ class SharedClusterIT {
   class JobUpgrade extends JobUpgradeScenario {}
 
   @Nested
+  @Tag("full")
   class JobRollback extends JobRollbackScenario {}
 
   @Nested

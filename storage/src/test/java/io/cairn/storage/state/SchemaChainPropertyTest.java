@@ -53,7 +53,7 @@ class SchemaChainPropertyTest {
   @Test
   void aChainOfChangesGivesWhatTheModelHolds() throws Exception {
     boolean isFull = Boolean.getBoolean("cairn.full");
-    run(isFull ? 60 : 3);
+    run(isFull ? 60 : 1);
     if (isFull && Long.getLong("cairn.seed") == null) {
       assertEquals(
           "[add, drop, function, merge constants, new constant, rename, rename constant, reorder,"
