@@ -137,6 +137,8 @@ class VerdictIT {
     expect(run, "the store", 2, 1, "CRITICAL: c.: does not reach the blob store");
     Files.delete(store);
     Files.move(aside, store);
+    // Until the next upload is tried, the waiting checkpoint may still raise an alarm of its own.
+    run.job().awaitNextCheckpoint();
     expect(run, "nothing but a slow line", 0, 0, "OK: ");
 
     long broken = submitBroken(run);
@@ -172,7 +174,8 @@ class VerdictIT {
     expect(run, "the next leader's disk", 1, 1, "WARNING: " + leader + ": does not answer");
     if (around.disk("a1").isPresent()) {
       filled = around.disk("a1");
-      expect(run, "and an agent's", 2, 1, "CRITICAL: flight-delays: .*No space left on device.*");
+      expect(
+          run, "and an agent's", 2, 1, "CRITICAL: flight-delays: .*the disk of agent a1 is full.*");
     }
     List<String> all = new ArrayList<>(run.cluster().coordinators());
     all.add("a1");
