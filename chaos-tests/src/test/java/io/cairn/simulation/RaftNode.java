@@ -328,13 +328,16 @@ final class RaftNode {
 
   private void snapshot(long term, String from, RaftDisk.Base base) {
     long index = base.index();
-    if (!accepts(term, from) || index <= commit) {
+    if (!accepts(term, from)) {
       return;
     }
-    world.count("raft: snapshot loaded from the leader");
-    disk.replaceBy(base);
-    commit = index;
-    up.install(index, base.bytes());
+    // A snapshot that is not needed is confirmed too, because the first answer may have been lost.
+    if (index > commit) {
+      world.count("raft: snapshot loaded from the leader");
+      disk.replaceBy(base);
+      commit = index;
+      up.install(index, base.bytes());
+    }
     network.to(id, from, node -> node.answered(term, id, index, 0));
   }
 
