@@ -80,8 +80,8 @@ class DashboardForLongIT {
   }
 
   /** A look may include an answer that the page is just reading, which has about a megabyte. */
-  private static long leastBytes(List<Look> looks) {
-    return looks.stream().mapToLong(Look::bytes).min().orElseThrow();
+  private static double leastBytes(List<Look> looks) {
+    return looks.stream().mapToDouble(Look::bytes).min().orElseThrow();
   }
 
   @Test
