@@ -96,12 +96,14 @@ final class Restarts {
 
   static void aborted(Faults faults, Event event, JobState job, CheckpointState aborted) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
+    boolean overtaken = newest != null && newest.kind() != CheckpointKind.PERIODIC;
     boolean byPeople =
         switch (aborted.abort()) {
           case JOB_ENDED -> true;
           case PERSON -> event instanceof Event.RestartJob || event instanceof Event.StopJob;
-          case NEWER_COMPLETION, NEWER_ATTEMPT ->
-              newest != null && newest.kind() != CheckpointKind.PERIODIC;
+          case NEWER_COMPLETION -> overtaken;
+          // Withdrawing a stop restarts a job whose sources have stopped already.
+          case NEWER_ATTEMPT -> overtaken || event instanceof Event.StopJob;
           default -> false;
         };
     AbortReason reason = aborted.abort();
