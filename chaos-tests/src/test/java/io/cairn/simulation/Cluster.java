@@ -219,7 +219,9 @@ final class Cluster {
   }
 
   List<String> sessionAddresses() {
-    return founders.stream().map(id -> id + ":1").toList();
+    // Whoever removes the last founder must tell the agents of the new coordinators.
+    boolean replaced = founders.stream().allMatch(id -> coordinators.get(id).isRetired());
+    return (replaced ? coordinators.keySet() : founders).stream().map(id -> id + ":1").toList();
   }
 
   SimStore store(String id, World.Life life, Runnable die) {

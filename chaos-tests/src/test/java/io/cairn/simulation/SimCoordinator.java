@@ -370,6 +370,15 @@ final class SimCoordinator {
     crash("and was removed");
   }
 
+  boolean isRetired() {
+    return retired;
+  }
+
+  /** An operator deletes the file that keeps this replica from voting. */
+  void allowVotes() {
+    disk.rebuilt();
+  }
+
   /** Who votes, as far as it knows. */
   Voters voters() {
     return disk.voters();
