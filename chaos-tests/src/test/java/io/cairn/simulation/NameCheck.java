@@ -145,11 +145,11 @@ final class NameCheck {
     begins.put(job.id().value(), SavepointMoves.idsBegin(job).value());
     present.put(name, first);
     specs.put(name, job.spec());
-    forgotten(before, after, name);
+    forgotten(event, before, after, name);
   }
 
   /** A name may count as new again only if the cluster remembers as many names as it can. */
-  private void forgotten(ClusterState before, ClusterState after, String submitted) {
+  private void forgotten(Event event, ClusterState before, ClusterState after, String submitted) {
     int jobs = after.jobs().size();
     Violation.unless(jobs <= after.limits().jobs(), "the cluster knows %d jobs", jobs);
     int names = after.names().size();
@@ -159,7 +159,11 @@ final class NameCheck {
     for (JobState job : before.jobs().values()) {
       if (after.job(job.id()) == null) {
         world.count("job forgotten");
-        Violation.unless(job.status().isEnded(), "%s is forgotten, and has not ended", job.id());
+        // A rollback that starts a new job cancels the old one in the same step.
+        boolean ended =
+            job.status().isEnded()
+                || (event instanceof VersionEvent.ReturnToCut back && back.job().equals(job.id()));
+        Violation.unless(ended, "%s is forgotten, and has not ended", job.id());
         known.add(job.spec().name());
       }
     }

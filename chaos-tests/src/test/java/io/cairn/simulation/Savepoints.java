@@ -104,6 +104,9 @@ final class Savepoints {
       submit(job, savepoint, spec);
       return "a job goes on from the savepoint";
     }
+    if (!Jobs.isOn(heir)) {
+      jobs.restore(); // It has inherited a specification without periodic checkpoints.
+    }
     return heir.newestCompleted().isNone() ? heir.id() + ": a checkpoint of its own" : "";
   }
 

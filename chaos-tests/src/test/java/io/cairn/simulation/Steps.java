@@ -2,6 +2,7 @@ package io.cairn.simulation;
 
 import io.cairn.agent.snapshot.CopyId;
 import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -118,7 +119,8 @@ final class Steps {
     for (int lane = 0; lane < graph.lanes() && places.size() == graph.tasks(); lane++) {
       CopyId copy = new CopyId(job.id().value(), Standbys.LARGE_OPERATOR, lane, graph.lanes());
       AgentId placed = places.get(Standbys.taskOf(job, copy)).agent();
-      boolean lost = leader.replica().state().agent(placed).status() == AgentStatus.LOST;
+      AgentState known = leader.replica().state().agent(placed);
+      boolean lost = known == null || known.status() == AgentStatus.LOST;
       for (SimAgent agent : cluster.agents()) {
         boolean heir = lost != agent.id.equals(placed.value());
         if (heir && agent.copies().checkpoint(copy) > 0 && agent.isAlive()) {
