@@ -99,8 +99,12 @@ public final class Simulation {
     }
     script.end();
     Recovery recovery = new Recovery(cluster, script.jobs(), progress);
-    until(() -> script.limits(ClusterLimits.USUAL));
-    until(recovery::missing);
+    until(
+        () -> {
+          // Lower limits that were proposed at the last moment may still take effect.
+          String limits = script.limits(ClusterLimits.USUAL);
+          return limits.isEmpty() ? recovery.missing() : limits;
+        });
     if (recovery.isShortOfSlots() || (cluster.setup().hasScarceSlots() && seed % 4 == 2)) {
       cluster.addLargeAgent();
       until(recovery::missing);

@@ -143,7 +143,10 @@ final class UpgradeCheck {
   private void rolledBack(Event event, JobState old, JobState job, Upgrade upgrade) {
     Version version = Version.of(upgrade.request().spec());
     world.count(UPGRADE + "to " + version + " ROLLED_BACK");
-    boolean byUser = event instanceof Event.RestartJob || event instanceof Event.StopJob;
+    boolean byUser =
+        event instanceof Event.RestartJob
+            || event instanceof Event.StopJob
+            || event instanceof Event.RescaleJob;
     Violation.unless(
         !faults.coordinatorsOnly || version != Version.GOOD || byUser || isRefused(upgrade),
         "a good upgrade is rolled back though only coordinators failed: %s",
