@@ -133,6 +133,8 @@ class HelmReleaseIT {
         "n=0; mounted() { n=$((n + 1)); %s >trust-$n; }\n".formatted(trust)
             + KubernetesIT.commandsUnder("Replace the authority")
                 .replace("cairn tls init new\n", "")
+                // No pod runs, and kubectl refuses a second restart within the same second.
+                .replace("kubectl rollout restart", "true")
                 .replace("kubectl rollout status", "mounted"));
 
     String fresh = made.certificatePem().strip();
