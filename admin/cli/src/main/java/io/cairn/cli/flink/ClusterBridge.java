@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -161,14 +162,25 @@ public final class ClusterBridge {
     try {
       launch.follow(submission, job);
     } catch (CliException e) {
-      if (!commandChecksFailures || !info(job.id()).state().equals("FAILED")) {
+      boolean failed = info(job.id()).state().equals("FAILED");
+      if (failed) {
+        unreportedFailures.put(job.id(), e);
+      }
+      if (!failed || !commandChecksFailures) {
         throw e;
       }
-      unreportedFailures.put(job.id(), e);
     }
     if (info(job.id()).hasEnded()) {
       reportedEnds.add(job.id());
     }
+  }
+
+  /** Returns the job whose failure {@link #submit} has reported with this exception, if any. */
+  public OptionalLong failedJob(RuntimeException reported) {
+    return unreportedFailures.entrySet().stream()
+        .filter(failure -> failure.getValue().equals(reported))
+        .mapToLong(Map.Entry::getKey)
+        .findFirst();
   }
 
   /**

@@ -89,12 +89,21 @@ class ResultsIT {
   @Test
   void aProgramGetsTheAccumulatorsOrTheOriginalException() throws Exception {
     StreamExecutionEnvironment good = environment();
-    good.fromData("1", "20", "300").map(new Parse()).sinkTo(new DiscardingSink<>());
+    good.fromData("1", "20", "300").map(new Parse("0")).sinkTo(new DiscardingSink<>());
     assertEquals(Map.of("sum", 321L), good.execute("good").getAllAccumulatorResults());
 
+    assertFailsWithTwo("bad", "0");
+  }
+
+  @Test
+  void aJobThatFailsWhileItIsSubmittedThrowsTheSameException() {
+    assertFailsWithTwo("early", "two");
+  }
+
+  private static void assertFailsWithTwo(String name, String first) {
     StreamExecutionEnvironment bad = environment();
-    bad.fromData("1", "two").map(new Parse()).sinkTo(new DiscardingSink<>());
-    Exception thrown = assertThrows(JobExecutionException.class, () -> bad.execute("bad"));
+    bad.fromData("1", "two").map(new Parse(first)).sinkTo(new DiscardingSink<>());
+    Exception thrown = assertThrows(JobExecutionException.class, () -> bad.execute(name));
     Throwable original =
         ExceptionUtils.findThrowable(thrown, NumberFormatException.class).orElseThrow();
     assertEquals("For input string: \"two\"", original.getMessage());

@@ -27,6 +27,7 @@ import org.apache.flink.configuration.PipelineOptions;
 import org.apache.flink.configuration.StateRecoveryOptions;
 import org.apache.flink.core.execution.JobClient;
 import org.apache.flink.core.execution.PipelineExecutor;
+import org.apache.flink.runtime.client.JobExecutionException;
 import org.apache.flink.runtime.jobgraph.SavepointRestoreSettings;
 import org.apache.flink.streaming.api.graph.StreamGraph;
 
@@ -48,11 +49,12 @@ public final class CairnExecutor implements PipelineExecutor {
    * Returns when the job runs, waits for slots, or has finished.
    *
    * @throws JobDefinitionException if the job is refused
+   * @throws JobExecutionException if the job has failed already
    */
   @Override
   public CompletableFuture<JobClient> execute(
       Pipeline pipeline, Configuration settings, ClassLoader loader)
-      throws IOException, InterruptedException {
+      throws IOException, InterruptedException, JobExecutionException {
     StreamGraph graph = (StreamGraph) pipeline;
     List<Path> jars = new ArrayList<>(localFiles(settings, PipelineOptions.JARS));
     jars.addAll(localFiles(settings, PipelineOptions.CLASSPATHS));
@@ -84,17 +86,23 @@ public final class CairnExecutor implements PipelineExecutor {
           .map(CairnExecutor::withoutCheckpoints)
           .ifPresent(cluster::warn);
     }
-    long job =
-        cluster.submit(
-            CairnIds.isAnonymous(plan.jobName())
-                ? cluster.freeName(submission.jobName())
-                : submission.jobName(),
-            Map.of(PlanFile.RESOURCE, PlanFile.write(plan)),
-            jars,
-            submission.policy(),
-            savepoint,
-            collects);
-    return CompletableFuture.completedFuture(new CairnJobClient(cluster, job, loader));
+    try {
+      long job =
+          cluster.submit(
+              CairnIds.isAnonymous(plan.jobName())
+                  ? cluster.freeName(submission.jobName())
+                  : submission.jobName(),
+              Map.of(PlanFile.RESOURCE, PlanFile.write(plan)),
+              jars,
+              submission.policy(),
+              savepoint,
+              collects);
+      return CompletableFuture.completedFuture(new CairnJobClient(cluster, job, loader));
+    } catch (RuntimeException e) {
+      // However soon a job fails, the program gets the same exception as on Flink.
+      long failed = cluster.failedJob(e).orElseThrow(() -> e);
+      throw new CairnJobClient(cluster, failed, loader).failure(e);
+    }
   }
 
   private static String withoutCheckpoints(String why) {

@@ -84,7 +84,7 @@ final class CairnJobClient implements JobClient, FlinkInterfaces.Coordination {
    * Returns the exception for a job that has not finished. As on Flink, its cause is the exception
    * that has failed the job. A job that has lost an agent has no such exception.
    */
-  private JobExecutionException failure(RuntimeException reported) throws InterruptedException {
+  JobExecutionException failure(RuntimeException reported) throws InterruptedException {
     Throwable cause = reported;
     try {
       Optional<byte[]> result =

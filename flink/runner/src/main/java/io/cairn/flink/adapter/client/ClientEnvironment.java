@@ -12,6 +12,7 @@ import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.DeploymentOptions;
 import org.apache.flink.core.execution.JobClient;
 import org.apache.flink.core.execution.PipelineExecutor;
+import org.apache.flink.runtime.client.JobExecutionException;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.util.function.RunnableWithException;
 
@@ -71,7 +72,7 @@ public final class ClientEnvironment extends StreamExecutionEnvironment {
     @Override
     public CompletableFuture<JobClient> execute(
         Pipeline pipeline, Configuration settings, ClassLoader loader)
-        throws IOException, InterruptedException {
+        throws IOException, InterruptedException, JobExecutionException {
       try {
         var client = executor.execute(pipeline, settings, loader);
         submitted.incrementAndGet();

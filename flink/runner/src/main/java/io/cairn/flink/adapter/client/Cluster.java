@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The operations that a client can perform on a Cairn cluster.
@@ -27,6 +28,10 @@ public interface Cluster {
       String savepoint,
       boolean collects)
       throws IOException, InterruptedException;
+
+  default OptionalLong failedJob(RuntimeException reported) {
+    return OptionalLong.empty();
+  }
 
   String state(long job) throws InterruptedException;
 
