@@ -144,6 +144,10 @@ final class RaftNode {
       disk.voted = candidate;
       lookout.restart();
       network.to(id, candidate, node -> node.voted(term, id));
+    } else if (term < disk.term && !disk.voters().contains(candidate)) {
+      // Members learn this term from this node's own requests, which the candidate does not get.
+      long mine = disk.term;
+      network.to(id, candidate, node -> node.observe(mine));
     }
   }
 
