@@ -50,7 +50,9 @@ final class ScaleMoves {
     }
     AttemptState attempt = job.attempt();
     AttemptState was = old == null ? null : old.attempt();
-    if (attempt != null && (was == null || !was.number().equals(attempt.number()))) {
+    // An upgrade that has waited may replace an attempt in the step in which that begins.
+    boolean replaced = attempt != null && job.versions().of(attempt.number()) != null;
+    if (attempt != null && !replaced && (was == null || !was.number().equals(attempt.number()))) {
       placed(after, job, attempt);
     }
     if (old != null) {
