@@ -1,5 +1,6 @@
 package io.cairn.chaos;
 
+import io.cairn.admin.answer.AgentInfo;
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
@@ -10,6 +11,8 @@ import io.cairn.localcluster.Leaders;
 import io.cairn.localcluster.LocalCluster;
 import io.cairn.process.launch.Signal;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,22 +66,31 @@ final class GatedCluster implements AutoCloseable {
   }
 
   /**
-   * Kills an agent and restarts it on the same disk. The coordinators are paused until it is ready,
-   * so they never declare it lost, even on a busy machine.
+   * Kills an agent and restarts it on the same disk, without the coordinators declaring it lost.
+   * They are paused until it is ready, so that its lease does not end. Its old data port stays open
+   * until it has registered, because a closed port would prove its death.
    */
   void restartInTime(String agent) throws IOException, InterruptedException {
+    AgentInfo old = cluster.admin().agent(agent).orElseThrow();
     for (String coordinator : cluster.coordinators()) {
       pause(coordinator);
     }
-    try {
-      cluster.kill(agent);
-      gates.openAll();
-      cluster.restart(agent);
-      Await.until(FlightDelaysRun.BOUND, () -> cluster.ready(agent), () -> agent + " serves");
-    } finally {
-      for (String coordinator : cluster.coordinators()) {
-        cluster.signal(coordinator, Signal.CONT);
+    try (ServerSocket oldPort = new ServerSocket()) {
+      try {
+        cluster.kill(agent);
+        oldPort.bind(new InetSocketAddress(old.host(), old.port()));
+        gates.openAll();
+        cluster.restart(agent);
+        Await.until(FlightDelaysRun.BOUND, () -> cluster.ready(agent), () -> agent + " serves");
+      } finally {
+        for (String coordinator : cluster.coordinators()) {
+          cluster.signal(coordinator, Signal.CONT);
+        }
       }
+      Await.until(
+          FlightDelaysRun.BOUND,
+          () -> cluster.admin().agent(agent).orElseThrow().incarnation() > old.incarnation(),
+          () -> agent + " registers again");
     }
   }
 
