@@ -154,6 +154,7 @@ public final class Simulate {
           case DRILLS -> Reached.missedDeaths(summary.counts());
           case UPGRADES -> UpgradeCheck.missed(summary.counts());
           case COMMANDS -> Commands.missed(summary.counts());
+          case ROLLBACKS -> Rollbacks.missed(summary.counts());
           default -> Reached.missed(summary.counts());
         };
     if (summary.failed() == null && seeds >= Reached.SEEDS && !missed.isEmpty()) {
