@@ -96,14 +96,14 @@ final class Restarts {
 
   static void aborted(Faults faults, Event event, JobState job, CheckpointState aborted) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
-    boolean overtaken = newest != null && newest.kind() != CheckpointKind.PERIODIC;
+    boolean newestIsRequested = newest != null && newest.kind() != CheckpointKind.PERIODIC;
     boolean byPeople =
         switch (aborted.abort()) {
           case JOB_ENDED -> true;
           case PERSON -> event instanceof Event.RestartJob || event instanceof Event.StopJob;
-          case NEWER_COMPLETION -> overtaken;
+          case NEWER_COMPLETION -> newestIsRequested;
           // Withdrawing a stop restarts a job whose sources have stopped already.
-          case NEWER_ATTEMPT -> overtaken || event instanceof Event.StopJob;
+          case NEWER_ATTEMPT -> newestIsRequested || event instanceof Event.StopJob;
           default -> false;
         };
     AbortReason reason = aborted.abort();
