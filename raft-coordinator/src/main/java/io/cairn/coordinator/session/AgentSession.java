@@ -23,18 +23,14 @@ import io.cairn.process.failpoint.Failpoint;
 import io.cairn.protocol.channel.FramedConnection;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentReport;
-import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.Confirmed;
 import io.cairn.protocol.v1.CoordinatorMessage;
 import io.cairn.protocol.v1.HeartbeatReply;
-import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.Member;
-import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
-import io.cairn.protocol.v1.TaskActivity;
-import io.cairn.protocol.v1.UploadProgress;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,8 +43,9 @@ import java.util.TreeMap;
  * reports. A report holds task statuses, checkpoint acks and sink commits. The leader writes these
  * to the Raft log, and then confirms the report to the agent.
  *
- * <p>Only the single thread that runs all sessions may use this class. An invalid message causes an
- * IllegalArgumentException, and the caller then closes the connection.
+ * <p>Only the single thread that runs all sessions may use this class. An invalid report causes an
+ * IllegalArgumentException, and the caller then closes the connection. A heartbeat never ends the
+ * session; see {@link HeartbeatEntries}.
  */
 final class AgentSession {
   private final FramedConnection<CoordinatorMessage> connection;
@@ -57,6 +54,7 @@ final class AgentSession {
   private final Placement self;
   private final JobPush push;
   private final FollowPush follows;
+  private final HeartbeatEntries entries;
   private final LibraryHints libraries = new LibraryHints();
 
   /** The reports that are not confirmed yet. {@link Backpressure} bounds their number. */
@@ -93,6 +91,7 @@ final class AgentSession {
     this.connection = connection;
     this.term = term;
     this.self = self;
+    this.entries = new HeartbeatEntries(self.agent());
     this.push = new JobPush(connection, term, self);
     this.follows = new FollowPush(connection, term, self.agent(), copies);
   }
@@ -153,14 +152,15 @@ final class AgentSession {
     confirm();
   }
 
-  static AgentLiveness.Reported reported(AgentHeartbeat heartbeat) {
+  AgentLiveness.Reported reported(AgentHeartbeat heartbeat) {
     Map<JobId, KeptSnapshots.Of> jobs = new HashMap<>();
-    for (io.cairn.protocol.v1.KeptSnapshots kept : heartbeat.getKeptList()) {
-      jobs.put(
-          new JobId(kept.getJobId()),
-          new KeptSnapshots.Of(
-              new CheckpointId(kept.getCheckpointId()), new HashSet<>(kept.getTasksList())));
-    }
+    entries.each(
+        heartbeat.getKeptList(),
+        kept ->
+            jobs.put(
+                new JobId(kept.getJobId()),
+                new KeptSnapshots.Of(
+                    new CheckpointId(kept.getCheckpointId()), new HashSet<>(kept.getTasksList()))));
     return new AgentLiveness.Reported(
         heartbeat.getStuckTasks(),
         heartbeat.getDiskFull(),
@@ -169,32 +169,36 @@ final class AgentSession {
         fetched(heartbeat));
   }
 
-  private static Map<JobId, Long> fetched(AgentHeartbeat heartbeat) {
+  private Map<JobId, Long> fetched(AgentHeartbeat heartbeat) {
     Map<JobId, Long> upgrades = new HashMap<>();
-    for (io.cairn.protocol.v1.JobCopies job : heartbeat.getCopiesList()) {
-      if (job.getUpgrade() > 0) {
-        upgrades.put(new JobId(job.getJobId()), job.getUpgrade());
-      }
-    }
+    entries.each(
+        heartbeat.getCopiesList(),
+        job -> {
+          if (job.getUpgrade() > 0) {
+            upgrades.put(new JobId(job.getJobId()), job.getUpgrade());
+          }
+        });
     return upgrades;
   }
 
-  private static Map<JobId, Map<TaskKey, TaskCopy>> copies(AgentHeartbeat heartbeat) {
+  private Map<JobId, Map<TaskKey, TaskCopy>> copies(AgentHeartbeat heartbeat) {
     Map<JobId, Map<TaskKey, TaskCopy>> jobs = new TreeMap<>();
-    for (io.cairn.protocol.v1.JobCopies job : heartbeat.getCopiesList()) {
-      Map<TaskKey, TaskCopy> tasks = new HashMap<>();
-      for (io.cairn.protocol.v1.TaskCopy copy : job.getTasksList()) {
-        io.cairn.protocol.v1.TaskKey task = copy.getTask();
-        tasks.put(
-            new TaskKey(task.getOperator(), task.getInstance(), task.getParallelism()),
-            new TaskCopy(
-                new CheckpointId(copy.getCheckpointId()),
-                copy.getBehindMillis(),
-                copy.getMissingBytes(),
-                copy.getTrouble()));
-      }
-      jobs.put(new JobId(job.getJobId()), tasks);
-    }
+    entries.each(
+        heartbeat.getCopiesList(),
+        job -> {
+          Map<TaskKey, TaskCopy> tasks = new HashMap<>();
+          for (io.cairn.protocol.v1.TaskCopy copy : job.getTasksList()) {
+            io.cairn.protocol.v1.TaskKey task = copy.getTask();
+            tasks.put(
+                new TaskKey(task.getOperator(), task.getInstance(), task.getParallelism()),
+                new TaskCopy(
+                    new CheckpointId(copy.getCheckpointId()),
+                    copy.getBehindMillis(),
+                    copy.getMissingBytes(),
+                    copy.getTrouble()));
+          }
+          jobs.put(new JobId(job.getJobId()), tasks);
+        });
     return jobs;
   }
 
@@ -207,11 +211,9 @@ final class AgentSession {
       List<Member> members) {
     hear(heartbeat, progress);
     hearOfResources(heartbeat, progress, state);
-    InspectionMessages.hear(agent(), heartbeat, progress);
+    InspectionMessages.hear(agent(), heartbeat, entries, progress);
     Set<JobId> hosted = new HashSet<>();
-    for (HostedAttempt attempt : heartbeat.getHostedList()) {
-      hosted.add(new JobId(attempt.getJobId()));
-    }
+    entries.each(heartbeat.getHostedList(), attempt -> hosted.add(new JobId(attempt.getJobId())));
     push.hosts(hosted, state, cache);
     if (connection.isWritable()) {
       HeartbeatReply.Builder reply =
@@ -245,54 +247,58 @@ final class AgentSession {
   }
 
   private void hear(AgentHeartbeat heartbeat, LiveProgress progress) {
-    for (UploadProgress upload : heartbeat.getProgressList()) {
-      progress.put(
-          new JobId(upload.getJobId()),
-          new CheckpointId(upload.getCheckpointId()),
-          upload.getTask(),
-          RecordCodec.decode(
-              LiveProgress.Upload.class,
-              upload.toBuilder()
-                  .setTrouble(AgentTexts.error(upload.getTrouble(), upload.getPublicRangesList()))
-                  .build()));
-    }
-    for (AlignmentProgress alignment : heartbeat.getAligningList()) {
-      progress.put(
-          new JobId(alignment.getJobId()),
-          new CheckpointId(alignment.getCheckpointId()),
-          alignment.getTask(),
-          RecordCodec.decode(LiveProgress.Alignment.class, alignment));
-    }
-    for (TaskActivity task : heartbeat.getActivityList()) {
-      progress
-          .tasks()
-          .put(new JobId(task.getJobId()), task.getTask(), ProgressReports.counters(task));
-    }
-    progress
-        .links()
-        .put(
-            agent(),
-            incarnation(),
-            heartbeat.getFailedLinksList().stream()
-                .map(link -> RecordCodec.decode(FailedLinks.Link.class, link))
-                .toList());
-    for (JobLine line : heartbeat.getLinesList()) {
-      progress
-          .log()
-          .add(
-              new JobId(line.getJobId()),
-              new LogLine(
-                  line.getAtMillis(),
-                  self.agent().toString(),
-                  line.getTask(),
-                  line.getLevel(),
-                  line.getLogger(),
-                  PrivateText.of(line.getText(), line.getPublicRangesList()),
-                  line.getLeftOut()));
-    }
-    for (PlanAnswer plan : heartbeat.getPlansList()) {
-      progress.plans().answered(plan.getNumber(), RecordCodec.decode(JobPlans.Answer.class, plan));
-    }
+    entries.each(
+        heartbeat.getProgressList(),
+        upload ->
+            progress.put(
+                new JobId(upload.getJobId()),
+                new CheckpointId(upload.getCheckpointId()),
+                upload.getTask(),
+                RecordCodec.decode(
+                    LiveProgress.Upload.class,
+                    upload.toBuilder()
+                        .setTrouble(
+                            AgentTexts.error(upload.getTrouble(), upload.getPublicRangesList()))
+                        .build())));
+    entries.each(
+        heartbeat.getAligningList(),
+        alignment ->
+            progress.put(
+                new JobId(alignment.getJobId()),
+                new CheckpointId(alignment.getCheckpointId()),
+                alignment.getTask(),
+                RecordCodec.decode(LiveProgress.Alignment.class, alignment)));
+    entries.each(
+        heartbeat.getActivityList(),
+        task ->
+            progress
+                .tasks()
+                .put(new JobId(task.getJobId()), task.getTask(), ProgressReports.counters(task)));
+    List<FailedLinks.Link> links = new ArrayList<>();
+    entries.each(
+        heartbeat.getFailedLinksList(),
+        link -> links.add(RecordCodec.decode(FailedLinks.Link.class, link)));
+    progress.links().put(agent(), incarnation(), links);
+    entries.each(
+        heartbeat.getLinesList(),
+        line -> progress.log().add(new JobId(line.getJobId()), logLine(line)));
+    entries.each(
+        heartbeat.getPlansList(),
+        plan ->
+            progress
+                .plans()
+                .answered(plan.getNumber(), RecordCodec.decode(JobPlans.Answer.class, plan)));
+  }
+
+  private LogLine logLine(JobLine line) {
+    return new LogLine(
+        line.getAtMillis(),
+        self.agent().toString(),
+        line.getTask(),
+        line.getLevel(),
+        line.getLogger(),
+        PrivateText.of(line.getText(), line.getPublicRangesList()),
+        line.getLeftOut());
   }
 
   /**

@@ -10,15 +10,12 @@ import io.cairn.coordinator.inspection.TapEntry;
 import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.protocol.v1.AgentHeartbeat;
-import io.cairn.protocol.v1.ClientAnswer;
 import io.cairn.protocol.v1.ClientQuestion;
 import io.cairn.protocol.v1.HeartbeatReply;
-import io.cairn.protocol.v1.KeyAnswer;
 import io.cairn.protocol.v1.KeyQuestion;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.protocol.v1.TapOrder;
 import io.cairn.protocol.v1.TapSample;
-import io.cairn.protocol.v1.TapSamples;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -29,30 +26,39 @@ final class InspectionMessages {
   private InspectionMessages() {}
 
   /** Passes on the samples and answers in an agent's heartbeat. */
-  static void hear(AgentId agent, AgentHeartbeat heartbeat, LiveProgress live) {
-    for (TapSamples tap : heartbeat.getTapsList()) {
-      live.taps()
-          .sampled(
-              tap.getId(),
-              agent,
-              tap.getSamplesList().stream().map(InspectionMessages::entry).toList());
-      if (!tap.getRefusal().isEmpty()) {
-        live.taps().refused(tap.getId(), agent, tap.getRefusal());
-      }
-    }
-    for (KeyAnswer key : heartbeat.getKeysList()) {
-      live.keys()
-          .answered(
-              key.getNumber(),
-              agent,
-              new KeyLookups.Answer(key.getJson(), key.getRefusal(), key.getFailure()));
-    }
-    for (ClientAnswer answer : heartbeat.getClientAnswersList()) {
-      var page = new ClientQuestions.Page(answer.getPage(), answer.getSize(), answer.getChecksum());
-      live.clients()
-          .answered(
-              answer.getNumber(), agent, answer.getFound() ? Optional.of(page) : Optional.empty());
-    }
+  static void hear(
+      AgentId agent, AgentHeartbeat heartbeat, HeartbeatEntries entries, LiveProgress live) {
+    entries.each(
+        heartbeat.getTapsList(),
+        tap -> {
+          live.taps()
+              .sampled(
+                  tap.getId(),
+                  agent,
+                  tap.getSamplesList().stream().map(InspectionMessages::entry).toList());
+          if (!tap.getRefusal().isEmpty()) {
+            live.taps().refused(tap.getId(), agent, tap.getRefusal());
+          }
+        });
+    entries.each(
+        heartbeat.getKeysList(),
+        key ->
+            live.keys()
+                .answered(
+                    key.getNumber(),
+                    agent,
+                    new KeyLookups.Answer(key.getJson(), key.getRefusal(), key.getFailure())));
+    entries.each(
+        heartbeat.getClientAnswersList(),
+        answer -> {
+          var page =
+              new ClientQuestions.Page(answer.getPage(), answer.getSize(), answer.getChecksum());
+          live.clients()
+              .answered(
+                  answer.getNumber(),
+                  agent,
+                  answer.getFound() ? Optional.of(page) : Optional.empty());
+        });
   }
 
   /** Adds the agent's taps and its next look-up to the reply to a heartbeat. */

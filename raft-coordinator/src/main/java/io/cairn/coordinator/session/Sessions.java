@@ -174,7 +174,7 @@ final class Sessions {
     } else {
       if (message.getMessageCase() == AgentMessage.MessageCase.HEARTBEAT) {
         AgentHeartbeat heartbeat = message.getHeartbeat();
-        AgentLiveness.Reported reported = AgentSession.reported(heartbeat);
+        AgentLiveness.Reported reported = session.reported(heartbeat);
         session.heartbeat(heartbeat, progress, replicated.state(), cache, membership.members());
         session.follows().has(reported.copies().keySet(), replicated.state());
         liveness.recordHeartbeat(session.agent(), session.incarnation(), reported);

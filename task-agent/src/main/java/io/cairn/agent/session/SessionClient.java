@@ -60,6 +60,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private boolean seeksSuccessor;
 
   private final ConnectionAttempts attempts;
+  private final HeartbeatContent heartbeatContent = new HeartbeatContent();
   private final Heartbeats heartbeats = new Heartbeats(this::now);
 
   private String clusterId = "";
@@ -446,23 +447,8 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     heartbeatSentMillis = now;
     heartbeatDueMillis = now + (stopping == null ? everyMillis : TaskMoveWait.HEARTBEAT_MILLIS);
     AgentHeartbeat heartbeat =
-        AgentHeartbeat.newBuilder()
-            .addAllHosted(listener.hosted())
-            .addAllProgress(listener.progress())
-            .addAllAligning(listener.aligning())
-            .addAllKept(listener.kept())
-            .addAllCopies(listener.copies())
-            .addAllActivity(listener.activity())
-            .addAllLines(listener.lines(welcome.getTerm()))
-            .setStuckTasks(listener.stuckTasks())
-            .setDiskFull(listener.diskFull())
-            .setMemoryShortage(listener.memoryShortage())
-            .addAllFailedLinks(listener.failedLinks())
-            .addAllPlans(listener.answers())
-            .setInspects(true)
-            .addAllTaps(listener.samples())
-            .addAllKeys(listener.keyAnswers())
-            .addAllClientAnswers(listener.clientAnswers())
+        heartbeatContent
+            .collect(listener, welcome.getTerm())
             .setStopping(stopping != null)
             .setLeaving(leaving != null)
             .build();

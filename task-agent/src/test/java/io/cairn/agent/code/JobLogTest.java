@@ -49,4 +49,26 @@ class JobLogTest {
       thread.setContextClassLoader(before);
     }
   }
+
+  @Test
+  void codeThatIsOnlyCheckedAddsNoLineToTheLogOfAJob() throws Exception {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    try (JobLines lines = JobLines.begin()) {
+      for (long job : new long[] {0, JOB}) {
+        try (JobClassLoader loader = new JobClassLoader(job, directory.toUri().toURL(), before)) {
+          thread.setContextClassLoader(loader);
+          LoggerFactory.getLogger(getClass()).warn("connecting");
+        }
+      }
+      assertEquals(
+          List.of(JOB),
+          lines.after(0).stream()
+              .filter(line -> line.text().equals("connecting"))
+              .map(JobLines.Line::jobId)
+              .toList());
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
 }

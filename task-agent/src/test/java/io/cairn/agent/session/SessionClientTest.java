@@ -11,6 +11,7 @@ import io.cairn.protocol.v1.CoordinatorMessage;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.HostedAttempt;
+import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.Refused;
@@ -19,6 +20,7 @@ import io.cairn.protocol.v1.TaskStatusUpdate;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,25 @@ class SessionClientTest {
     }
     assertTrue(best < 1_000, "took " + best);
     assertEquals("n", two.hellos.get(0).getNonce());
+  }
+
+  @Test
+  void diagnosticsThatAreTooLargeOrCannotBeCollectedDoNotEndTheSession() {
+    JobLine line = JobLine.newBuilder().setJobId(1).setText("x".repeat(1_000)).build();
+    AtomicLong calls = new AtomicLong();
+    listener.lines =
+        () ->
+            switch ((int) calls.incrementAndGet()) {
+              case 1 -> Collections.nCopies(5_000, line);
+              case 2 -> throw new IllegalStateException("planted");
+              default -> List.of(line);
+            };
+    one.lead(3, () -> {});
+
+    await(() -> one.heartbeats.get() >= 3);
+
+    assertEquals(List.of(), listener.lost);
+    assertEquals(List.of(line), new HeartbeatContent().collect(listener, 3).getLinesList());
   }
 
   @Test
@@ -343,6 +365,12 @@ class SessionClientTest {
     final List<Long> confirmed = new CopyOnWriteArrayList<>();
     final List<String> refusals = new CopyOnWriteArrayList<>();
     volatile int tasksHere;
+    volatile Supplier<List<JobLine>> lines = List::of;
+
+    @Override
+    public List<JobLine> lines(long term) {
+      return lines.get();
+    }
 
     @Override
     public int tasksHere(long jobId, long attempt) {

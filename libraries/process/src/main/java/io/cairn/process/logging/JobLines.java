@@ -100,6 +100,9 @@ public final class JobLines implements AutoCloseable {
   }
 
   private synchronized void add(ILoggingEvent event, long jobId, String task) {
+    if (jobId <= 0) {
+      return; // Code that is only being described or checked belongs to no job yet.
+    }
     String text = VisibleText.of(event.getFormattedMessage());
     if (event.getThrowableProxy() instanceof ThrowableProxy thrown) {
       text = text + "\n" + VisibleText.trace(thrown.getThrowable()).stripTrailing();
