@@ -14,6 +14,7 @@ import io.cairn.coordinator.http.HttpMeters;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
+import io.cairn.process.health.ThreadWork;
 import io.cairn.process.security.Role;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -49,6 +50,7 @@ final class AdminHandler extends Handler.Abstract {
   private final EventStream events;
   private final Pages pages;
   private final AccessControl access;
+  private final ThreadWork work;
   private final Dashboard dashboard = new Dashboard();
 
   /**
@@ -64,18 +66,25 @@ final class AdminHandler extends Handler.Abstract {
       TextPages texts, Readiness probes, JoinRoute join, HttpMeters meters, AuditLog audit) {}
 
   AdminHandler(
-      Routes routes, JarReceiver jars, EventStream events, Pages pages, AccessControl access) {
+      Routes routes,
+      JarReceiver jars,
+      EventStream events,
+      Pages pages,
+      AccessControl access,
+      ThreadWork work) {
     super(InvocationType.NON_BLOCKING); // the thread that reads a request also handles it
     this.routes = routes;
     this.jars = jars;
     this.events = events;
     this.pages = pages;
     this.access = access;
+    this.work = work;
   }
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
     CompletableFuture<Reply> reply;
+    work.begin();
     try {
       if (answersItself(request, response, callback)) {
         return true;
@@ -88,6 +97,8 @@ final class AdminHandler extends Handler.Abstract {
       reply = refusal(request, refused);
     } catch (RuntimeException failed) {
       reply = CompletableFuture.failedFuture(failed);
+    } finally {
+      work.end();
     }
     CompletableFuture<Reply> unused =
         reply.whenComplete(

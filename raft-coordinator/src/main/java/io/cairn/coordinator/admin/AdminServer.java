@@ -46,6 +46,7 @@ import io.cairn.coordinator.metrics.HealthMeters;
 import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
 import io.cairn.process.Repeated;
+import io.cairn.process.health.ThreadWork;
 import io.cairn.process.security.Role;
 import io.cairn.process.tls.Tls;
 import io.cairn.storage.blob.BlobStore;
@@ -57,7 +58,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -86,6 +86,7 @@ public final class AdminServer implements AutoCloseable {
   /** The maximum number of requests that may wait for a listing of the stored libraries. */
   private static final int LIBRARY_QUEUE = 64;
 
+  private final ThreadWork work = new ThreadWork();
   private final Server server;
   private final ServerConnector connector;
   private final ExecutorService routeThreads;
@@ -148,7 +149,7 @@ public final class AdminServer implements AutoCloseable {
       OrphanSweep orphans,
       LiveProgress live,
       Observation observation) {
-    this.routeThreads = Executors.newFixedThreadPool(ROUTE_THREADS, Daemons.named("admin-route"));
+    this.routeThreads = work.pool(ROUTE_THREADS, Daemons.named("admin-route"));
     this.readThreads = Daemons.pool("admin-read", READ_THREADS, READ_QUEUE);
     this.jarThreads = Daemons.pool("admin-jar", Limits.JAR_THREADS, Limits.JARS_COMING);
     this.restoreThreads = Daemons.pool("admin-restore", Limits.JAR_THREADS, Limits.JAR_THREADS);
@@ -198,11 +199,11 @@ public final class AdminServer implements AutoCloseable {
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());
     this.events = new EventStream(cluster.replica());
     this.texts = new TextPages(observation.metrics());
-    this.readiness = new Readiness(cluster, peers, store, disk, fit);
+    this.readiness = new Readiness(cluster, peers, store, disk, fit, observation.essential());
     this.join = join(entrance, live);
     JarReceiver jars = new JarReceiver(stores.own(), fit, jarThreads, System::nanoTime);
     AccessControl access = new AccessControl(entrance.access());
-    server.setHandler(new AdminHandler(routes, jars, events, pages(observation), access));
+    server.setHandler(new AdminHandler(routes, jars, events, pages(observation), access, work));
   }
 
   /**
@@ -227,6 +228,7 @@ public final class AdminServer implements AutoCloseable {
   private AdminHandler.Pages pages(Observation observation) {
     observation.metrics().gauge("http.streams", "Open event streams", events::size);
     alarms.register(observation.metrics());
+    observation.essential().watch(work);
     return new AdminHandler.Pages(
         texts,
         readiness,

@@ -29,6 +29,7 @@ import io.cairn.coordinator.session.SessionSettings;
 import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.StartPace;
+import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.logging.LogFile;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.process.tls.CertificateRenewal;
@@ -60,6 +61,7 @@ final class Coordinator implements AutoCloseable {
   /** The started components, which are closed in the reverse order of their start. */
   private final Deque<AutoCloseable> components = new ArrayDeque<>();
 
+  private final EssentialThreads essential = new EssentialThreads();
   private @Nullable Running running;
 
   /** What is needed to stop in good order. */
@@ -125,6 +127,8 @@ final class Coordinator implements AutoCloseable {
     startReplica(config, replica, history);
 
     Metrics metrics = opened(Metrics.ofThisProcess());
+    replica.watchWith(essential);
+    components.push(essential.start(metrics));
     tls.ifPresent(own -> metrics.certificateEnds(own::expires));
     tls.ifPresent(own -> metrics.authorityEnds(own::authorityExpires));
     StoreClaim claim =
@@ -210,6 +214,7 @@ final class Coordinator implements AutoCloseable {
     loop.ask(components.progress());
     loop.reportTo(components.progress().deletions());
     loop.publishOn(components.progress().copies());
+    loop.watchWith(essential);
     loop.start(faults);
     this.components.push(new Autoscaler(components.progress().tasks()).start(components.replica()));
     SessionServer sessions =
@@ -227,6 +232,7 @@ final class Coordinator implements AutoCloseable {
                 faults));
     SessionMeters.register(components.metrics(), sessions::load, loop::leaseMillis);
     startSessions(config, sessions, engines(components.tls(), Peers.AGENTS));
+    sessions.watchWith(essential);
   }
 
   private AdminServer startAdmin(CoordinatorConfig config, Cluster cluster, Leading components) {
@@ -251,7 +257,7 @@ final class Coordinator implements AutoCloseable {
                     components.claim()::fit),
                 orphans,
                 components.progress(),
-                new Observation(components.metrics(), audit::write)));
+                new Observation(components.metrics(), audit::write, essential)));
     try {
       admin.start();
     } catch (IOException e) {

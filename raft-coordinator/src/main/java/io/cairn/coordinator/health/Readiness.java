@@ -8,6 +8,7 @@ import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.files.StoreClaim;
 import io.cairn.coordinator.leader.files.StoreFit;
 import io.cairn.coordinator.replication.ClusterMember;
+import io.cairn.process.health.EssentialThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,8 @@ import java.util.function.Supplier;
 /**
  * Answers a supervisor's probes {@code /live} and {@code /ready}. They need no token, so the
  * answers say little, and one check serves all probes of a short period. This class is thread-safe.
+ *
+ * <p>A coordinator is live unless one of its essential threads stands still.
  *
  * <p>A coordinator is ready when another one may be stopped: it has caught up with a leader. It
  * must also have reached the blob store once, so that a rollout with wrong credentials stops. If
@@ -41,6 +44,7 @@ public final class Readiness {
   private final Probe store;
   private final Optional<Probe> disk;
   private final Supplier<StoreFit> fit;
+  private final EssentialThreads essential;
   private CompletableFuture<String> newest = CompletableFuture.completedFuture("");
   private long newestNanos = System.nanoTime() - 2 * REUSE_NANOS;
   private volatile boolean stopping;
@@ -50,7 +54,9 @@ public final class Readiness {
       PeerClient peers,
       Probe store,
       Optional<Probe> disk,
-      Supplier<StoreFit> fit) {
+      Supplier<StoreFit> fit,
+      EssentialThreads essential) {
+    this.essential = essential;
     this.disk = disk;
     this.fit = fit;
     this.cluster = cluster;
@@ -66,7 +72,11 @@ public final class Readiness {
   /** Returns the answer to one of the two paths. */
   public CompletableFuture<Reply> answer(String path) {
     if (path.equals(LIVE)) {
-      return CompletableFuture.completedFuture(text(200, "live"));
+      return CompletableFuture.completedFuture(
+          essential
+              .longest()
+              .map(stuck -> text(503, stuck.describe()))
+              .orElseGet(() -> text(200, "live")));
     }
     return whyNotReady().thenApply(why -> why.isEmpty() ? text(200, "ready") : text(503, why));
   }

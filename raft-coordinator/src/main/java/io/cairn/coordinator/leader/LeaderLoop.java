@@ -10,7 +10,10 @@ import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.FaultHandler;
+import io.cairn.process.health.EssentialThreads;
+import io.cairn.process.health.ThreadWork;
 import io.cairn.storage.blob.BlobStore;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ public final class LeaderLoop implements AutoCloseable {
   private final AgentLiveness liveness;
   private final LeaderSettings settings;
   private final Mailbox mailbox = new Mailbox();
+  private final ThreadWork turns = new ThreadWork();
   private volatile Latest latest;
   private volatile @Nullable Thread thread;
   private volatile boolean closed;
@@ -166,10 +170,16 @@ public final class LeaderLoop implements AutoCloseable {
    * @return the milliseconds after which the next turn is due even if nothing happens
    */
   public long turn(long waitMillis) throws InterruptedException {
-    mailbox.take(TimeUnit.MILLISECONDS.toNanos(waitMillis)).forEach(Runnable::run);
-    long dueMillis = leading == null ? Plan.MAX_WAKE_MILLIS : leading.step(latest);
-    leaseMillis = leading == null ? 0 : leading.leaseMillis();
-    return dueMillis;
+    List<Runnable> posted = mailbox.take(TimeUnit.MILLISECONDS.toNanos(waitMillis));
+    turns.begin();
+    try {
+      posted.forEach(Runnable::run);
+      long dueMillis = leading == null ? Plan.MAX_WAKE_MILLIS : leading.step(latest);
+      leaseMillis = leading == null ? 0 : leading.leaseMillis();
+      return dueMillis;
+    } finally {
+      turns.end();
+    }
   }
 
   /**
@@ -178,6 +188,11 @@ public final class LeaderLoop implements AutoCloseable {
    */
   public long leaseMillis() {
     return leaseMillis;
+  }
+
+  /** Has the loop's thread watched. */
+  public void watchWith(EssentialThreads essential) {
+    essential.watch(turns);
   }
 
   /** Returns whether a turn would begin without waiting. */

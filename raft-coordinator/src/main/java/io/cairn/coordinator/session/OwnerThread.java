@@ -2,6 +2,7 @@ package io.cairn.coordinator.session;
 
 import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
+import io.cairn.process.health.ThreadWork;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,6 +18,7 @@ final class OwnerThread implements Executor, AutoCloseable {
 
   private final ScheduledExecutorService executor;
   private final FaultHandler faults;
+  private final ThreadWork work = new ThreadWork();
 
   OwnerThread(FaultHandler faults) {
     this.faults = faults;
@@ -33,6 +35,10 @@ final class OwnerThread implements Executor, AutoCloseable {
     }
   }
 
+  ThreadWork work() {
+    return work;
+  }
+
   void every(long millis, Runnable task) {
     var unused =
         executor.scheduleWithFixedDelay(guarded(task), millis, millis, TimeUnit.MILLISECONDS);
@@ -46,7 +52,7 @@ final class OwnerThread implements Executor, AutoCloseable {
   private Runnable guarded(Runnable task) {
     return () -> {
       try {
-        task.run();
+        work.run(task);
       } catch (RuntimeException | Error broken) {
         faults.halt("the sessions' thread failed: " + broken, broken);
       }

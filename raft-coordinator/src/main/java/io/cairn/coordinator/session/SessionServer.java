@@ -5,6 +5,7 @@ import io.cairn.coordinator.leader.agents.AgentLiveness;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.process.FaultHandler;
+import io.cairn.process.health.EssentialThreads;
 import io.cairn.protocol.channel.FramedPreamble;
 import io.cairn.protocol.channel.FramedServer;
 import io.cairn.protocol.channel.TlsEngines;
@@ -79,6 +80,14 @@ public final class SessionServer implements AutoCloseable {
     liveness.measureOwnDelayWith(() -> bound.readDelayNanos() + backlog.nanos());
     service.listen();
     owner.every(SWEEP_MILLIS, service::sweep);
+  }
+
+  /** Has the threads of this server watched. Call it after the start. */
+  public synchronized void watchWith(EssentialThreads essential) {
+    essential.watch(owner.work());
+    if (server != null) {
+      server.eventLoops().forEach(essential::watchLoop);
+    }
   }
 
   /** Returns the address that was actually bound. */

@@ -27,6 +27,7 @@ import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.process.HostPort;
+import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -61,6 +62,7 @@ public final class AdminFixture implements AutoCloseable {
   final InMemoryBlobStore blobs = new InMemoryBlobStore();
   final Metrics metrics = Metrics.ofThisProcess();
   final List<String> audit = new CopyOnWriteArrayList<>();
+  final EssentialThreads essential = new EssentialThreads();
   final AdminServer server;
   public final LiveProgress progress = new LiveProgress();
 
@@ -101,7 +103,7 @@ public final class AdminFixture implements AutoCloseable {
             new AdminServer.Stores(blobs, root -> blobs),
             orphans,
             progress,
-            new Observation(metrics, audit::add));
+            new Observation(metrics, audit::add, essential));
     server.start();
     replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
     replica.applyAsOther(List.of(new MemberEvent.LeaderStarted(1, "c1")));

@@ -18,9 +18,11 @@ import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
 import io.cairn.process.Repeated;
 import io.cairn.process.failpoint.Failpoint;
+import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.history.HistoryWriter;
 import io.cairn.process.logging.JobLines;
 import io.cairn.process.metrics.Metrics;
+import io.cairn.process.security.Authentication;
 import io.cairn.process.tls.CertificateRenewal;
 import io.cairn.process.tls.Peers;
 import io.cairn.process.tls.Tls;
@@ -82,6 +84,7 @@ public final class Agent implements AutoCloseable {
   private final AgentConfig config;
   private final OwnedResources resources;
   private final CompletableFuture<AgentSessionListener.AgentEnd> ended = new CompletableFuture<>();
+  private final EssentialThreads essential = new EssentialThreads();
   private final AgentThread thread;
   private final Optional<Tls> tls;
   private final DataPlane dataPlane;
@@ -102,10 +105,8 @@ public final class Agent implements AutoCloseable {
     MemoryNeed.shortage(config.stateMemory().bytes()).ifPresent(log::warn);
     AgentDirectory directory = resources.own(takeDirectory());
     tls = startTls();
-    thread = new AgentThread("agent", faults);
-    resources.own(thread, thread::shutdown);
-    AgentThread heartbeats = new AgentThread("heartbeat", faults);
-    resources.own(heartbeats, heartbeats::shutdown);
+    thread = essentialThread("agent", faults);
+    AgentThread heartbeats = essentialThread("heartbeat", faults);
     KnownCluster cluster = KnownCluster.read(directory.identity());
     AgentHistory history =
         new AgentHistory(resources.own(HistoryWriter.open(directory.history(), config.id())));
@@ -128,17 +129,14 @@ public final class Agent implements AutoCloseable {
         new SessionClient(
             new SessionClientSettings(
                 hello(), config.coordinators(), cluster.coordinators(), whose::owner),
-            Dialer.of(
-                resources.own(
-                    new FramedClient(
-                        FramedPreamble.SESSION.provenBy(agentSecrets()),
-                        engines(Peers.COORDINATORS)))),
+            dialer(),
             thread,
             System::nanoTime,
             listener);
     shutdown = new AgentShutdown(thread, jobs, session, pipeline, stuck);
     probes = new AgentProbes(listener::isRegistered, whose::owner, cluster::clusterId);
     whose.onLateResult(session::reportStoreOwner);
+    var unusedWatch = resources.own(essential.start(metrics));
     metricsServer = startMetrics(metrics);
     session.start(cluster.clusterId());
     var unused =
@@ -163,6 +161,20 @@ public final class Agent implements AutoCloseable {
       resources.close();
       throw e;
     }
+  }
+
+  private AgentThread essentialThread(String name, FaultHandler faults) {
+    AgentThread made = new AgentThread(name, faults);
+    resources.own(made, made::shutdown);
+    essential.watch(made.work());
+    return made;
+  }
+
+  private Dialer dialer() {
+    FramedPreamble preamble = FramedPreamble.SESSION.provenBy(agentSecrets());
+    FramedClient client = resources.own(new FramedClient(preamble, engines(Peers.COORDINATORS)));
+    client.eventLoops().forEach(essential::watchLoop);
+    return Dialer.of(client);
   }
 
   private Optional<Tls> startTls() throws IOException {
@@ -243,9 +255,7 @@ public final class Agent implements AutoCloseable {
       throw config.faults().top("metrics", wanted + ": there is no host of that name");
     }
     try {
-      return resources.own(
-          new MetricsPort(
-              bind, metrics, tls, config.security().metricsAuthentication(), probes::whyNotReady));
+      return metricsPort(bind, metrics);
     } catch (IOException e) {
       if (config.metrics().inFile()) {
         throw config
@@ -254,14 +264,7 @@ public final class Agent implements AutoCloseable {
       }
     }
     try { // another agent on this machine may have the default port
-      MetricsPort elsewhere =
-          resources.own(
-              new MetricsPort(
-                  new InetSocketAddress(bind.getAddress(), 0),
-                  metrics,
-                  tls,
-                  config.security().metricsAuthentication(),
-                  probes::whyNotReady));
+      MetricsPort elsewhere = metricsPort(new InetSocketAddress(bind.getAddress(), 0), metrics);
       log.warn(
           "{} is taken, so this agent's metrics are at port {} until it ends; set metrics.bind",
           wanted,
@@ -270,6 +273,12 @@ public final class Agent implements AutoCloseable {
     } catch (IOException e) {
       throw config.faults().top("metrics", "no port is free: " + e.getMessage());
     }
+  }
+
+  private MetricsPort metricsPort(InetSocketAddress bind, Metrics metrics) throws IOException {
+    Authentication clients = config.security().metricsAuthentication();
+    return resources.own(
+        new MetricsPort(bind, metrics, tls, clients, probes::whyNotReady, essential::longest));
   }
 
   private HostServices hostServices(

@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
 import io.cairn.process.FaultHandler;
+import io.cairn.process.health.ThreadWork;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -17,6 +18,7 @@ final class AgentThread extends ScheduledThreadPoolExecutor {
 
   private final String name;
   private final FaultHandler faults;
+  private final ThreadWork work = new ThreadWork();
 
   AgentThread(String name, FaultHandler faults) {
     super(1, task -> new Thread(task, name), new DiscardPolicy());
@@ -26,9 +28,19 @@ final class AgentThread extends ScheduledThreadPoolExecutor {
     setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
+  ThreadWork work() {
+    return work;
+  }
+
+  @Override
+  protected void beforeExecute(Thread thread, Runnable task) {
+    work.begin();
+  }
+
   @Override
   protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
     super.afterExecute(task, thrown);
+    work.end();
     Throwable failure = thrown;
     if (failure == null && task instanceof Future<?> future && future.isDone()) {
       failure = failureOf(future);

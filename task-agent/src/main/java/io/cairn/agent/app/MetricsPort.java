@@ -1,5 +1,6 @@
 package io.cairn.agent.app;
 
+import io.cairn.process.health.EssentialThreads.Standstill;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.process.security.Authentication;
 import io.cairn.process.tls.Peers;
@@ -55,6 +56,7 @@ final class MetricsPort implements AutoCloseable {
   private final Optional<Tls> tls;
   private final Authentication authentication;
   private final Supplier<Optional<String>> whyNotReady;
+  private final Supplier<Optional<Standstill>> standstill;
   private final Channel listening;
 
   /**
@@ -65,6 +67,7 @@ final class MetricsPort implements AutoCloseable {
    * @param tls if present, only HTTPS is served; clients need no certificate
    * @param authentication checks the tokens of clients
    * @param whyNotReady returns why the agent is not ready, or nothing if it is ready
+   * @param standstill returns the essential thread that is stuck, which makes {@code /live} fail
    * @throws IOException when the address cannot be bound
    */
   MetricsPort(
@@ -72,12 +75,14 @@ final class MetricsPort implements AutoCloseable {
       Metrics metrics,
       Optional<Tls> tls,
       Authentication authentication,
-      Supplier<Optional<String>> whyNotReady)
+      Supplier<Optional<String>> whyNotReady,
+      Supplier<Optional<Standstill>> standstill)
       throws IOException {
     this.metrics = metrics;
     this.tls = tls;
     this.authentication = authentication;
     this.whyNotReady = whyNotReady;
+    this.standstill = standstill;
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads)
@@ -141,7 +146,10 @@ final class MetricsPort implements AutoCloseable {
     }
     String path = request.uri().split("\\?", 2)[0];
     if (path.equals("/live")) {
-      return text(HttpResponseStatus.OK, "live");
+      return standstill
+          .get()
+          .map(stuck -> text(HttpResponseStatus.SERVICE_UNAVAILABLE, stuck.describe()))
+          .orElseGet(() -> text(HttpResponseStatus.OK, "live"));
     }
     if (path.equals("/ready")) {
       return whyNotReady

@@ -41,9 +41,13 @@ class AgentMetersTest {
   }
 
   static Map<String, String> documented() throws Exception {
+    return documentedUpTo("## Of both");
+  }
+
+  private static Map<String, String> documentedUpTo(String heading) throws Exception {
     String document = Files.readString(Path.of("../docs/metrics.md"));
     int from = document.indexOf("## Of an agent");
-    return found(DOCUMENTED, document.substring(from, document.indexOf("## Of both")));
+    return found(DOCUMENTED, document.substring(from, document.indexOf(heading)));
   }
 
   private static Map<String, String> found(Pattern pattern, String text) {
@@ -107,7 +111,7 @@ class AgentMetersTest {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://" + address + "/metrics")).build();
     String page = HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
-    Map<String, String> withoutTime = documented();
+    Map<String, String> withoutTime = documentedUpTo("## Alarms");
     withoutTime.keySet().removeAll(OF_TIME); // the job's sources say nothing of it
     withoutTime.put("cairn_user_bad_records_total", "counter"); // of its file source
     assertEquals(withoutTime, shown(page));

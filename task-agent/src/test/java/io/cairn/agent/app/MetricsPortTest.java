@@ -3,6 +3,7 @@ package io.cairn.agent.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.health.EssentialThreads.Standstill;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.process.security.Authentication;
 import io.cairn.process.security.CertificateGrants;
@@ -49,7 +50,8 @@ class MetricsPortTest {
                 metrics,
                 Optional.empty(),
                 Authentication.off(),
-                Optional::empty)) {
+                Optional::empty,
+                () -> Optional.of(new Standstill("agent", 7_000)))) {
       metrics.source(value::incrementAndGet);
       metrics.registry().gauge("cairn.test.lastValue", value);
       assertTrue(send(server, "GET", "/metrics").body().contains("cairn_test_lastValue 1.0\n"));
@@ -60,6 +62,9 @@ class MetricsPortTest {
       assertEquals(Metrics.CONTENT_TYPE, page.headers().firstValue("Content-Type").orElse(""));
       assertEquals(404, send(server, "GET", "/metrics/x").statusCode());
       assertEquals(404, send(server, "GET", "/").statusCode());
+      HttpResponse<String> live = send(server, "GET", "/live");
+      assertEquals(503, live.statusCode());
+      assertEquals("the thread 'agent' has stood still for 7 s\n", live.body());
       assertEquals(405, send(server, "POST", "/metrics").statusCode());
       assertEquals("", send(server, "HEAD", "/metrics").body());
     }
@@ -79,7 +84,8 @@ class MetricsPortTest {
                 metrics,
                 Optional.empty(),
                 by,
-                () -> Optional.of("no leader"))) {
+                () -> Optional.of("no leader"),
+                Optional::empty)) {
       assertEquals(200, send(server, "GET", "/live").statusCode(), "probes need no token");
       HttpResponse<String> unready = send(server, "GET", "/ready");
       assertEquals("503 no leader\n", unready.statusCode() + " " + unready.body());

@@ -60,6 +60,7 @@ class MetricsPortTlsTest {
         metrics,
         Optional.of(tls),
         Authentication.off(),
+        Optional::empty,
         Optional::empty);
   }
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -79,6 +80,11 @@ public final class FramedClient implements AutoCloseable {
           }
         });
     return opened;
+  }
+
+  /** Returns the event loops, each of which has one thread. */
+  public Iterable<? extends Executor> eventLoops() {
+    return loops;
   }
 
   private List<ChannelHandler> shield(Complaints complaints) {

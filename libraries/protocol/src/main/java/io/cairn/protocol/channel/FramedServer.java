@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -101,6 +102,11 @@ public final class FramedServer implements AutoCloseable {
   /** Returns for how long messages may have been waiting unread, because this server is busy. */
   public long readDelayNanos() {
     return delay.nanos();
+  }
+
+  /** Returns the event loops, each of which has one thread. */
+  public Iterable<? extends Executor> eventLoops() {
+    return loops;
   }
 
   /** Returns the address that was actually bound. */

@@ -41,6 +41,8 @@ import io.cairn.coordinator.replication.rpc.SteadyVoters;
 import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
+import io.cairn.process.health.EssentialThreads;
+import io.cairn.process.health.ThreadWork;
 import io.cairn.protocol.channel.TlsEngines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -74,6 +76,7 @@ public final class JraftReplicatedState implements ReplicatedState {
   private final AppliedState applied;
   private final Rehearsal rehearsal;
   private final LeadershipTracker leadership = new LeadershipTracker();
+  private final ThreadWork work = new ThreadWork();
   private final ExecutorService answers;
   private final ExecutorService snapshotWriter;
   private final Thread appender;
@@ -129,8 +132,7 @@ public final class JraftReplicatedState implements ReplicatedState {
     this.bind = bind;
     this.tls = tls;
     String id = settings.membership().selfId();
-    this.answers =
-        Executors.newSingleThreadExecutor(task -> criticalThread(task, id + "-answers", faults));
+    this.answers = work.pool(1, task -> criticalThread(task, id + "-answers", faults));
     this.snapshotWriter =
         Executors.newSingleThreadExecutor(task -> criticalThread(task, id + "-snapshot", faults));
     this.proposer =
@@ -141,6 +143,7 @@ public final class JraftReplicatedState implements ReplicatedState {
     this.fsm = new LogStateMachine(settings, applied, leadership, proposer, snapshots, faults);
     StateHashes hashes = new StateHashes();
     applied.subscribe(hashes);
+    applied.subscribe(entry -> work.advance());
     this.files = new ReplicaFiles(settings.directory());
     this.mark = new RebuildMark(files);
     this.rebuilding = new Rebuilding(mark, this::leadership, answers);
@@ -298,7 +301,8 @@ public final class JraftReplicatedState implements ReplicatedState {
     try {
       files.prepare(settings.bootstrap());
       mark.load();
-      ReplicaOptions options = JraftNodeOptions.of(settings, fsm, storages, lookout.options(tls));
+      var calls = work.around(com.alipay.sofa.jraft.StateMachine.class, fsm);
+      ReplicaOptions options = JraftNodeOptions.of(settings, calls, storages, lookout.options(tls));
       NodeImpl opened = (NodeImpl) RaftServiceFactory.createAndInitRaftNode(GROUP, self(), options);
       options.of(opened);
       return opened;
@@ -307,6 +311,12 @@ public final class JraftReplicatedState implements ReplicatedState {
       fsm.refusal().ifPresent(storages.refusals()::add);
       throw RefusedStart.of(settings, storages.refusals(), e);
     }
+  }
+
+  /** Has the threads watched that append entries, apply them and complete the futures. */
+  public void watchWith(EssentialThreads essential) {
+    essential.watch(work);
+    essential.watch(proposer.work());
   }
 
   /** Returns the interface for inspecting and changing the set of voters. */

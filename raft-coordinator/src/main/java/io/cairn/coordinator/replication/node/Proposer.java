@@ -14,6 +14,7 @@ import io.cairn.coordinator.replication.OutcomeUnknownException;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.failpoint.Failpoint;
+import io.cairn.process.health.ThreadWork;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -75,6 +76,7 @@ final class Proposer implements Runnable {
   private final LongSupplier wallClock;
   private final ElapsedMeter meter;
   private final Rehearsal rehearsal;
+  private final ThreadWork work = new ThreadWork();
   private final ArrayDeque<Proposal> queue = new ArrayDeque<>();
   private int queuedEvents;
   private int entriesInFlight;
@@ -193,12 +195,19 @@ final class Proposer implements Runnable {
     }
   }
 
+  /** Returns the tasks of the thread that appends. */
+  ThreadWork work() {
+    return work;
+  }
+
   /** Appends entries until {@link #stop} is called. */
   @Override
   public void run() {
     try {
       while (awaitWork()) {
+        work.begin();
         var unused = appendNow();
+        work.end();
       }
     } catch (InterruptedException | RuntimeException | Error broken) {
       // Without this thread, the replica would stay leader but make no progress.
