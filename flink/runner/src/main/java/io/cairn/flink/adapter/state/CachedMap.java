@@ -31,6 +31,7 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
   private static final int MAX_WHOLE_BYTES = 4 << 20;
 
   private static final int BATCH_ROWS = 128;
+  private static final int UNLISTED = -1;
 
   private final CachedMapState<?, ?, U, V> state;
   private final Map<U, Slot> slots = new HashMap<>();
@@ -68,7 +69,7 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
 
   @Override
   void settle() {
-    listed.forEach(slot -> slot.isListed = false);
+    listed.forEach(slot -> slot.listedAt = UNLISTED);
     listed.clear();
   }
 
@@ -78,11 +79,8 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
 
   private void list(Slot slot) {
     slot.lastUse = ++uses;
-    if (!slot.isListed && isCached()) {
-      if (listed.size() > 2 * slots.size() + BATCH_ROWS) {
-        listed.removeIf(one -> one.isGone);
-      }
-      slot.isListed = true;
+    if (slot.listedAt == UNLISTED && isCached()) {
+      slot.listedAt = listed.size();
       listed.add(slot);
       state.cache.setPending(this, listed.size(), (long) listed.size() * slot.size);
     }
@@ -164,7 +162,7 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
       for (Iterator<Slot> all = slots.values().iterator(); all.hasNext(); ) {
         Slot slot = all.next();
         if (uses - slot.lastUse >= ages[ages.length / 2]) {
-          if (slot.isListed) {
+          if (slot.listedAt != UNLISTED) {
             slot.writeBack();
             mayHaveRewritten = true;
           }
@@ -180,6 +178,13 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
   private void forget(Slot slot) {
     slot.isGone = true;
     slot.setSize(0);
+    if (slot.listedAt != UNLISTED) {
+      Slot last = listed.get(listed.size() - 1);
+      listed.set(slot.listedAt, last);
+      last.listedAt = slot.listedAt;
+      listed.remove(listed.size() - 1);
+      slot.listedAt = UNLISTED;
+    }
   }
 
   /** Deletes the row of an entry that has been taken out of {@link #slots}. */
@@ -232,7 +237,7 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
         state.rows.delete(cursor.key());
       }
     }
-    listed.clear();
+    settle();
     state.cache.remove(this);
   }
 
@@ -251,10 +256,12 @@ final class CachedMap<U, V> extends ObjectCache.Entry {
     /** The row's value, if the object may change unseen. */
     private byte @Nullable [] stored;
 
+    /** The position in {@link #listed}. */
+    private int listedAt = UNLISTED;
+
     private int size;
     private int lastUse;
     private boolean isChanged;
-    private boolean isListed;
     private boolean isGone;
 
     Slot(U key) {

@@ -3,8 +3,8 @@ package io.cairn.flink.adapter.state;
 import io.cairn.api.bare.HeapShare;
 import io.cairn.api.bare.RowKey;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +41,13 @@ final class ObjectCache {
   private static final int FEW_ENTRIES = 4;
 
   private final HeapShare share;
-  private final ArrayDeque<Entry> pending = new ArrayDeque<>();
   private final EntryIndex index = new EntryIndex();
+
+  // The pending entries form a linked list, so that one that is removed can leave the heap at once.
+  private @Nullable Entry oldestPending;
+  private @Nullable Entry newestPending;
+  private int pendingEntries;
+
   private int hand;
   private long bytes;
   private long checkAtBytes;
@@ -56,6 +61,8 @@ final class ObjectCache {
     byte[] prefix = NO_PREFIX;
     int keyGroup;
     private @Nullable Object owner;
+    private @Nullable Entry older;
+    private @Nullable Entry newer;
     private long handle;
     private long bytes;
     private int pendingRows;
@@ -114,8 +121,9 @@ final class ObjectCache {
     index.remove(entry.handle);
     entry.owner = null;
     bytes -= entry.bytes;
-    pendingRows -= entry.pendingRows;
-    entry.pendingRows = 0;
+    if (entry.pendingRows > 0) {
+      unlink(entry);
+    }
   }
 
   /** Sets the estimate of the heap that an entry's objects take. */
@@ -133,21 +141,46 @@ final class ObjectCache {
                 PendingLimit.USUAL_ROWS / FEW_ENTRIES,
                 Math.max(1, rows + serializedBytes / BYTES_PER_ROW));
     if (entry.pendingRows == 0) {
-      pending.add(entry);
+      link(entry);
     }
     pendingRows += cost - entry.pendingRows;
     entry.pendingRows = cost;
   }
 
+  private void link(Entry entry) {
+    entry.older = newestPending;
+    if (newestPending == null) {
+      oldestPending = entry;
+    } else {
+      newestPending.newer = entry;
+    }
+    newestPending = entry;
+    pendingEntries++;
+  }
+
+  private void unlink(Entry entry) {
+    if (entry.older == null) {
+      oldestPending = entry.newer;
+    } else {
+      entry.older.newer = entry.newer;
+    }
+    if (entry.newer == null) {
+      newestPending = entry.older;
+    } else {
+      entry.newer.older = entry.older;
+    }
+    entry.older = null;
+    entry.newer = null;
+    pendingEntries--;
+    pendingRows -= entry.pendingRows;
+    entry.pendingRows = 0;
+  }
+
   /** Brings the cache within its limits. The operator must not be using any of its objects. */
   void trim() throws IOException {
-    // The queue also has the entries that were removed while they were pending.
-    while (pending.size() > 4 * mostPendingRows) {
-      settle(pending.remove());
-    }
     if (pendingRows > mostPendingRows) {
-      while (pendingRows > mostPendingRows - EARLY_ROWS && pending.size() > FEW_ENTRIES) {
-        settle(pending.remove());
+      while (pendingRows > mostPendingRows - EARLY_ROWS && pendingEntries > FEW_ENTRIES) {
+        settle(Objects.requireNonNull(oldestPending));
       }
     }
     if (bytes > checkAtBytes) {
@@ -190,24 +223,21 @@ final class ObjectCache {
     if (entry.pendingRows > 0) {
       entry.writeBack();
       entry.settle();
-      pendingRows -= entry.pendingRows;
-      entry.pendingRows = 0;
+      unlink(entry);
     }
   }
 
   /** Writes all changes, for a snapshot. The operator must not be using any of its objects. */
   void flush() throws IOException {
-    while (!pending.isEmpty()) {
-      settle(pending.remove());
+    while (oldestPending != null) {
+      settle(oldestPending);
     }
   }
 
   /** Writes all changes in the middle of the operator's call, so that the rows can be scanned. */
   void writeBack() throws IOException {
-    for (Entry entry : pending) {
-      if (entry.pendingRows > 0) {
-        entry.writeBack();
-      }
+    for (Entry entry = oldestPending; entry != null; entry = entry.newer) {
+      entry.writeBack();
     }
   }
 
