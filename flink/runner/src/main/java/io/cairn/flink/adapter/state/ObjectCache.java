@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * before a snapshot. The oldest are written earlier if there are more than the {@link PendingLimit}
  * allows.
  *
- * <p>Only {@link #trim} evicts entries. The backend calls it when the operator turns to the next
- * key, so an object stays a part of the state while the operator may still change it. The victims
- * are chosen by the clock algorithm, whose hand goes through the positions of the {@link
+ * <p>Entries are evicted only between the operator's calls or when it turns to the next key, so an
+ * object stays a part of the state while the operator may still change it. {@link #trim} chooses
+ * its victims by the clock algorithm, whose hand goes through the positions of the {@link
  * EntryIndex}.
  */
 final class ObjectCache {
@@ -217,6 +217,22 @@ final class ObjectCache {
       settle(entry);
       remove(entry);
     }
+  }
+
+  /** Returns the number of positions at which there may be entries. */
+  int positions() {
+    return index.positions();
+  }
+
+  /** Evicts the entry at a position if it belongs to a state, and returns the heap that it took. */
+  long evict(int position, Object owner) throws IOException {
+    Entry entry = index.at(position);
+    if (entry == null || entry.owner != owner) {
+      return 0;
+    }
+    settle(entry);
+    remove(entry);
+    return entry.bytes;
   }
 
   private void settle(Entry entry) throws IOException {

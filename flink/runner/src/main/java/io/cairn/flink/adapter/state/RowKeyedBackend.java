@@ -75,6 +75,7 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
   private final Map<String, Declared> declared = new LinkedHashMap<>();
   private final List<KeyGroupQueue<?>> queues = new ArrayList<>();
   private final List<TtlSweep> sweeps = new ArrayList<>();
+  private final List<TtlEviction> evictions = new ArrayList<>();
   private byte[] recordedKeySnapshot = {};
 
   /**
@@ -145,10 +146,15 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
       sweeps.add(sweep);
     }
     var parts = new RowState.Parts<>(catalog.rows(name), keys, namespaces, values, sweep);
-    return (I)
-        (caching == null
-            ? States.ofCopies(descriptor, parts)
-            : States.ofObjects(descriptor, parts, caching));
+    if (caching == null) {
+      return (I) States.ofCopies(descriptor, parts);
+    }
+    State state = States.ofObjects(descriptor, parts, caching);
+    if (sweep != null) {
+      long ttlMillis = ttl.getTimeToLive().toMillis();
+      evictions.add(new TtlEviction(caching.cache(), state, ttlMillis, ttlTimeProvider));
+    }
+    return (I) state;
   }
 
   private void beforeNextKey() {
@@ -283,6 +289,9 @@ final class RowKeyedBackend<K> extends KeyedBackendBase<K> {
    */
   void sweep() throws IOException {
     adapt();
+    for (TtlEviction eviction : evictions) {
+      eviction.step();
+    }
     for (TtlSweep sweep : sweeps) {
       sweep.step();
     }

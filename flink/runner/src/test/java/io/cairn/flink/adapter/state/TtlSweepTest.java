@@ -2,6 +2,7 @@ package io.cairn.flink.adapter.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -22,6 +23,8 @@ import org.apache.flink.api.common.typeutils.base.StringSerializer;
 import org.apache.flink.runtime.state.VoidNamespace;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TtlSweepTest {
   private static final int TTL_MILLIS = 100;
@@ -146,6 +149,37 @@ final class TtlSweepTest {
       fill(task, value, 0, 10); // Their rows are expired, but their objects are not.
       task.all.sweep();
       assertEquals(10, task.numKeyValueStateEntries());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void cachedObjectsExpireWhetherOrNotASnapshotHasWrittenThem(boolean snapshot) throws Exception {
+    try (Stores objects = new Stores(Stores.Snapshots.USUAL)) {
+      Stores.Backend<String> task = objects.task(0, 1);
+      var incremental = ttl().disableCleanupInBackground().cleanupIncrementally(100, true);
+      ValueState<Long> value = value(task, incremental);
+      var longs = LongSerializer.INSTANCE;
+      ListState<Long> list = declare(task, new ListStateDescriptor<>("list", longs), ttl());
+      MapState<Long, Long> map =
+          declare(task, new MapStateDescriptor<>("map", longs, longs), ttl());
+      fill(task, value, 0, 5_000);
+      list.add(1L);
+      map.put(1L, 1L);
+      if (snapshot) {
+        task.all.flush();
+      }
+
+      for (; objects.nowMillis < 4 * TTL_MILLIS; objects.nowMillis += 10) {
+        map.put(2L, 2L); // The map stays in use, but its first entry does not.
+        task.all.sweep();
+      }
+
+      assertEquals(1, task.numKeyValueStateEntries());
+      assertNull(value.value());
+      assertFalse(list.get().iterator().hasNext());
+      assertFalse(map.contains(1L));
+      assertEquals(2, map.get(2L));
     }
   }
 }
