@@ -36,6 +36,9 @@ public final class KeyedBackends {
   /** The package of the operators and functions of Flink's SQL. */
   private static final String SQL = "org.apache.flink.table.runtime.";
 
+  /** The package of the operators that hand their state to a user's process table function. */
+  private static final String PROCESS_TABLE = SQL + "operators.process.";
+
   private final Set<OperatorID> announcing = new HashSet<>();
   private final RowStore store;
   private final PendingLimit pendingLimit;
@@ -64,14 +67,15 @@ public final class KeyedBackends {
   /**
    * Looks at an operator before its backend is created. The operators of SQL also work with
    * RocksDB, so they store each object that they change, and what they only read need not be
-   * watched.
+   * watched. That does not hold for the state of the functions that they call; see {@link States}.
    */
   public void watch(StreamOperator<?> operator) {
     Object code =
         operator instanceof AbstractUdfStreamOperator<?, ?> wrapper
             ? wrapper.getUserFunction()
             : operator;
-    if (code.getClass().getName().startsWith(SQL)) {
+    String name = code.getClass().getName();
+    if (name.startsWith(SQL) && !name.startsWith(PROCESS_TABLE)) {
       announcing.add(operator.getOperatorID());
     }
   }

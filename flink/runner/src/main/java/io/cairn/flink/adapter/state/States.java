@@ -1,6 +1,7 @@
 package io.cairn.flink.adapter.state;
 
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.apache.flink.api.common.state.AggregatingStateDescriptor;
 import org.apache.flink.api.common.state.ReducingStateDescriptor;
 import org.apache.flink.api.common.state.State;
@@ -11,6 +12,13 @@ import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
 /** Creates the state that a descriptor asks for. */
 @SuppressWarnings({"unchecked", "rawtypes"}) // The descriptor's type tells the type of V.
 final class States {
+
+  /**
+   * Matches the states behind the {@code MapView} and {@code ListView} of SQL's aggregate
+   * functions, such as {@code agg0$pages}. Savepoints depend on these names, so Flink keeps them.
+   */
+  private static final Pattern FUNCTION_VIEW = Pattern.compile("agg\\d+\\$.*");
+
   private States() {}
 
   /** Returns a state that behaves like one of Flink's RocksDB backend. */
@@ -33,7 +41,13 @@ final class States {
   static <K, N, V> State ofObjects(
       StateDescriptor<?, V> descriptor,
       RowState.Parts<K, N, V> parts,
-      CachedState.Caching caching) {
+      CachedState.Caching ofOperator) {
+    // The function may be a user's, which need not store what it changes although its operator
+    // does.
+    CachedState.Caching caching =
+        FUNCTION_VIEW.matcher(descriptor.getName()).matches()
+            ? new CachedState.Caching(ofOperator.cache(), false)
+            : ofOperator;
     if (caching.announcesChanges()
         && descriptor.getType() == StateDescriptor.Type.MAP
         && hasRows(parts.serializer().snapshotConfiguration())) {
