@@ -1,6 +1,7 @@
 package io.cairn.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.process.JavaOptions;
@@ -37,7 +38,12 @@ class LauncherTest {
   }
 
   private List<String> options(String process, Map<String, String> environment) throws Exception {
-    return Launch.of("bash", "bin/cairn", process, "--config", "x.yaml")
+    return options(process, "--config", environment);
+  }
+
+  private List<String> options(String command, String word, Map<String, String> environment)
+      throws Exception {
+    return Launch.of("bash", "bin/cairn", command, word, "x.yaml")
         .in(home)
         .without("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
         .with(Map.of("JAVA_HOME", home.resolve("java").toString(), "CAIRN_JAVA_OPTS", ""))
@@ -87,5 +93,18 @@ class LauncherTest {
   @Test
   void anAgentsHeapIsLeftToJavaForItsJobsMayNeedIt() throws Exception {
     assertEquals(false, hasHeap(options("agent", Map.of())));
+  }
+
+  @Test
+  void aCommandUsesTheSerialCollectorUnlessTheUserHasChosenOne() throws Exception {
+    String serial = "-XX:+UseSerialGC";
+    for (String variable : List.of("CAIRN_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+      for (String choice : List.of("-XX:+UseG1GC", "-Xmx1g -XX:+UseZGC", "@options")) {
+        assertFalse(options("flink", "run", Map.of(variable, choice)).contains(serial), choice);
+        assertFalse(options("state", "top", Map.of(variable, choice)).contains(serial), choice);
+      }
+      String others = "-XX:+UseCompressedOops -XX:+DisableExplicitGC";
+      assertTrue(options("flink", "run", Map.of(variable, others)).contains(serial));
+    }
   }
 }

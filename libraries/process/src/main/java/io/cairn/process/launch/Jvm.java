@@ -6,6 +6,8 @@ import io.cairn.process.ParentWatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Builds the command line of a child JVM that uses the same Java installation as this one. If two
@@ -32,6 +34,9 @@ public final class Jvm {
    */
   private static final List<String> INHERITED =
       List.of("cairn.log.level", "cairn.log.others", "cairn.failpoints");
+
+  /** Matches the choice of a garbage collector, and a file of options that may hold one. */
+  private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC|@|VMOptionsFile");
 
   private final List<String> options = new ArrayList<>();
   private String classPath = System.getProperty("java.class.path");
@@ -119,9 +124,17 @@ public final class Jvm {
   public List<String> command(String main, List<String> arguments) {
     List<String> command = new ArrayList<>(List.of(tool("java")));
     command.addAll(options);
+    if (environmentChoosesCollector()) {
+      command.removeIf("-XX:+UseSerialGC"::equals); // Java refuses two collectors.
+    }
     command.addAll(List.of("-cp", classPath, main));
     command.addAll(arguments);
     return command;
+  }
+
+  private static boolean environmentChoosesCollector() {
+    return Stream.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS")
+        .anyMatch(name -> COLLECTOR.matcher(System.getenv().getOrDefault(name, "")).find());
   }
 
   /** Returns a {@link Launch} that runs the main class with the given arguments. */
