@@ -85,6 +85,7 @@ public final class Agent implements AutoCloseable {
   private final OwnedResources resources;
   private final CompletableFuture<AgentSessionListener.AgentEnd> ended = new CompletableFuture<>();
   private final EssentialThreads essential = new EssentialThreads();
+  private final OwnHealth health = new OwnHealth(essential);
   private final AgentThread thread;
   private final Optional<Tls> tls;
   private final DataPlane dataPlane;
@@ -119,6 +120,7 @@ public final class Agent implements AutoCloseable {
     BlobStore store = openStore();
     StoreOwnerCheck whose = resources.own(new StoreOwnerCheck(store));
     whose.start();
+    var unusedProbes = resources.own(health.start(config.dataDir(), store));
     services = hostServices(store, cluster, directory, reporter, meters, faults);
     pipeline = services.pipeline();
     resources.own(metrics); // The metrics are closed before the objects that their gauges read.
@@ -332,6 +334,7 @@ public final class Agent implements AutoCloseable {
         reporter,
         stuck,
         room,
+        health,
         startRunRecord(directory),
         config.slots(),
         meters,

@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
-import io.cairn.agent.channel.FailedLinks;
+import io.cairn.agent.channel.DataAddress;
+import io.cairn.agent.channel.DataConnections;
 import io.cairn.agent.code.JarPrefetch;
 import io.cairn.agent.session.SessionListener;
 import io.cairn.agent.snapshot.Copier;
@@ -26,8 +27,10 @@ import io.cairn.protocol.v1.KeyAnswer;
 import io.cairn.protocol.v1.KeyQuestion;
 import io.cairn.protocol.v1.Library;
 import io.cairn.protocol.v1.Member;
+import io.cairn.protocol.v1.OwnProbes;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
+import io.cairn.protocol.v1.ProbedPeer;
 import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.TapOrder;
 import io.cairn.protocol.v1.TapSamples;
@@ -67,7 +70,8 @@ final class AgentSessionListener implements SessionListener {
   private final AgentMeters meters;
   private final AgentHistory history;
   private final FaultHandler faults;
-  private final FailedLinks links;
+  private final DataConnections connections;
+  private final OwnHealth health;
   private final StuckTasks stuck;
   private final DiskSpace room;
   private final RunRecord run;
@@ -108,7 +112,8 @@ final class AgentSessionListener implements SessionListener {
     this.meters = services.meters();
     this.history = history;
     this.faults = faults;
-    this.links = services.runtime().dataPlane().connections().failed();
+    this.connections = services.runtime().dataPlane().connections();
+    this.health = services.health();
     this.stuck = services.stuck();
     this.room = services.room();
     this.run = services.run();
@@ -267,7 +272,7 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public List<FailedLink> failedLinks() {
-    return links.now().stream()
+    return connections.failed().now().stream()
         .map(
             link ->
                 FailedLink.newBuilder()
@@ -278,6 +283,17 @@ final class AgentSessionListener implements SessionListener {
                     .setWhy(link.why())
                     .build())
         .toList();
+  }
+
+  @Override
+  public void probeLinks(List<ProbedPeer> peers) {
+    connections.probe(
+        peers.stream().map(peer -> new DataAddress(peer.getHost(), peer.getPort())).toList());
+  }
+
+  @Override
+  public OwnProbes probes() {
+    return health.report();
   }
 
   @Override
@@ -357,6 +373,8 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public List<UploadProgress> progress() {
-    return Stream.concat(pipeline.progress().stream(), jobs.waiting().stream()).toList();
+    List<UploadProgress> uploads = pipeline.progress();
+    health.uploads(uploads);
+    return Stream.concat(uploads.stream(), jobs.waiting().stream()).toList();
   }
 }

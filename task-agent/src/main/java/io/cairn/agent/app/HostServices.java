@@ -35,6 +35,7 @@ record HostServices(
     AgentReporter reporter,
     StuckTasks stuck,
     DiskSpace room,
+    OwnHealth health,
     RunRecord run,
     int slots,
     AgentMeters meters,

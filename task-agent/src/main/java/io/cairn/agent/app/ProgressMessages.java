@@ -30,6 +30,8 @@ final class ProgressMessages {
 
   private static final int MAX_ENDPOINT_CHARS = 50;
 
+  private static final int MAX_METHOD_CHARS = 120;
+
   private ProgressMessages() {}
 
   static TaskActivity of(io.cairn.agent.runtime.TaskActivity task, long attempt) {
@@ -46,6 +48,8 @@ final class ProgressMessages {
             .setIdleMillis(millis(load.idleNanos()))
             .setStillMillis(millis(task.stillNanos()))
             .setLongestMillis(millis(task.longestNanos()))
+            .setStuckMillis(millis(task.stuck().nanos()))
+            .setStuckIn(ShortLine.cut(task.stuck().method(), MAX_METHOD_CHARS))
             .setQueuePercent(load.queuePercent())
             .setDoing(
                 switch (task.doing()) {

@@ -71,7 +71,7 @@ public final class ChannelLimits {
   /** The timeout for establishing a TCP connection. */
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-  /** The pause between two checks of whether an unreachable agent can be reached again. */
+  /** The pause between two probes of the link to another agent. */
   static final Duration TRY_LINK_AFTER = Duration.ofSeconds(2);
 
   private ChannelLimits() {}

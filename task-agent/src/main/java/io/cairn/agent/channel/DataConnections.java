@@ -1,5 +1,6 @@
 package io.cairn.agent.channel;
 
+import io.cairn.process.Repeated;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -9,6 +10,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,7 @@ public final class DataConnections implements OutgoingConnection.Owner {
   private final ChannelGuard guard;
   private final Map<DataAddress, OutgoingConnection> connections = new HashMap<>();
   private final FailedLinks failed = new FailedLinks(System::nanoTime);
+  private final LinkProbes probes = new LinkProbes(failed, this::connect);
   private boolean closed;
 
   DataConnections(EventLoop loop, Supplier<String> clusterId, String agentId, ChannelGuard guard) {
@@ -53,6 +56,19 @@ public final class DataConnections implements OutgoingConnection.Owner {
     return channel.opened();
   }
 
+  /** Begins to probe links. That ends with the event loop. */
+  void startProbes() {
+    long millis = ChannelLimits.TRY_LINK_AFTER.toMillis();
+    ScheduledFuture<?> unused =
+        loop.scheduleWithFixedDelay(
+            new Repeated("probe the links", probes::round), millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Names the agents whose links are probed even if no task uses them. Any thread may call it. */
+  public void probe(List<DataAddress> peers) {
+    probes.peers(peers);
+  }
+
   /** Returns the agents to which this agent cannot connect. */
   public FailedLinks failed() {
     return failed;
@@ -73,15 +89,13 @@ public final class DataConnections implements OutgoingConnection.Owner {
   }
 
   @Override
-  public void ready(DataAddress address) {
-    failed.works(address);
-  }
-
-  @Override
   public void gone(DataAddress address, boolean unresponsive, String reason) {
     connections.remove(address);
-    if (unresponsive && !closed && failed.failed(address, reason)) {
-      tryLater(address);
+    if (unresponsive) {
+      failed.failed(address, reason);
+    } else {
+      // If only large packets are lost, it is the receiver that gives up the connection.
+      failed.tested(address, reason);
     }
   }
 
@@ -102,23 +116,6 @@ public final class DataConnections implements OutgoingConnection.Owner {
     connection(channel.address()).open(channel);
   }
 
-  /**
-   * Keeps trying to connect to an agent, until that succeeds or {@link FailedLinks} removes that
-   * agent from its list.
-   */
-  private void tryLater(DataAddress address) {
-    ScheduledFuture<?> unused =
-        loop.schedule(
-            () -> {
-              if (!closed && failed.has(address)) {
-                connection(address);
-                tryLater(address);
-              }
-            },
-            ChannelLimits.TRY_LINK_AFTER.toMillis(),
-            TimeUnit.MILLISECONDS);
-  }
-
   /** Returns the connection to an address, and creates it if there is none. */
   private OutgoingConnection connection(DataAddress address) {
     OutgoingConnection known = connections.get(address);
@@ -127,7 +124,12 @@ public final class DataConnections implements OutgoingConnection.Owner {
     }
     OutgoingConnection connection = new OutgoingConnection(this, address);
     connections.put(address, connection);
-    new Bootstrap()
+    Channel unused = connect(address, connection);
+    return connection;
+  }
+
+  private Channel connect(DataAddress address, FrameHandler connection) {
+    return new Bootstrap()
         .group(loop)
         .channel(NioSocketChannel.class)
         .option(ChannelOption.TCP_NODELAY, true)
@@ -147,7 +149,7 @@ public final class DataConnections implements OutgoingConnection.Owner {
               if (!done.isSuccess()) {
                 connection.gone("cannot connect: " + done.cause().getMessage());
               }
-            });
-    return connection;
+            })
+        .channel();
   }
 }

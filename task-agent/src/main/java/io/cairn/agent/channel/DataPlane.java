@@ -60,7 +60,9 @@ public final class DataPlane implements AutoCloseable {
   public static DataPlane start(
       InetSocketAddress bind, String agentId, Supplier<String> clusterId, ChannelGuard guard)
       throws IOException {
-    return new DataPlane(bind, agentId, clusterId, guard);
+    DataPlane plane = new DataPlane(bind, agentId, clusterId, guard);
+    plane.connections.startProbes();
+    return plane;
   }
 
   /** Returns the port on which the server listens. */

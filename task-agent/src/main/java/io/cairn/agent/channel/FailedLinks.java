@@ -2,6 +2,7 @@ package io.cairn.agent.channel;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the other agents that are unreachable. An agent is listed from the moment a connection
- * that a task needs has failed, until a connection succeeds. Only one thread may update this class,
- * and any thread may read it.
+ * Tracks the other agents that are unreachable. An agent is listed when a task cannot connect to
+ * it, or when several probes have failed. It stays listed until several probes in a row have
+ * passed. Only one thread may update this class, and any thread may read it.
  */
 public final class FailedLinks {
   /**
@@ -22,6 +23,9 @@ public final class FailedLinks {
 
   private static final int MOST = 1_000;
 
+  /** Fewer failures may be the end of the other agent's process, and fewer passes may be luck. */
+  private static final int IN_A_ROW = 3;
+
   /**
    * Describes one unreachable agent.
    *
@@ -30,7 +34,7 @@ public final class FailedLinks {
    */
   public record Link(DataAddress to, long forMillis, long lastMillis, String why) {}
 
-  private record Failure(long first, long last, long wanted, String why) {}
+  private record Failure(long first, long last, long wanted, String why, int count, int passes) {}
 
   private final Map<DataAddress, Failure> failures = new ConcurrentHashMap<>();
   private final LongSupplier nanoClock;
@@ -43,10 +47,13 @@ public final class FailedLinks {
   public List<Link> now() {
     List<Link> links = new ArrayList<>();
     failures.forEach(
-        (to, failure) ->
+        (to, failure) -> {
+          if (failure.count() >= IN_A_ROW) {
             links.add(
                 new Link(
-                    to, millisSince(failure.first()), millisSince(failure.last()), failure.why())));
+                    to, millisSince(failure.first()), millisSince(failure.last()), failure.why()));
+          }
+        });
     return links;
   }
 
@@ -54,17 +61,40 @@ public final class FailedLinks {
     return TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - nanos);
   }
 
-  /** Records a failed connection, and returns whether that added the agent to the list. */
-  boolean failed(DataAddress to, String why) {
+  /** Records that the other agent does not answer on the connection that tasks need. */
+  void failed(DataAddress to, String why) {
+    add(to, why, IN_A_ROW);
+  }
+
+  /** Records the result of one test, which is an empty string if the test has passed. */
+  void tested(DataAddress to, String failure) {
+    if (failure.isEmpty()) {
+      failures.computeIfPresent(
+          to,
+          (same, old) ->
+              old.passes() + 1 >= old.count()
+                  ? null
+                  : new Failure(
+                      old.first(),
+                      old.last(),
+                      old.wanted(),
+                      old.why(),
+                      old.count(),
+                      old.passes() + 1));
+    } else {
+      add(to, failure, 1);
+    }
+  }
+
+  private void add(DataAddress to, String why, int weight) {
     long now = nanoClock.getAsLong();
     Failure old = failures.get(to);
     if (old != null) {
-      failures.put(to, new Failure(old.first(), now, old.wanted(), why));
+      int count = Math.min(IN_A_ROW, old.count() + weight);
+      failures.put(to, new Failure(old.first(), now, old.wanted(), why, count, 0));
     } else if (failures.size() < MOST) {
-      failures.put(to, new Failure(now, now, now, why));
-      return true;
+      failures.put(to, new Failure(now, now, now, why, weight, 0));
     }
-    return false;
   }
 
   /**
@@ -73,20 +103,20 @@ public final class FailedLinks {
   void wanted(DataAddress to) {
     long now = nanoClock.getAsLong();
     failures.computeIfPresent(
-        to, (same, old) -> new Failure(old.first(), old.last(), now, old.why()));
-  }
-
-  void works(DataAddress to) {
-    failures.remove(to);
+        to,
+        (same, old) ->
+            new Failure(old.first(), old.last(), now, old.why(), old.count(), old.passes()));
   }
 
   /**
-   * Returns whether the agent is still listed as unreachable. If no task has needed the agent for
-   * {@link #KEPT}, this call removes it from the list and returns false.
+   * Returns the agents whose links have failed, beginning with the oldest result. It first forgets
+   * those that nobody has needed for {@link #KEPT}.
    */
-  boolean has(DataAddress to) {
-    failures.computeIfPresent(
-        to, (same, old) -> millisSince(old.wanted()) > KEPT.toMillis() ? null : old);
-    return failures.containsKey(to);
+  List<DataAddress> toTest() {
+    failures.values().removeIf(failure -> millisSince(failure.wanted()) > KEPT.toMillis());
+    return failures.entrySet().stream()
+        .sorted(Comparator.comparingLong(entry -> entry.getValue().last()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 }

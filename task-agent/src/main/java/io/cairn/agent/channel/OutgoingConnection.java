@@ -24,9 +24,6 @@ final class OutgoingConnection extends FrameHandler {
      */
     void notYet(RemoteOutputChannel channel, String reason);
 
-    /** Reports that the other agent has answered, so that the connection is usable. */
-    void ready(DataAddress address);
-
     /**
      * Reports that the connection has been closed and cannot be used again.
      *
@@ -68,7 +65,7 @@ final class OutgoingConnection extends FrameHandler {
   @Override
   void ready(ChannelHandlerContext ctx) {
     context = ctx;
-    owner.ready(address);
+
     early.forEach(this::open);
     early.clear();
   }

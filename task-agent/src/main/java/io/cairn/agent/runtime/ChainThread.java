@@ -65,6 +65,9 @@ final class ChainThread implements Runnable {
   private volatile @Nullable SourceCode<?> source;
   private volatile @Nullable Machine stepped;
   private final ProgressTracker progress = new ProgressTracker();
+  private final StuckCall stuck = new StuckCall();
+  private final AtomicLong finishedTurns = new AtomicLong();
+  private volatile @Nullable Thread thread;
   private final Map<Integer, HealthWatch> watches = new TreeMap<>();
   private volatile List<TaskMeters> counting = List.of();
 
@@ -201,9 +204,25 @@ final class ChainThread implements Runnable {
       return List.of();
     }
     long now = System.nanoTime();
-    return progress.look(loads, times.inside(), now).stream()
-        .map(task -> task.with(health(task.load(), now)))
-        .toList();
+    int inside = times.inside();
+    List<TaskActivity> all = new ArrayList<>(progress.look(loads, inside, now));
+    all.replaceAll(task -> task.with(health(task.load(), now)));
+    all.set(inside, all.get(inside).with(stuckCall(loads, now)));
+    return all;
+  }
+
+  private TaskActivity.Stuck stuckCall(List<TaskLoad> loads, long nowNanos) {
+    WaitTimes waited = tasks.inbox().waited();
+    long counter =
+        finishedTurns.get()
+            + waited.idleNanos()
+            + waited.blockedNanos()
+            + waited.callNanos()
+            + loads.stream().mapToLong(load -> load.read() + load.emitted()).sum();
+    SourceCode<?> read = source;
+    boolean outage =
+        !outputTroubles().isEmpty() || (read != null && !read.inputTrouble().isEmpty());
+    return stuck.look(counter, outage, () -> StuckCall.stackOf(thread), nowNanos);
   }
 
   private TaskHealth health(TaskLoad load, long nowNanos) {
@@ -328,7 +347,9 @@ final class ChainThread implements Runnable {
   private void process(Machine machine) throws Exception {
     ChainInbox inbox = tasks.inbox();
     ChainTurns turns = new ChainTurns(machine, inbox, System::nanoTime, System::currentTimeMillis);
+    thread = Thread.currentThread();
     while (!Thread.currentThread().isInterrupted()) {
+      finishedTurns.setOpaque(finishedTurns.getPlain() + 1);
       if (!turns.next()) {
         inbox.await(turns.untilNanos(), turns.barriersWanted(), machine.callShare());
       }

@@ -9,12 +9,32 @@ package io.cairn.agent.runtime;
  * @param longestNanos the duration of the longest call to user code that the thread has made so
  *     far; this value helps to tell a slow task from a stuck one
  * @param health the problems with the task's input and output
+ * @param stuck the call of the job's code that does not return
  */
 public record TaskActivity(
-    TaskLoad load, long stillNanos, Doing doing, long longestNanos, TaskHealth health) {
+    TaskLoad load,
+    long stillNanos,
+    Doing doing,
+    long longestNanos,
+    TaskHealth health,
+    Stuck stuck) {
+  /** The time that a task has spent in one call of the job's code, and the method that it is in. */
+  public record Stuck(long nanos, String method) {
+    static final Stuck NOT = new Stuck(0, "");
+  }
+
+  /** Creates the activity of a task that is not stuck. */
+  public TaskActivity(
+      TaskLoad load, long stillNanos, Doing doing, long longestNanos, TaskHealth health) {
+    this(load, stillNanos, doing, longestNanos, health, Stuck.NOT);
+  }
+
+  TaskActivity with(Stuck call) {
+    return new TaskActivity(load, stillNanos, doing, longestNanos, health, call);
+  }
 
   TaskActivity with(TaskHealth seen) {
-    return new TaskActivity(load, stillNanos, doing, longestNanos, seen);
+    return new TaskActivity(load, stillNanos, doing, longestNanos, seen, stuck);
   }
 
   /** What a task has done most of the time. Only one task of a chain can be working. */

@@ -39,6 +39,7 @@ final class HeartbeatContent {
             .setStuckTasks(agent.stuckTasks())
             .setDiskFull(agent.diskFull())
             .setMemoryShortage(agent.memoryShortage())
+            .setProbes(agent.probes())
             .setInspects(true)
             .build();
     freeBytes = MAX_BYTES - essential.getSerializedSize();

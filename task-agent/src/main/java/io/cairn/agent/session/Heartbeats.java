@@ -3,8 +3,10 @@ package io.cairn.agent.session;
 import io.cairn.agent.Stacks;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentMessage;
+import io.cairn.protocol.v1.OwnProbes;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,8 +77,10 @@ final class Heartbeats {
     last = null;
   }
 
-  /** Sends the last heartbeat again if the next one is overdue. */
-  synchronized void repeat() {
+  /**
+   * Sends the last heartbeat again if the next one is overdue, with fresh results of the probes.
+   */
+  synchronized void repeat(Supplier<OwnProbes> probes) {
     Last known = last;
     if (known == null || millis.getAsLong() - sentMillis < known.everyMillis * 3 / 2) {
       return;
@@ -86,7 +90,7 @@ final class Heartbeats {
     long most = Math.max(1, STUCK_MILLIS / known.everyMillis);
     if (repeated < most) {
       repeated++;
-      send(known.leader, known.heartbeat);
+      send(known.leader, known.heartbeat.toBuilder().setProbes(probes.get()).build());
     } else if (repeated == most) {
       repeated++;
       log.error(

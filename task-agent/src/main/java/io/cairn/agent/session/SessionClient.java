@@ -158,7 +158,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
    * several times in each heartbeat interval, from a thread that has no other work.
    */
   public void keepAlive() {
-    heartbeats.repeat();
+    heartbeats.repeat(listener::probes);
   }
 
   /** Returns whether all reports have been confirmed. Call it on the session's thread. */
@@ -326,6 +326,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
         }
         members(message.getHeartbeatReply().getMembersList());
         listener.questions(message.getHeartbeatReply().getPlansList());
+        listener.probeLinks(message.getHeartbeatReply().getProbedPeersList());
         listener.taps(message.getHeartbeatReply().getTapsList());
         listener.keyQuestions(message.getHeartbeatReply().getKeysList());
         listener.clientQuestions(message.getHeartbeatReply().getClientQuestionsList());

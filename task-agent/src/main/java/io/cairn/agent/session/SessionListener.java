@@ -16,8 +16,10 @@ import io.cairn.protocol.v1.KeyAnswer;
 import io.cairn.protocol.v1.KeyQuestion;
 import io.cairn.protocol.v1.Library;
 import io.cairn.protocol.v1.Member;
+import io.cairn.protocol.v1.OwnProbes;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
+import io.cairn.protocol.v1.ProbedPeer;
 import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.TapOrder;
 import io.cairn.protocol.v1.TapSamples;
@@ -193,4 +195,12 @@ public interface SessionListener {
 
   /** Returns the progress of the running uploads. */
   List<UploadProgress> progress();
+
+  /** Returns the results of the agent's own probes. Any thread may call this method. */
+  default OwnProbes probes() {
+    return OwnProbes.getDefaultInstance();
+  }
+
+  /** Names all agents whose links this agent is to probe. */
+  default void probeLinks(List<ProbedPeer> peers) {}
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.AgentMessage;
+import io.cairn.protocol.v1.OwnProbes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +24,7 @@ class HeartbeatsTest {
   private void pass(long millis) {
     for (long end = clock.get() + millis; clock.get() < end; ) {
       clock.addAndGet(50);
-      heartbeats.repeat();
+      heartbeats.repeat(OwnProbes::getDefaultInstance);
     }
   }
 
@@ -54,7 +55,7 @@ class HeartbeatsTest {
   void aProcessThatStoodStillIsNotTakenForAStuckOne() {
     send();
     clock.addAndGet(10 * Heartbeats.STUCK_MILLIS);
-    heartbeats.repeat();
+    heartbeats.repeat(OwnProbes::getDefaultInstance);
     assertEquals(2, sent.size());
   }
 
