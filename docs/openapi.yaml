@@ -590,6 +590,26 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Done"}
         default: {$ref: "#/components/responses/Problem"}
+  /agents/{agent}/readmit:
+    parameters: [{name: agent, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: readmitAgent
+      x-role: operator
+      tags: [cluster]
+      summary: Lift the exclusions of an agent that the cluster has found sick
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, who]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                who: {$ref: "#/components/schemas/Who"}
+      responses:
+        "200": {$ref: "#/components/responses/Done"}
+        default: {$ref: "#/components/responses/Problem"}
   /agents/{agent}/remove:
     parameters: [{name: agent, in: path, required: true, schema: {type: string}}]
     post:
@@ -1333,6 +1353,17 @@ components:
         usedSlots: {type: integer, minimum: 0, description: "The slots that are taken. From format level 8 on, an operator chain takes one slot; below it, every task takes one"}
         tasks: {type: integer, minimum: 0, description: The tasks that run on the agent or are being deployed there}
         since: {type: integer, format: int64, description: "When this run registered or, if it is LOST, when it was lost, in milliseconds since 1970; absent when not known"}
+        exclusions:
+          type: array
+          description: Why the cluster keeps tasks away from the agent
+          items:
+            type: object
+            required: [symptom, evidence, job, since]
+            properties:
+              symptom: {type: string, enum: [disk, store, threads, links, snapshots, failures]}
+              evidence: {type: string}
+              job: {type: integer, format: int64, description: "The id of the only job that avoids the agent, or 0 if all jobs do"}
+              since: {type: integer, format: int64, description: "In milliseconds since 1970"}
         drain:
           type: object
           description: Present if a user has asked to drain the agent
@@ -1392,7 +1423,7 @@ components:
         severity: {type: string, enum: [warning, critical]}
         kind:
           type: string
-          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, agent-killed, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
+          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, agent-sick, link, agent-lost, agent-killed, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
         count: {type: integer, minimum: 1, description: "The number of subjects"}
@@ -1512,7 +1543,7 @@ components:
             required: [agent, kind, forMillis, why, jobs]
             properties:
               agent: {type: string}
-              kind: {type: string, enum: [MEMORY, CRASH, DISK]}
+              kind: {type: string, enum: [MEMORY, CRASH, DISK, SICK]}
               forMillis: {$ref: "#/components/schemas/Count"}
               why: {type: string}
               jobs: {type: array, items: {type: string}, description: "The jobs that may be the cause, or that use the disk"}
@@ -1535,6 +1566,18 @@ components:
             type: object
             required: [job, why, kind, replaced]
             properties: {job: {type: string}, why: {type: string}, kind: {type: string, enum: [STATE, CODE, METADATA]}, replaced: {type: boolean}}
+        probes:
+          type: array
+          description: What this coordinator's probes have shown. A sick leader compares itself with the others by them
+          items:
+            type: object
+            required: [symptom, troubleMillis, failingMillis, healthyMillis, why]
+            properties:
+              symptom: {type: string, enum: [disk, store, threads]}
+              troubleMillis: {$ref: "#/components/schemas/Count"}
+              failingMillis: {$ref: "#/components/schemas/Count"}
+              healthyMillis: {$ref: "#/components/schemas/Count"}
+              why: {type: string}
         expiredPeers:
           type: array
           description: Peers that have presented an expired certificate in the last seconds
@@ -1811,6 +1854,7 @@ components:
         jobList: {type: integer, minimum: 0}
         scalingSpareAgents: {type: integer, minimum: 0, maximum: 1000}
         rollbackWindowMillis: {type: integer, format: int64, minimum: 0, maximum: 31536000000}
+        restartStuckTasks: {type: integer, minimum: 0, maximum: 1}
     Graph:
       type: object
       required: [operators, edges]
@@ -2310,7 +2354,7 @@ components:
         leftOut: {$ref: "#/components/schemas/Count"}
     Settings:
       type: object
-      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList, scalingSpareAgents, rollbackWindowMillis]
+      required: [intervalMillis, timeoutMillis, minPauseMillis, retained, maxRestarts, restartDelayMillis, maxConcurrent, tolerableFailures, jitterMillis, paused, restartDoublings, alignmentTimeoutMillis, recoveryGoalMillis, overheadPercent, standbyCopies, minParallelism, maxParallelism, scalingAdviceOnly, scalingIntervalMillis, scaleDownDelayMillis, jobList, scalingSpareAgents, rollbackWindowMillis, restartStuckTasks]
       properties:
         intervalMillis: {$ref: "#/components/schemas/Millis"}
         timeoutMillis: {$ref: "#/components/schemas/Millis"}
@@ -2335,6 +2379,7 @@ components:
         jobList: {type: integer, minimum: 0}
         scalingSpareAgents: {type: integer, minimum: 0, maximum: 1000}
         rollbackWindowMillis: {type: integer, format: int64, minimum: 0, maximum: 31536000000}
+        restartStuckTasks: {type: integer, minimum: 0, maximum: 1}
     Orphan:
       type: object
       required: [path, why, bytes, detail]

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Counts the requests of a real cluster to S3, prints them, and compares them with the manual. */
 @Tag("full")
 class S3RequestsIT {
+  private static final int PROBES_OF_AGENT_PER_MINUTE = 40;
   private static final Path PAGE = Path.of("../docs/s3.md");
   private static final List<String> KINDS = List.of("PUT", "LIST", "GET", "HEAD", "DELETE");
   private static final int RETAINED = 3;
@@ -92,7 +93,9 @@ class S3RequestsIT {
     double perMinute = with("/_owner").size() / minutes;
     System.out.printf("requests for the owner file: %.0f a minute%n", perMinute);
     assertEquals(List.of(), matching("(?!GET|HEAD).*/_owner"));
-    assertTrue(perMinute < 1.25 * MAX_IDLE_PER_MINUTE, perMinute + " a minute");
+    assertTrue(
+        perMinute < 1.25 * (MAX_IDLE_PER_MINUTE + PROBES_OF_AGENT_PER_MINUTE),
+        perMinute + " a minute");
   }
 
   private void countSearch(ClusterOnS3 cluster) throws InterruptedException {

@@ -372,6 +372,11 @@ public final class AdminClient {
     return tellAgent(id, "undrain");
   }
 
+  /** Lifts the exclusions of an agent that the cluster has found sick. */
+  public Accepted readmitAgent(String id) throws InterruptedException {
+    return tellAgent(id, "readmit");
+  }
+
   /** Removes a lost agent that will not come back. */
   public Accepted removeAgent(String id) throws InterruptedException {
     return tellAgent(id, "remove");

@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
       AgentListCommand.class,
       AgentDrainCommand.class,
       AgentVerbs.Undrain.class,
+      AgentVerbs.Readmit.class,
       AgentVerbs.Remove.class
     },
     mixinStandardHelpOptions = true)

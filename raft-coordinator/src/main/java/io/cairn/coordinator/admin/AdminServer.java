@@ -27,6 +27,7 @@ import io.cairn.coordinator.health.AlarmWatch;
 import io.cairn.coordinator.health.Certificates;
 import io.cairn.coordinator.health.HealthCheck;
 import io.cairn.coordinator.health.Links;
+import io.cairn.coordinator.health.OwnProbes;
 import io.cairn.coordinator.health.Probe;
 import io.cairn.coordinator.health.Readiness;
 import io.cairn.coordinator.health.ReplicaRoute;
@@ -104,6 +105,7 @@ public final class AdminServer implements AutoCloseable {
   private final Probe store;
   private final Supplier<StoreFit> fit;
   private final Optional<Probe> disk;
+  private final OwnProbes probes;
   private final AlarmWatch alarms;
   private final Readiness readiness;
   private final JoinRoute join;
@@ -157,9 +159,10 @@ public final class AdminServer implements AutoCloseable {
     this.cluster = cluster;
     this.fit = stores.fit();
     this.peers = new PeerClient(routeThreads, entrance.tls(), entrance.access());
-    this.store = Probe.ofStore(stores.own(), System::nanoTime);
+    this.store = Probe.ofStore(stores.own(), cluster.replica()::state, System::nanoTime);
     live.watchStore(store::trouble);
     this.disk = stores.directory().map(directory -> Probe.ofDisk(directory, System::nanoTime));
+    this.probes = new OwnProbes(store, disk, observation.essential());
     Forwarding forwarding = new Forwarding(cluster.members().selfId(), peers);
     LeaderRoute toLeader =
         new LeaderRoute(cluster.replica(), cluster.members(), forwarding, routeThreads);
@@ -303,6 +306,11 @@ public final class AdminServer implements AutoCloseable {
     readiness.stopping();
   }
 
+  /** Returns the probes of this coordinator's disk, store and threads. */
+  public OwnProbes probes() {
+    return probes;
+  }
+
   /** Returns the port that the server listens on. */
   public int port() {
     return connector.getLocalPort();
@@ -352,6 +360,7 @@ public final class AdminServer implements AutoCloseable {
             UploadTroubles.of(live, cluster.replica().state()),
             live.deletions().trouble(),
             orphans.unreadableFiles(),
-            Certificates.expired(entrance.tls()));
+            Certificates.expired(entrance.tls()),
+            probes.results());
   }
 }

@@ -186,6 +186,7 @@ final class Routes {
     command("POST jobs/*/settings", CheckpointingCommands::change);
     command("POST agents/*/drain", given -> AgentCommands.drain(given, true));
     command("POST agents/*/undrain", given -> AgentCommands.drain(given, false));
+    command("POST agents/*/readmit", AgentCommands::readmit);
     command("POST agents/*/remove", AgentCommands::remove);
   }
 

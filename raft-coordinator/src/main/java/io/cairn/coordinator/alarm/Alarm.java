@@ -96,7 +96,7 @@ public record Alarm(
   private String plural() {
     return switch (kind) {
       case NO_LEADER, DIVERGED, STORE, COORDINATOR, CHURN, CLOCK -> "coordinators";
-      case AGENT_LOST, AGENT_KILLED, AGENT_DRAINS, LINK -> "agents";
+      case AGENT_SICK, AGENT_LOST, AGENT_KILLED, AGENT_DRAINS, LINK -> "agents";
       default -> "jobs";
     };
   }

@@ -45,6 +45,8 @@ public enum AlarmKind {
   CHURN,
   /** A coordinator's clock differs from the others'. */
   CLOCK,
+  /** An agent sends heartbeats, but cannot do its work. */
+  AGENT_SICK,
   /** Two agents cannot reach each other. */
   LINK,
   /** An agent is lost. */

@@ -88,6 +88,11 @@ public final class StateAlarms {
     if (agent.hasStopped()) {
       return;
     }
+    if (agent.status() == AgentStatus.REGISTERED) {
+      agent
+          .activeExclusions()
+          .forEach(one -> alarms.add(ExclusionAlarms.of(state, ages, agent, one)));
+    }
     if (agent.status() == AgentStatus.LOST) {
       alarms.add(
           Alarm.warning(AlarmKind.AGENT_LOST, id, "agent is lost")

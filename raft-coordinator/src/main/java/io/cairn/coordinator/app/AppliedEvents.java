@@ -1,6 +1,7 @@
 package io.cairn.coordinator.app;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.rules.Change;
@@ -68,6 +69,7 @@ final class AppliedEvents {
     if (before.agents().sum() != after.agents().sum()) {
       for (AgentState agent : candidates(change)) {
         AgentState old = before.agent(agent.id());
+        exclusions(old == null ? List.of() : old.activeExclusions(), agent);
         if (old == null
             || old.shownStatus() != agent.shownStatus()
             || !old.incarnation().equals(agent.incarnation())) {
@@ -140,6 +142,27 @@ final class AppliedEvents {
       fields.put("who", agent.drain().who());
     }
     add("agent", fields);
+  }
+
+  private void exclusions(List<Exclusion> before, AgentState agent) {
+    List<Exclusion> after = agent.activeExclusions();
+    before.stream()
+        .filter(one -> !after.contains(one))
+        .forEach(one -> exclusion("agent-readmitted", agent, one));
+    after.stream()
+        .filter(one -> !before.contains(one))
+        .forEach(one -> exclusion("agent-excluded", agent, one));
+  }
+
+  private void exclusion(String kind, AgentState agent, Exclusion exclusion) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("agent", agent.id().value());
+    fields.put("symptom", exclusion.symptom().word());
+    fields.put("evidence", exclusion.evidence());
+    if (exclusion.job() != Exclusion.ALL_JOBS) {
+      fields.put("job", exclusion.job());
+    }
+    add(kind, fields);
   }
 
   private void members(MemberDirectory before, MemberDirectory after) {

@@ -157,6 +157,9 @@ final class Coordinator implements AutoCloseable {
     PeerClient peers = new PeerClient(answers, tls, AdminAccess.of(config.security()));
     components.push(new MembershipWatch(cluster, membership, peers, bootstrap, removed).start());
     components.push(new StoreWatch(replica, leader, claim, peers).start());
+    components.push(
+        new SicknessWatch(cluster, admin.probes(), peers, history, faults)
+            .start(config.selfHealing()));
     components.push(new FormatWatch(cluster, liveness, peers).start());
   }
 
@@ -209,7 +212,10 @@ final class Coordinator implements AutoCloseable {
                 StoreThreads.start(),
                 liveness,
                 new LeaderSettings(
-                    leaseMillis, config.longestAgentLease().toMillis(), shortestMillis),
+                    leaseMillis,
+                    config.longestAgentLease().toMillis(),
+                    shortestMillis,
+                    config.selfHealing()),
                 System::nanoTime));
     loop.ask(components.progress());
     loop.reportTo(components.progress().deletions());

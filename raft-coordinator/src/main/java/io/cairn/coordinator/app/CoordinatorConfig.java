@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  *     stable and messages arrive on time
  * @param longestAgentLease the maximum to which {@code agentLease} is extended when messages arrive
  *     late
+ * @param selfHealing whether this coordinator, as the leader, acts on the sickness of a member
  * @param formatLevel the highest version of the replicated data's format that this coordinator lets
  *     the cluster use
  * @param refuseEntries the entries of the Raft log whose events may be refused if their rules throw
@@ -60,6 +61,7 @@ public record CoordinatorConfig(
     Duration agentLease,
     Duration shortestAgentLease,
     Duration longestAgentLease,
+    boolean selfHealing,
     int formatLevel,
     Set<EntryKey> refuseEntries,
     Duration orphanSweep,
@@ -138,6 +140,7 @@ public record CoordinatorConfig(
             lease,
             shortestLease(top, lease),
             top.has("agentLeaseMillis") ? lease : LONGEST_LEASE,
+            top.bool("selfHealing", true),
             top.integer("formatLevel", FormatLevel.FIRST, FormatLevel.NEWEST, FormatLevel.NEWEST),
             refuseEntries(top),
             Duration.ofSeconds(

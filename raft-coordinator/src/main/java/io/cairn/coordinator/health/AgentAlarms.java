@@ -4,13 +4,17 @@ import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.SupervisorAdvice;
+import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.agents.AgentKills;
+import io.cairn.coordinator.sickness.Finding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,10 +25,12 @@ import java.util.regex.Pattern;
 
 /**
  * Names an agent's lack of memory or disk space, or its crash, as the cause of the alarms about
- * that agent and its jobs. This class has no side effects.
+ * that agent and its jobs. It also warns of a sick agent that is not excluded. This class has no
+ * side effects.
  */
 public final class AgentAlarms {
   private static final String DISK = "DISK";
+  private static final String SICK = "SICK";
   private static final int MOST = 100;
   private static final int MOST_JOBS = 100;
 
@@ -50,7 +56,10 @@ public final class AgentAlarms {
 
   private AgentAlarms() {}
 
-  /** Returns what the leader knows: each agent's last kill, and the full disks. */
+  /**
+   * Returns what the leader knows: each agent's last kill, the full disks, and the sick agents that
+   * are not excluded.
+   */
   public static List<ReplicaInfo.AgentTrouble> troubles(LiveProgress live, ClusterState state) {
     Map<AgentId, AgentKills.Kill> last = new LinkedHashMap<>();
     live.kills().in(state).forEach(kill -> last.put(kill.agent(), kill));
@@ -61,11 +70,29 @@ public final class AgentAlarms {
           new ReplicaInfo.AgentTrouble(
               kill.agent().value(), kill.cause().name(), kill.agoMillis(), kill.why(), jobs));
     }
-    for (AgentId agent : live.fullDisks().stream().sorted().limit(MOST).toList()) {
-      List<String> jobs = names(state, job -> wasLastOn(job, agent));
-      all.add(new ReplicaInfo.AgentTrouble(agent.value(), DISK, 0, "its disk is full", jobs));
+    for (Finding finding : live.findings()) {
+      AgentState agent = state.agent(new AgentId(finding.member()));
+      boolean full = finding.symptom() == Symptom.SPACE;
+      if (agent != null && all.size() < 2 * MOST && (full || isUnanswered(state, agent, finding))) {
+        List<String> jobs = names(state, job -> wasLastOn(job, agent.id()));
+        all.add(
+            new ReplicaInfo.AgentTrouble(
+                finding.member(), full ? DISK : SICK, 0, finding.evidence(), jobs));
+      }
     }
     return all;
+  }
+
+  /**
+   * Returns whether only an alarm can tell of this finding. Failed links and an outage of the store
+   * have alarms of their own. Older coordinators would take the report for a lack of memory.
+   */
+  private static boolean isUnanswered(ClusterState state, AgentState agent, Finding finding) {
+    boolean shared = finding.grade() == Finding.Grade.SHARED && finding.symptom() != Symptom.STORE;
+    return state.hasLevel(RuleLevel.EXCLUSIONS)
+        && agent.activeExclusions().isEmpty()
+        && (finding.isSick() || shared)
+        && finding.symptom() != Symptom.LINKS;
   }
 
   private static List<String> names(ClusterState state, Predicate<JobState> wanted) {
@@ -86,6 +113,13 @@ public final class AgentAlarms {
     List<Alarm> all = new ArrayList<>(alarms);
     for (ReplicaInfo.AgentTrouble trouble :
         Answer.rows(answers, ReplicaInfo.Observations::agentTroubles)) {
+      if (trouble.kind().equals(SICK)) {
+        all.add(
+            Alarm.warning(AlarmKind.AGENT_SICK, trouble.agent(), "is sick, but not excluded")
+                .becauseAtLength(trouble.why())
+                .next("mend the machine, or 'cairn agent drain " + trouble.agent() + "'"));
+        continue;
+      }
       if (trouble.kind().equals(DISK)) {
         all.replaceAll(alarm -> byFullDisk(alarm, trouble));
         continue;

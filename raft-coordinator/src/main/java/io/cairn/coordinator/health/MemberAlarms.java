@@ -8,8 +8,10 @@ import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.Severity;
 import io.cairn.coordinator.alarm.SupervisorAdvice;
+import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.health.ReplicaComparison.Verdict;
 import io.cairn.coordinator.http.Failures;
+import io.cairn.process.health.Reading;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -77,8 +79,28 @@ final class MemberAlarms {
     }
     ofDisks(members, answers, now, alarms);
     ofStore(members, answers, now, alarms);
+    ofThreads(answers, now, alarms);
     ofClocks(answers, alarms);
     return alarms;
+  }
+
+  private static void ofThreads(
+      List<ReplicaComparison.Answer> answers, long now, List<Alarm> alarms) {
+    for (ReplicaComparison.Answer answer : answers) {
+      ReplicaInfo status = answer.status();
+      String id = answer.member().id();
+      Reading threads =
+          status == null
+              ? Reading.UNKNOWN
+              : OwnProbes.evidence(id, status.observations().probes()).probe(Symptom.THREADS);
+      if (threads.isFailing()) {
+        alarms.add(
+            Alarm.warning(AlarmKind.COORDINATOR, id, "has a thread that is stuck")
+                .because(threads.why())
+                .since(now - threads.troubleMillis())
+                .next("restart it; its log has the thread's stack"));
+      }
+    }
   }
 
   /**

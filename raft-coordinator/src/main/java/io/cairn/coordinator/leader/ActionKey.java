@@ -28,6 +28,9 @@ public record ActionKey(Kind kind, String subject) {
     DELETE,
     TICK,
     HAND_OVER,
+    EXCLUDE,
+    READMIT,
+    EVICT,
     VERSION
   }
 

@@ -13,14 +13,11 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the start of {@linkplain Attempt attempts}. A waiting job gets a new attempt when four
@@ -112,20 +109,14 @@ final class AttemptDuties {
   }
 
   /**
-   * Places the job's tasks. It avoids agents with a full disk and agents that cannot reach each
-   * other, because the job would keep failing there. There are two exceptions. Such agents are used
-   * if the other agents have too few slots. They are also used if any agent has a local copy of the
-   * job's state.
+   * Places the job's tasks on the healthiest agents. Health does not count if files of the
+   * checkpoint are lost or damaged, because an agent's copy of the state may then be the only one.
    */
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, List<AgentState> present, boolean kept) {
-    if (kept) {
-      return placeOn(view, job, present);
-    }
-    List<AgentState> roomy = present.stream().filter(agent -> !view.isDiskFull(agent)).toList();
-    return placeOn(view, job, linked(view, roomy))
-        .or(() -> placeOn(view, job, linked(view, present)))
-        .or(() -> placeOn(view, job, present));
+    return kept && (job.status() == JobStatus.HELD || job.files().missing().size() > 0)
+        ? placeOn(view, job, present)
+        : view.diagnosis().place(job.id(), present, agents -> placeOn(view, job, agents));
   }
 
   private static Optional<List<Placement>> placeOn(
@@ -165,45 +156,6 @@ final class AttemptDuties {
       }
     }
     return false;
-  }
-
-  /**
-   * Returns a subset of the agents in which all can reach each other. The subset is found by
-   * repeatedly removing the agent with the most failed connections.
-   */
-  private static List<AgentState> linked(LeaderView view, List<AgentState> agents) {
-    Set<AgentId> left = new LinkedHashSet<>();
-    agents.forEach(agent -> left.add(agent.id()));
-    Map<AgentId, Set<AgentId>> cuts = new HashMap<>();
-    for (AgentState from : agents) {
-      for (AgentId to : view.troubles().unreachable(from, view.state())) {
-        if (left.contains(to)) {
-          cuts.computeIfAbsent(from.id(), absent -> new HashSet<>()).add(to);
-          cuts.computeIfAbsent(to, absent -> new HashSet<>()).add(from.id());
-        }
-      }
-    }
-    for (AgentId worst = worst(left, cuts); worst != null; worst = worst(left, cuts)) {
-      left.remove(worst);
-      for (AgentId other : List.copyOf(cuts.getOrDefault(worst, Set.of()))) {
-        cuts.getOrDefault(other, new HashSet<>()).remove(worst);
-      }
-    }
-    return agents.stream().filter(agent -> left.contains(agent.id())).toList();
-  }
-
-  /** Returns the agent with the most failed connections, or null if no agent has any. */
-  private static @Nullable AgentId worst(Set<AgentId> agents, Map<AgentId, Set<AgentId>> cuts) {
-    AgentId worst = null;
-    int most = 1;
-    for (AgentId agent : agents) {
-      int count = cuts.getOrDefault(agent, Set.of()).size();
-      if (count >= most) {
-        worst = agent;
-        most = count;
-      }
-    }
-    return worst;
   }
 
   /** Returns whether the placement moves any task to an agent that has a copy of its state. */

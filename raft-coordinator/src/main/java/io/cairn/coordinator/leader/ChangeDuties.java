@@ -110,12 +110,15 @@ final class ChangeDuties {
         || move.targets().stream().allMatch(agent -> view.fetched(agent, job.id()) == upgrade.id());
   }
 
-  private static boolean hasRoomElsewhere(Plan.Builder plan, JobState job) {
+  /** Returns whether the job fits on the agents that are neither drained nor excluded. */
+  static boolean hasRoomElsewhere(Plan.Builder plan, JobState job) {
     LeaderView view = plan.view();
     Map<AgentId, Integer> taken = view.takenExcept(job.id());
     long free = 0;
     for (AgentState agent : view.available()) {
-      free += Math.max(0, agent.slots() - taken.getOrDefault(agent.id(), 0));
+      if (!agent.bars(job.id())) {
+        free += Math.max(0, agent.slots() - taken.getOrDefault(agent.id(), 0));
+      }
     }
     return Math.min(free, plan.shares().availableTo(job))
         >= Slots.needed(view.state(), job.spec().graph());

@@ -14,6 +14,7 @@ import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.health.ThreadWork;
 import io.cairn.storage.blob.BlobStore;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -251,7 +252,9 @@ public final class LeaderLoop implements AutoCloseable {
       LeaderView seen =
           new LeaderViewBuilder(liveness, replicated::lateness, troubles, nanoClock, settings)
               .look(latest, false);
-      LeaderView view = seen.with(new Preparer(new CopyBoard()).update(seen));
+      LeaderView view =
+          seen.with(new Preparer(new CopyBoard()).update(seen))
+              .with(new Examiner(true, CompletableFuture::new).update(seen));
       Plan unused = Reconciler.plan(view, LeaderMemory.EMPTY);
     } catch (RuntimeException bug) {
       practices = PRACTICES; // A bug in the leader's code must not halt the followers too.
@@ -266,7 +269,9 @@ public final class LeaderLoop implements AutoCloseable {
   private void begin(Term term) {
     LeaderViewBuilder views =
         new LeaderViewBuilder(liveness, replicated::lateness, troubles, nanoClock, settings);
-    LeaderTerm.Sources sources = new LeaderTerm.Sources(views, new Preparer(board), deletions);
+    Examiner examiner = new Examiner(settings.selfHealing(), work::testWrite);
+    LeaderTerm.Sources sources =
+        new LeaderTerm.Sources(views, examiner, new Preparer(board), deletions);
     leading = new LeaderTerm(term, replicated, work, sources, transfers, mailbox);
   }
 

@@ -10,14 +10,21 @@ package io.cairn.coordinator.leader;
  *     see {@link io.cairn.process.Patience}
  * @param shortestLeaseMillis the length to which the lease shrinks while the leadership is stable
  *     and messages arrive on time
+ * @param selfHealing whether sick agents are excluded
  */
-public record LeaderSettings(long leaseMillis, long longestLeaseMillis, long shortestLeaseMillis) {
+public record LeaderSettings(
+    long leaseMillis, long longestLeaseMillis, long shortestLeaseMillis, boolean selfHealing) {
   /** Checks that the lease is at least 100 ms. */
   public LeaderSettings {
     if (Math.min(leaseMillis, shortestLeaseMillis) < 100) {
       throw new IllegalArgumentException(
           "agentLeaseMillis must be at least 100: " + Math.min(leaseMillis, shortestLeaseMillis));
     }
+  }
+
+  /** Creates settings with which sick agents are excluded. */
+  public LeaderSettings(long leaseMillis, long longestLeaseMillis, long shortestLeaseMillis) {
+    this(leaseMillis, longestLeaseMillis, shortestLeaseMillis, true);
   }
 
   /** Creates settings with a lease that may grow, but never shrinks. */

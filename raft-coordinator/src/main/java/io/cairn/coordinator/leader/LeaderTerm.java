@@ -1,6 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -30,6 +31,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   private final SharedEntries entries;
   private final StoreWork work;
   private final LeaderViewBuilder views;
+  private final Examiner examiner;
   private final Preparer preparer;
   private final RefusedDeletions deletions;
   private final LeadershipTransfers transfers;
@@ -41,7 +43,8 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   private volatile boolean stopped;
 
   /** The sources of what the leader knows besides the replicated state. */
-  record Sources(LeaderViewBuilder views, Preparer preparer, RefusedDeletions deletions) {}
+  record Sources(
+      LeaderViewBuilder views, Examiner examiner, Preparer preparer, RefusedDeletions deletions) {}
 
   LeaderTerm(
       Term term,
@@ -54,6 +57,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
     this.entries = new SharedEntries(replicated, term);
     this.work = work;
     this.views = sources.views();
+    this.examiner = sources.examiner();
     this.preparer = sources.preparer();
     this.deletions = sources.deletions();
     this.transfers = transfers;
@@ -82,7 +86,8 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
     keepHouse(latest.state());
     LeaderView seen = views.look(latest, transfers.mayTry());
     leaseMillis = seen.leaseMillis();
-    LeaderView view = seen.with(preparer.update(seen));
+    LeaderView judged = seen.with(examiner.update(seen));
+    LeaderView view = judged.with(preparer.update(judged));
     Plan plan = Reconciler.plan(view, memory);
     planned = view.state();
     for (Action action : plan.actions()) {
@@ -144,6 +149,11 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
 
   @Override
   public CompletableFuture<List<Outcome>> propose(Action.Propose action) {
+    if (action.event() instanceof HealthEvent.AgentExcluded sick) {
+      log.warn("excluding agent {}: {}", sick.agent(), sick.evidence());
+    } else if (action.event() instanceof HealthEvent.ExclusionServed served) {
+      log.info("readmitting agent {}", served.agent());
+    }
     return entries.propose(action.event());
   }
 

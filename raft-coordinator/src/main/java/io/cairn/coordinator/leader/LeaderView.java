@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayHandOver whether the leadership may be transferred; false if that was tried recently
  * @param troubles the upload errors and connection failures that agents report
  * @param preparations the standbys, and the moves that are being prepared
+ * @param diagnosis the judgement of the agents' health
  */
 record LeaderView(
     ClusterState state,
@@ -43,7 +44,8 @@ record LeaderView(
     long graceMillis,
     boolean mayHandOver,
     AgentTroubles troubles,
-    Preparations preparations) {
+    Preparations preparations,
+    Diagnosis diagnosis) {
 
   /**
    * The leader's contact with one agent.
@@ -75,6 +77,14 @@ record LeaderView(
   }
 
   LeaderView with(Preparations prepared) {
+    return with(prepared, diagnosis);
+  }
+
+  LeaderView with(Diagnosis judged) {
+    return with(preparations, judged);
+  }
+
+  private LeaderView with(Preparations prepared, Diagnosis judged) {
     return new LeaderView(
         state,
         sinceBatchMillis,
@@ -85,7 +95,8 @@ record LeaderView(
         graceMillis,
         mayHandOver,
         troubles,
-        prepared);
+        prepared,
+        judged);
   }
 
   /**
@@ -139,10 +150,6 @@ record LeaderView(
   /** Returns the id of the job's upgrade whose jars an agent has fetched, or 0. */
   long fetched(AgentId agent, JobId job) {
     return agents.getOrDefault(agent, Seen.NEVER).reported().fetched().getOrDefault(job, 0L);
-  }
-
-  boolean isDiskFull(AgentState agent) {
-    return seen(agent).reported().diskFull();
   }
 
   /** Returns whether every REGISTERED agent has a session and has sent a heartbeat. */

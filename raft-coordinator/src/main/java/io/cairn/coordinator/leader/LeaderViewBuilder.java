@@ -150,7 +150,8 @@ final class LeaderViewBuilder {
         graceMillis(lease),
         mayHandOver,
         troubles,
-        Preparations.NONE);
+        Preparations.NONE,
+        Diagnosis.NONE);
   }
 
   /**

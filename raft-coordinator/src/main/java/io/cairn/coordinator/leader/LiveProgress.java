@@ -18,14 +18,16 @@ import io.cairn.coordinator.leader.agents.RefusedAgents;
 import io.cairn.coordinator.leader.files.RefusedDeletions;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
+import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskPace;
+import io.cairn.coordinator.sickness.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -96,10 +98,10 @@ public final class LiveProgress implements AgentTroubles {
 
   private final Map<Row, Progress> rows = new ConcurrentHashMap<>();
   private final JobLog log = new JobLog();
-  private final FailedLinks links = new FailedLinks(System::nanoTime);
+  private final FailedLinks links;
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
   private final AgentKills kills = new AgentKills(System::nanoTime);
-  private final Set<AgentId> fullDisks = ConcurrentHashMap.newKeySet();
+  private volatile List<Finding> findings = List.of();
   private final RefusedDeletions deletions = new RefusedDeletions(System::nanoTime);
   private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
@@ -110,6 +112,16 @@ public final class LiveProgress implements AgentTroubles {
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
 
   private volatile Supplier<ReplicaInfo.@Nullable Trouble> store = () -> null;
+
+  /** Creates an instance with the clock of this process. */
+  public LiveProgress() {
+    this(System::nanoTime);
+  }
+
+  /** Creates an instance that times the failed links by this clock, as the simulator needs it. */
+  public LiveProgress(LongSupplier nanoClock) {
+    links = new FailedLinks(nanoClock);
+  }
 
   /** Sets the source of {@link #storeTrouble}, which must not block. */
   public void watchStore(Supplier<ReplicaInfo.@Nullable Trouble> probe) {
@@ -147,11 +159,14 @@ public final class LiveProgress implements AgentTroubles {
     return kills.in(state);
   }
 
-  /**
-   * Returns the agents whose disks are full or were full recently. The caller may change the set.
-   */
-  public Set<AgentId> fullDisks() {
-    return fullDisks;
+  /** Returns what is wrong with the agents, as the leader's loop has last judged it. */
+  public List<Finding> findings() {
+    return findings;
+  }
+
+  @Override
+  public void judged(List<Finding> found) {
+    findings = List.copyOf(found);
   }
 
   /** Returns the deletions that the blob store refuses. */
@@ -209,6 +224,7 @@ public final class LiveProgress implements AgentTroubles {
    * Returns the bytes that the task has uploaded so far for this checkpoint, or 0 if it has
    * reported none.
    */
+  @Override
   public long uploaded(JobId job, CheckpointId checkpoint, int task) {
     Progress last = rows.get(new Row(job, checkpoint, task));
     return last instanceof Upload upload ? upload.uploadedBytes() : 0;
@@ -226,8 +242,13 @@ public final class LiveProgress implements AgentTroubles {
   }
 
   @Override
-  public Set<AgentId> unreachable(AgentState from, ClusterState state) {
-    return links.of(from, state).keySet();
+  public Map<AgentId, FailedLinks.Link> unreachable(AgentState from, ClusterState state) {
+    return links.of(from, state);
+  }
+
+  @Override
+  public Map<Integer, TaskCounters> stuckIn(JobId job) {
+    return tasks.stuckIn(job);
   }
 
   /**
@@ -254,7 +275,7 @@ public final class LiveProgress implements AgentTroubles {
     links.clear();
     refusals.clear();
     kills.clear();
-    fullDisks.clear();
+    findings = List.of();
     tasks.clear();
     taps.clear();
     keys.clear();

@@ -104,10 +104,10 @@ record Move(
   static @Nullable Move plan(LeaderView view, JobChange change) {
     JobState job = change.job();
     JobGraph graph = change.targetGraph();
-    List<AgentState> agents = view.available();
-    List<AgentState> roomy = agents.stream().filter(agent -> !view.isDiskFull(agent)).toList();
     List<Placement> placement =
-        place(view, job, graph, roomy).or(() -> place(view, job, graph, agents)).orElse(null);
+        view.diagnosis()
+            .place(job.id(), view.available(), agents -> place(view, job, graph, agents))
+            .orElse(null);
     if (placement == null) {
       return null;
     }

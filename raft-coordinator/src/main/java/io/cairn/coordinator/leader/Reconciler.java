@@ -19,6 +19,7 @@ final class Reconciler {
       return plan.build();
     }
     LeaseDuties.plan(plan);
+    HealthDuties.plan(plan);
     for (JobState job : view.state().jobs().values()) {
       CheckpointDuties.plan(plan, job);
       ChangeDuties.plan(plan, job);

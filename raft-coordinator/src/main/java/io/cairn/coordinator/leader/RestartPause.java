@@ -65,7 +65,7 @@ final class RestartPause {
 
   /**
    * Returns whether the job waits for its first restart since its last completed checkpoint, and an
-   * agent of its last attempt has been lost or started again.
+   * agent of its last attempt has been lost, started again or excluded.
    */
   static boolean followsLostAgent(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
@@ -77,6 +77,7 @@ final class RestartPause {
     for (Placement place : attempt.placement()) {
       AgentState agent = state.agent(place.agent());
       if (agent == null
+          || agent.bars(job.id())
           || agent.status() == AgentStatus.LOST
           || !agent.incarnation().equals(place.incarnation())) {
         return true;

@@ -106,7 +106,7 @@ final class StandbyPlacement {
     this.view = view;
     Map<AgentId, Integer> used = Slots.used(view.state());
     for (AgentState agent : view.state().agents().values()) {
-      if (agent.mayHostMore() && !view.isDiskFull(agent)) {
+      if (agent.mayHostMore() && view.diagnosis().suitsStandbys(agent)) {
         candidates.put(agent.id(), new Candidate(agent, used.getOrDefault(agent.id(), 0)));
       }
     }

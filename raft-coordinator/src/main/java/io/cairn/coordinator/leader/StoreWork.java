@@ -10,6 +10,7 @@ import io.cairn.coordinator.leader.files.BlobOwnership;
 import io.cairn.coordinator.leader.files.MetadataFiles;
 import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.coordinator.leader.files.StoreThreads;
+import io.cairn.coordinator.leader.files.TrialWrite;
 import io.cairn.process.Futures;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.blob.BlobStore;
@@ -29,11 +30,13 @@ import java.util.function.LongSupplier;
  * bounded, because the leader never starts a piece of work again while it is still running.
  */
 final class StoreWork implements AutoCloseable {
+  private final BlobStore store;
   private final MetadataFiles files;
   private final BlobOwnership ownership;
   private final StoreThreads threads;
 
   StoreWork(BlobStore store, StoreThreads threads, LongSupplier nanoClock) {
+    this.store = store;
     this.threads = threads;
     this.files = new MetadataFiles(store);
     this.ownership = BlobOwnership.remembering(store, nanoClock);
@@ -55,6 +58,16 @@ final class StoreWork implements AutoCloseable {
           files.writePending(directory(state, job, checkpoint), bytes);
           Failpoint.BETWEEN_PENDING_AND_COMMIT.reached();
           return MetadataCodec.stampOf(bytes);
+        });
+  }
+
+  /** Tests whether the store takes a write. */
+  CompletableFuture<Boolean> testWrite() {
+    return Futures.call(
+        threads.deleting(),
+        () -> {
+          TrialWrite.to(store);
+          return true;
         });
   }
 

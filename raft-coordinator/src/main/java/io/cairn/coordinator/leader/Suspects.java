@@ -109,7 +109,8 @@ final class Suspects {
       agents.removeIf(agent -> avoided.containsKey(agent.id()));
     }
     agents.sort(
-        Comparator.comparing((AgentState agent) -> rivals.getOrDefault(agent.id(), 0))
+        Comparator.comparing((AgentState agent) -> agent.bars(job.id()))
+            .thenComparing(agent -> rivals.getOrDefault(agent.id(), 0))
             .thenComparing(agent -> taken.getOrDefault(agent.id(), 0)));
     for (int count = Math.min(share, agents.size()); count > 0; count += 1 + count / 8) {
       Optional<List<Placement>> found =

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.metrics;
 
+import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
@@ -33,6 +34,7 @@ public final class JobMeters {
   private final Map<JobMetric, MultiGauge> gauges = new LinkedHashMap<>();
   private final MultiGauge jobs;
   private final MultiGauge agents;
+  private final MultiGauge excluded;
   private ClusterState state = ClusterState.empty();
 
   private JobMeters(Supplier<ClusterState> states, Metrics metrics) {
@@ -44,6 +46,10 @@ public final class JobMeters {
     }
     jobs = MultiGauge.builder("cairn.jobs").description("Jobs by state").register(registry);
     agents = MultiGauge.builder("cairn.agents").description("Agents by state").register(registry);
+    excluded =
+        MultiGauge.builder("cairn.agent.exclusions")
+            .description("Exclusions in force, by agent and symptom")
+            .register(registry);
     // Prefer "cluster.slots". The older name "slots" is also the name under which each agent
     // reports its own slots, so a sum over all processes would count each slot more than once.
     for (String name : List.of("cluster.slots", "slots")) {
@@ -92,6 +98,21 @@ public final class JobMeters {
           agent.hasStopped() ? AgentStatus.STOPPED : agent.status(), 1, Integer::sum);
     }
     agents.register(rows(AgentStatus.values(), byAgentStatus), true);
+    excluded.register(exclusions(), true);
+  }
+
+  private List<MultiGauge.Row<?>> exclusions() {
+    List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    for (AgentState agent : state.agents().values()) {
+      Map<Symptom, Integer> counts = new EnumMap<>(Symptom.class);
+      agent.activeExclusions().forEach(one -> counts.merge(one.symptom(), 1, Integer::sum));
+      counts.forEach(
+          (symptom, count) ->
+              rows.add(
+                  MultiGauge.Row.of(
+                      Tags.of("agent", agent.id().value(), "symptom", symptom.word()), count)));
+    }
+    return rows;
   }
 
   /**

@@ -82,6 +82,21 @@ public final class ReportedProgress {
     return paces;
   }
 
+  /** Returns the job's tasks that have recently reported a call that does not return. */
+  public synchronized SortedMap<Integer, TaskCounters> stuckIn(JobId job) {
+    SortedMap<Integer, TaskCounters> stuck = new TreeMap<>();
+    long now = nanoClock.getAsLong();
+    jobs.getOrDefault(job, Map.of())
+        .forEach(
+            (task, reports) -> {
+              if (reports.last().still().stuckMillis() > 0
+                  && now - reports.atNanos() < FORGET_NANOS) {
+                stuck.put(task, reports.last());
+              }
+            });
+    return stuck;
+  }
+
   /** Removes every job that the predicate rejects. */
   public synchronized void retain(Predicate<JobId> running) {
     jobs.keySet().removeIf(job -> !running.test(job));

@@ -91,8 +91,17 @@ public record TaskCounters(
    *
    * @param longestMillis the longest time that this thread has previously spent in one call into
    *     user code
+   * @param stuckMillis how long it has been in its present call of the job's code, not counting
+   *     backpressure and outages
+   * @param stuckIn the method in which it is stuck
    */
-  public record Still(long millis, Doing doing, long longestMillis) {
+  public record Still(
+      long millis, Doing doing, long longestMillis, long stuckMillis, String stuckIn) {
+    /** Creates the value of a task that is not stuck in one call. */
+    public Still(long millis, Doing doing, long longestMillis) {
+      this(millis, doing, longestMillis, 0, "");
+    }
+
     /** The value for a task that is making progress. */
     public static final Still NOT = new Still(0, Doing.IDLE, 0);
   }

@@ -166,7 +166,8 @@ final class AgentSession {
         heartbeat.getDiskFull(),
         new KeptSnapshots(jobs),
         copies(heartbeat),
-        fetched(heartbeat));
+        fetched(heartbeat),
+        ProbeMessages.readings(heartbeat.getProbes()));
   }
 
   private Map<JobId, Long> fetched(AgentHeartbeat heartbeat) {
@@ -223,6 +224,7 @@ final class AgentSession {
         sentMembers = members;
       }
       reply.setStay(heartbeat.getStopping() && StoppingAgents.shouldStay(state, agent()));
+      reply.addAllProbedPeers(ProbeMessages.peersOf(agent(), state));
       libraries.addTo(reply, state);
       InspectionMessages.addTo(reply, agent(), heartbeat, progress, state);
       for (JobPlans.Question asked : progress.plans().next(agent())) {
@@ -234,11 +236,7 @@ final class AgentSession {
 
   private void hearOfResources(
       AgentHeartbeat heartbeat, LiveProgress progress, ClusterState state) {
-    if (heartbeat.getDiskFull()) {
-      progress.fullDisks().add(agent());
-    } else {
-      progress.fullDisks().remove(agent());
-    }
+
     if (heartbeat.getMemoryShortage().isEmpty() || heartbeat.getLeaving()) {
       progress.kills().isSafe(self);
     } else {

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.rules.Change;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -41,6 +42,8 @@ final class PendingChanges {
       if (event instanceof Event.RegisterAgent || event instanceof Event.AgentLost) {
         agents = true;
         addChanged(change.before(), change.after());
+      } else if (event instanceof HealthEvent.TasksEvicted evicted) {
+        jobs.add(evicted.job());
       } else if (event instanceof JobHeld held) {
         jobs.add(held.job());
       } else if (event instanceof Event.OfJob of && !change.isProgress()) {

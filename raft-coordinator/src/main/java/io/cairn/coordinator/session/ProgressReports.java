@@ -45,7 +45,12 @@ final class ProgressReports {
         task.getBusyMillis(),
         task.getBlockedMillis(),
         task.getIdleMillis(),
-        new TaskCounters.Still(task.getStillMillis(), doing, task.getLongestMillis()),
+        new TaskCounters.Still(
+            task.getStillMillis(),
+            doing,
+            task.getLongestMillis(),
+            task.getStuckMillis(),
+            line(task.getStuckIn())),
         task.hasInput()
             ? new TaskCounters.Input(task.getInput().getRead(), task.getInput().getLeft())
             : null,

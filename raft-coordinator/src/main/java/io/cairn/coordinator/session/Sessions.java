@@ -359,7 +359,7 @@ final class Sessions {
     liveness.retain(known);
     deaths.retain(known);
     progress.links().retain(known);
-    progress.fullDisks().removeIf(known.negate());
+
     Predicate<JobId> running =
         jobId -> {
           JobState job = state.job(jobId);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.alarm.Ages;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
+import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.metrics.JobMeters;
 import io.cairn.coordinator.metrics.ReplicaMeters;
 import io.cairn.coordinator.metrics.SessionMeters;
@@ -11,6 +13,7 @@ import io.cairn.coordinator.metrics.TimedProposals;
 import io.cairn.coordinator.session.SessionLoad;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -62,6 +65,8 @@ class MetricNamesTest {
   @Test
   void theDocumentedNamesAndTypesAreThoseThatAreShown() throws Exception {
     new PlayedCopies(admin, 1).publish(null);
+    admin.replica.applyAsOther(
+        List.of(new HealthEvent.AgentExcluded(PlayedCopies.OWNER, 0, Symptom.DISK, "")));
     String document = Files.readString(Path.of("../docs/metrics.md"));
     int from = document.indexOf("## Of a coordinator");
     String ofCoordinators = document.substring(from, document.indexOf("## Of an agent"));

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,8 +10,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.http.GraphInfos;
@@ -116,6 +119,20 @@ class OpenApiTest {
   }
 
   @Test
+  void anExclusionIsShownAsDescribedUntilItIsLifted() throws Exception {
+    new PlayedCopies(admin, 1).publish(null);
+    admin.replica.applyAsOther(
+        List.of(
+            new HealthEvent.AgentExcluded(PlayedCopies.OWNER, 0, Symptom.DISK, "its disk fails")));
+    for (String route : List.of("agents", "health")) {
+      valid("get", "/" + route, admin.get(route));
+      assertTrue(admin.get(route).text().contains("its disk fails"), route);
+    }
+    valid("post", "/agents/{agent}/readmit", byPerson("agents/a1/readmit"));
+    assertFalse(admin.get("agents").text().contains("its disk fails"));
+  }
+
+  @Test
   void realAnswersAreAsDescribed() throws Exception {
     long job = admin.run(2);
     admin.post("jobs/flights/checkpoints", "{\"requestId\":\"k1\"}");
@@ -149,6 +166,7 @@ class OpenApiTest {
     valid("post", "/agents/{agent}/drain", byPerson("agents/a1/drain"));
     valid("get", "/agents", admin.get("agents"));
     valid("post", "/agents/{agent}/undrain", byPerson("agents/a1/undrain"));
+
     valid("get", "/leaders", admin.get("leaders"));
     valid("get", "/health", admin.get("health"));
     valid("get", "/members", admin.get("members"));

@@ -2,8 +2,11 @@ package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.member.Exclusion;
+import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -105,6 +108,9 @@ final class RandomEvents {
     if (newest && job.status() == JobStatus.RESTARTING && chance(3)) {
       return new JobHeld(job.id(), job.attemptNumber(), "3 agents ran out of memory");
     }
+    if (newest && chance(2) && job.attempt() != null) {
+      return ofHealth(job, job.attempt().placement().get(0).agent());
+    }
     Event ofUpgrade = upgrades ? new UpgradeMoves(random).next(state, job, "u" + counter++) : null;
     if (ofUpgrade != null) {
       return ofUpgrade;
@@ -112,6 +118,18 @@ final class RandomEvents {
     return random.nextInt(200) == 0
         ? lost(job)
         : new JobMoves(random, state, job, "r" + counter++).next();
+  }
+
+  private Event ofHealth(JobState job, AgentId agent) {
+    long scope = chance(50) ? Exclusion.ALL_JOBS : job.id().value();
+    return switch (random.nextInt(4)) {
+      case 0 ->
+          new HealthEvent.AgentExcluded(
+              agent, scope, chance(50) ? Symptom.DISK : Symptom.LINKS, "it fails");
+      case 1 -> new HealthEvent.ExclusionServed(agent, scope);
+      case 2 -> new HealthEvent.AgentReadmitted("h" + counter++, agent, "ada");
+      default -> new HealthEvent.TasksEvicted(job.id(), job.attemptNumber(), agent, "it is sick");
+    };
   }
 
   /** Some of what it needs, some of what it does not, or nothing. */

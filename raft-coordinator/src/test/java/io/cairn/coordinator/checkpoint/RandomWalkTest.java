@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
@@ -79,6 +80,7 @@ class RandomWalkTest {
     }
     Set<Class<?>> missing = new HashSet<>(Set.of(VersionEvent.class.getPermittedSubclasses()));
     missing.addAll(Set.of(CheckpointsDeleted.class, JobHeld.class));
+    missing.addAll(Set.of(HealthEvent.class.getPermittedSubclasses()));
     missing.removeAll(accepted);
     assertEquals(Set.of(), missing, "events that were never accepted");
   }

@@ -90,7 +90,7 @@ class GoldenFilesTest {
   }
 
   /** Applies a log, and returns its state after that has been written and read as a snapshot. */
-  private ClusterState throughASnapshot(String log) throws IOException {
+  static ClusterState throughASnapshot(String log) throws IOException {
     List<String> lines = lines(log);
     ClusterState state = ClusterState.empty();
     for (String line : lines.subList(0, lines.size() - 1)) {

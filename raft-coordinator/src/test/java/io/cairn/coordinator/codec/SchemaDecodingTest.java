@@ -93,6 +93,10 @@ class SchemaDecodingTest {
       SnapshotRecords.write(record, out);
       decoder.snapshotRecords(out.toByteArray());
     }
+    for (Event event : ExclusionFormatTest.events()) {
+      read(event);
+    }
+    decoder.snapshot(snapshot(ExclusionFormatTest.state()));
     GatedWalk ofLevel13 = new GatedWalk(0, FormatLevel.NEWEST);
     for (Event event : SeveralJobs.withAllOfLevel13().applied()) {
       read(event);

@@ -6,11 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.leader.Scenario;
+import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
+import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -21,18 +28,22 @@ import org.junit.jupiter.api.io.TempDir;
 class ProbeTest {
   private final AtomicLong nanos = new AtomicLong(1);
 
-  private interface Answer {
-    boolean exists() throws Exception;
+  private interface Obstacle {
+    void meet() throws Exception;
   }
 
-  private Probe probe(Answer answer) {
+  /** Returns the probe of a store without an owner, whose calls first meet this obstacle. */
+  private Probe probe(Obstacle obstacle) {
     BlobStore store =
         (BlobStore)
             Proxy.newProxyInstance(
                 BlobStore.class.getClassLoader(),
                 new Class<?>[] {BlobStore.class},
-                (proxy, method, arguments) -> answer.exists());
-    return Probe.ofStore(store, nanos::get);
+                (proxy, method, arguments) -> {
+                  obstacle.meet();
+                  throw new NoSuchFileException(StoreOwner.PATH);
+                });
+    return Probe.ofStore(store, ClusterState::empty, nanos::get);
   }
 
   private void pass(long seconds) {
@@ -41,7 +52,7 @@ class ProbeTest {
 
   @Test
   void aStoreThatAnswersIsNoTroubleWhetherTheFileIsThereOrNot() {
-    Probe probe = Probe.ofStore(new InMemoryBlobStore(), nanos::get);
+    Probe probe = Probe.ofStore(new InMemoryBlobStore(), ClusterState::empty, nanos::get);
     probe.ask();
     pass(100);
     assertNull(probe.trouble());
@@ -62,25 +73,48 @@ class ProbeTest {
   }
 
   @Test
-  void aStoreThatWasEmptiedIsTold() {
-    boolean[] there = {true};
-    Probe probe = probe(() -> there[0]);
-    probe.ask();
-    there[0] = false;
-    probe.ask();
-    probe.ask();
-    assertEquals(new ReplicaInfo.Trouble(0, "its file _owner is gone"), probe.trouble());
+  void theAlarmStaysWhileNineOfTenRequestsAreRefused() {
+    AtomicLong requests = new AtomicLong();
+    Probe probe =
+        probe(
+            () -> {
+              if (requests.incrementAndGet() % 10 != 0) {
+                throw new IOException("slow down");
+              }
+            });
+    while (requests.get() < 100) {
+      probe.ask();
+      pass(2);
+      assertNotNull(probe.trouble());
+    }
   }
 
   @Test
-  void aDiskThatTakesNothingIsToldAtOnceAndWellAgainWhenItDoes(@TempDir Path root)
+  void aStoreThatWasEmptiedIsTold() throws IOException {
+    BlobStore store = new InMemoryBlobStore();
+    try (BlobOutput out = store.create(StoreOwner.PATH)) {
+      out.write(new byte[] {'c'}, 0, 1);
+    }
+    Probe probe = Probe.ofStore(store, ClusterState::empty, nanos::get);
+    probe.ask();
+    store.delete(StoreOwner.PATH);
+    probe.ask();
+    pass(2);
+    probe.ask();
+    assertEquals(new ReplicaInfo.Trouble(2_000, "its file _owner is gone"), probe.trouble());
+  }
+
+  @Test
+  void aDiskThatTakesNothingIsToldAtOnceAndWellAgainAfterTenWrites(@TempDir Path root)
       throws Exception {
     Path directory = root.resolve("data");
     Probe probe = Probe.ofDisk(directory, nanos::get);
     probe.ask();
-    assertEquals(new ReplicaInfo.Trouble(0, "NoSuchFileException"), probe.trouble());
     Files.createDirectory(directory);
-    probe.ask();
+    for (int i = 0; i < 10; i++) {
+      assertEquals("NoSuchFileException", probe.trouble().why());
+      probe.ask();
+    }
     assertNull(probe.trouble());
     assertArrayEquals(new String[0], directory.toFile().list());
   }
@@ -94,17 +128,45 @@ class ProbeTest {
             () -> {
               asked.countDown();
               answers.await();
-              return true;
             });
     Thread asks = new Thread(probe::ask);
     asks.start();
     asked.await();
+    pass(2);
     assertNull(probe.trouble());
-    pass(4);
-    assertNotNull(probe.trouble());
-    assertEquals("it does not answer", probe.trouble().why());
+    pass(2);
+    assertEquals(new ReplicaInfo.Trouble(4_000, "it does not answer"), probe.trouble());
     answers.countDown();
     asks.join();
     assertNull(probe.trouble());
+  }
+
+  @Test
+  void writesAreTestedOnlyWhileACheckpointKeepsWaitingForItsMetadata() throws IOException {
+    Scenario cluster = Scenario.running();
+    BlobStore files = new InMemoryBlobStore();
+    try (BlobOutput out = files.create(StoreOwner.PATH)) {
+      byte[] id = cluster.state.clusterId().getBytes(StandardCharsets.US_ASCII);
+      out.write(id, 0, id.length);
+    }
+    BlobStore readOnly =
+        (BlobStore)
+            Proxy.newProxyInstance(
+                BlobStore.class.getClassLoader(),
+                new Class<?>[] {BlobStore.class},
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("create")) {
+                    throw new IOException("denied");
+                  }
+                  return method.invoke(files, arguments);
+                });
+    Probe probe = Probe.ofStore(readOnly, () -> cluster.state, nanos::get);
+    probe.ask();
+    cluster.request(CheckpointKind.PERIODIC);
+    cluster.ack(1, 0, 1, 2, 3);
+    probe.ask();
+    assertEquals("", probe.reading().why());
+    probe.ask();
+    assertEquals("denied", probe.reading().why());
   }
 }

@@ -42,6 +42,7 @@ final class LeaderTermTest {
         new LeaderTerm.Sources(
             new LeaderViewBuilder(
                 liveness, log::lateness, AgentTroubles.NONE, this::nanos, settings),
+            new Examiner(true, CompletableFuture::new),
             new Preparer(new CopyBoard()),
             new RefusedDeletions(this::nanos)),
         new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
@@ -35,6 +36,7 @@ import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.agents.KeptSnapshots;
 import io.cairn.coordinator.leader.agents.TaskCopy;
 import io.cairn.coordinator.leader.agents.TaskKey;
+import io.cairn.process.health.Reading;
 import io.cairn.protocol.FormatLevel;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,6 +46,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
@@ -63,7 +66,8 @@ public final class Scenario {
   private final Map<AgentId, Seen> agents = new HashMap<>();
   private final Set<AgentId> dead = new HashSet<>();
   private Preparer preparer = new Preparer(board);
-  private long nowMillis;
+  Examiner examiner = new Examiner(true, () -> CompletableFuture.completedFuture(true));
+  long nowMillis;
 
   /** The size of each sink's snapshots. Those of the sources are always small. */
   long sinkBytes = 100;
@@ -241,6 +245,14 @@ public final class Scenario {
         new Seen(true, 0, new AgentLiveness.Reported(tasks, false, KeptSnapshots.NONE)));
   }
 
+  /** The agent reports this result of the probe of its disk. */
+  void disk(String id, Reading reading) {
+    var reported =
+        new AgentLiveness.Reported(
+            0, false, KeptSnapshots.NONE, Map.of(), Map.of(), Map.of(Symptom.DISK, reading));
+    agents.put(new AgentId(id), new Seen(true, 0, reported));
+  }
+
   void diskFull(String id) {
     agents.put(
         new AgentId(id),
@@ -265,8 +277,8 @@ public final class Scenario {
           }
 
           @Override
-          public Set<AgentId> unreachable(AgentState agent, ClusterState now) {
-            return links.of(agent, now).keySet();
+          public Map<AgentId, FailedLinks.Link> unreachable(AgentState agent, ClusterState now) {
+            return links.of(agent, now);
           }
         };
   }
@@ -365,7 +377,9 @@ public final class Scenario {
             0,
             mayHandOver,
             troubles,
-            Preparations.NONE);
+            Preparations.NONE,
+            Diagnosis.NONE);
+    view = view.with(examiner.examine(view));
     return Reconciler.plan(view.with(preparer.update(view)), memory);
   }
 

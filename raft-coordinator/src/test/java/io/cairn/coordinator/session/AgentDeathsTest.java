@@ -22,7 +22,19 @@ final class AgentDeathsTest {
   private static final Incarnation FIRST = new Incarnation(1);
   private static final AgentState AGENT =
       new AgentState(
-          ID, FIRST, AgentStatus.REGISTERED, "n", "host", 9, 4, List.of(), null, 0, "", false);
+          ID,
+          FIRST,
+          AgentStatus.REGISTERED,
+          "n",
+          "host",
+          9,
+          4,
+          List.of(),
+          null,
+          0,
+          "",
+          false,
+          List.of());
 
   private final Queue<Consumer<ProbeResult>> probes = new ArrayDeque<>();
   private final AgentLiveness liveness = new AgentLiveness(() -> 0);

@@ -5,6 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param usedSlots the number of slots that are taken. From format level 8 on, a whole operator
  *     chain takes only one slot
  * @param tasks the number of tasks that run on the agent or are being deployed there
+ * @param exclusions why the cluster keeps tasks away from the agent; empty if it does not
  */
 public record AgentInfo(
     String id,
@@ -29,7 +31,26 @@ public record AgentInfo(
     int usedSlots,
     int tasks,
     @JsonInclude(NON_DEFAULT) long since,
-    @JsonInclude(NON_NULL) @Nullable Drain drain) {
+    @JsonInclude(NON_NULL) @Nullable Drain drain,
+    List<Exclusion> exclusions) {
+
+  /**
+   * The cluster's decision that the agent is sick.
+   *
+   * @param symptom disk, store, threads, links, snapshots or failures
+   * @param evidence what the leader has seen, for people
+   * @param job the id of the only job that avoids the agent, or 0 if all jobs do
+   * @param since when the agent was excluded, in milliseconds since 1970
+   */
+  public record Exclusion(String symptom, String evidence, long job, long since) {}
+
   /** Who asked for an agent to be drained, and when, in milliseconds since 1970. */
   public record Drain(String who, long since) {}
+
+  /** Returns the state for people, which is EXCLUDED for a REGISTERED agent that all jobs avoid. */
+  public String shownState() {
+    return state.equals("REGISTERED") && exclusions.stream().anyMatch(one -> one.job() == 0)
+        ? "EXCLUDED"
+        : state;
+  }
 }

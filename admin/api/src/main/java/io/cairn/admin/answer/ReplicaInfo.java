@@ -63,7 +63,20 @@ public record ReplicaInfo(
       List<UploadTrouble> uploadTroubles,
       @Nullable Trouble deletionTrouble,
       List<UnreadableFile> unreadableFiles,
-      List<ExpiredPeer> expiredPeers) {}
+      List<ExpiredPeer> expiredPeers,
+      List<ProbeResult> probes) {}
+
+  /**
+   * What the coordinator's probes of one resource have shown. Releases before 0.6.0 report none.
+   *
+   * @param symptom disk, store or threads
+   * @param troubleMillis how long the present trouble has lasted, or 0 if there is none
+   * @param failingMillis the part of that time in which probes failed, less the part in which they
+   *     passed
+   * @param healthyMillis how long probes have passed without a failure
+   */
+  public record ProbeResult(
+      String symptom, long troubleMillis, long failingMillis, long healthyMillis, String why) {}
 
   /**
    * A problem with the coordinator's disk or with the blob store.
@@ -108,10 +121,11 @@ public record ReplicaInfo(
   public record RefusedAgent(String agent, long forMillis, String why) {}
 
   /**
-   * An agent that lacks memory or disk space, or has crashed.
+   * An agent that lacks memory or disk space, has crashed, or is sick.
    *
-   * @param kind MEMORY or CRASH for a process that has ended, or DISK for a full disk
-   * @param forMillis how long ago the process ended; 0 for a full disk
+   * @param kind MEMORY or CRASH for a process that has ended, DISK for a full disk, or SICK for a
+   *     sick agent that is not excluded
+   * @param forMillis how long ago the process ended; 0 for the other kinds
    * @param jobs the names of the jobs that may have ended the process, or that use the disk
    */
   public record AgentTrouble(

@@ -44,7 +44,7 @@ public final class AgentListCommand implements Callable<Integer> {
   private static Object[] row(AgentInfo agent, Look look) {
     return new Object[] {
       agent.id(),
-      agent.state(),
+      agent.shownState(),
       look.ago(agent.since()),
       agent.incarnation(),
       HostPort.text(agent.host(), agent.port()),

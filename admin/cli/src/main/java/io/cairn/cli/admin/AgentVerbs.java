@@ -12,10 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Contains the agent commands that only send one request: {@code cairn agent undrain} and {@code
- * cairn agent remove}.
- */
+/** Contains the agent commands that only send one request. */
 public final class AgentVerbs {
   private AgentVerbs() {}
 
@@ -35,6 +32,29 @@ public final class AgentVerbs {
     @Override
     public Integer call() throws InterruptedException {
       return tell(admin, spec, id, AdminClient::undrainAgent, " may get tasks again");
+    }
+  }
+
+  /** Implements {@code cairn agent readmit}, which lifts the exclusions of a sick agent. */
+  @Command(
+      name = "readmit",
+      description = {
+        "Let an agent that was excluded as sick get tasks again at once.",
+        "",
+        "If it is still sick, it is excluded again after 30 seconds."
+      },
+      footer = {"", "Example:  cairn agent readmit a2"},
+      mixinStandardHelpOptions = true)
+  public static final class Readmit implements Callable<Integer> {
+    @Mixin private AdminOptions admin = new AdminOptions();
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "ID", description = "The agent's id, as 'agent list' shows it.")
+    private String id = "";
+
+    @Override
+    public Integer call() throws InterruptedException {
+      return tell(admin, spec, id, AdminClient::readmitAgent, " is readmitted");
     }
   }
 

@@ -135,20 +135,20 @@ final class StatusLines {
       lines.add("");
       return;
     }
-    agents.sort(Comparator.comparing(a -> a.state().equals("REGISTERED")));
+    agents.sort(Comparator.comparing(a -> a.shownState().equals("REGISTERED")));
     int shown = Math.min(agents.size(), rows.agents());
     Table table = new Table("AGENT", "STATE", "SLOTS", "INCARNATION", "ADDRESS");
     for (AgentInfo a : agents.subList(0, shown)) {
       table.row(
           a.id(),
-          a.state(),
+          a.shownState(),
           a.usedSlots() + " of " + a.slots(),
           a.incarnation(),
           HostPort.text(a.host(), a.port()));
     }
     lines.addAll(table.lines(look));
     more(
-        agents.subList(shown, agents.size()).stream().map(AgentInfo::state).toList(),
+        agents.subList(shown, agents.size()).stream().map(AgentInfo::shownState).toList(),
         "-o wide shows each");
     lines.add("");
   }

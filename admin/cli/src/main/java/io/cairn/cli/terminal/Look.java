@@ -46,6 +46,7 @@ public record Look(
           Map.entry("SALVAGING", Colours.YELLOW),
           Map.entry("STOPPING", Colours.YELLOW),
           Map.entry("DRAINING", Colours.YELLOW),
+          Map.entry("EXCLUDED", Colours.YELLOW),
           Map.entry("PAUSED", Colours.YELLOW),
           Map.entry("REQUESTING", Colours.YELLOW),
           Map.entry("EXECUTING", Colours.YELLOW),

@@ -156,6 +156,16 @@ export const undrain = ({ id }) => ask({
   line: () => ['agent', 'undrain', id],
 });
 
+export const readmit = ({ id }) => ask({
+  title: `Readmit ${id}`,
+  text: 'It gets tasks again. If it is still sick, it is excluded again after 30 seconds.',
+  button: 'Readmit it',
+  fields: [person.field()],
+  path: () => `agents/${id}/readmit`,
+  body: (v) => ({ who: person.remember(v.who) }),
+  line: () => ['agent', 'readmit', id],
+});
+
 export const transfer = (members) => ask({
   title: 'Transfer leadership',
   text: 'Checkpoints in progress go on under the new leader.',

@@ -83,7 +83,7 @@ export const dateTime = (wallMillis) => new Date(wallMillis).toISOString().repla
 
 const TONES = {
   good: ['RUNNING', 'COMPLETED', 'REGISTERED', 'FINISHED', 'ACKED', 'ON', 'OK', 'leader'],
-  warn: ['RESTARTING', 'DEPLOYING', 'STOPPING', 'SALVAGING', 'PAUSED', 'DRAINING', 'RETURNED', 'LAGS', 'EMPTY', 'NOT_COMPARED', 'DEAD_UPLOAD', 'DEAD_METADATA'],
+  warn: ['RESTARTING', 'DEPLOYING', 'STOPPING', 'SALVAGING', 'PAUSED', 'DRAINING', 'EXCLUDED', 'RETURNED', 'LAGS', 'EMPTY', 'NOT_COMPARED', 'DEAD_UPLOAD', 'DEAD_METADATA'],
   bad: ['FAILED', 'ABORTED', 'LOST', 'FENCED', 'HELD', 'UNREACHABLE', 'DIFFERS', 'FOREIGN'],
   off: ['SUBSUMED', 'DISCARDED', 'CANCELLED', 'STOPPED', 'OFF', 'PENDING', 'follower', 'not_voting'],
 };

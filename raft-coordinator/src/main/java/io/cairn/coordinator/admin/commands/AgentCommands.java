@@ -1,13 +1,14 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import java.util.concurrent.CompletableFuture;
 
-/** The HTTP commands that drain and remove agents. */
+/** The HTTP commands that drain, readmit and remove agents. */
 public final class AgentCommands {
   private AgentCommands() {}
 
@@ -20,6 +21,13 @@ public final class AgentCommands {
     long now = System.currentTimeMillis();
     return command.propose(
         new Event.AgentDraining(body.requestId(), agent(command), draining, body.who(), now));
+  }
+
+  /** Lifts the exclusions of an agent that the cluster has found sick. */
+  public static CompletableFuture<Reply> readmit(Command command) {
+    Body body = command.body().empty();
+    return command.propose(
+        new HealthEvent.AgentReadmitted(body.requestId(), agent(command), body.who()));
   }
 
   /** Removes a lost agent that is not expected to come back. */

@@ -56,6 +56,15 @@ public final class JobStarts {
           requestId, spec, wish == null || known ? wish : wish.withOlder(false));
     }
 
+    Event withDefaults(Event event, ClusterState state) {
+      return event instanceof Event.SubmitJob submit
+          ? new Event.SubmitJob(
+              requestId,
+              JobStarts.withDefaults(submit.spec(), named, state.members().format()),
+              submit.restore())
+          : event;
+    }
+
     List<String> warnings(ClusterState before, JobState started) {
       StartWarnings about = new StartWarnings(before, started);
       List<String> warnings = new ArrayList<>(about.aboutOutput());
@@ -66,8 +75,22 @@ public final class JobStarts {
     }
   }
 
+  /**
+   * Adds the defaults that depend on the cluster's format level. A user who limits the failed
+   * checkpoints has already chosen when a stuck job restarts.
+   */
+  static JobSpec withDefaults(JobSpec spec, Set<Setting> named, int level) {
+    Setting stuck = Setting.RESTART_STUCK_TASKS;
+    return level < stuck.level()
+            || named.contains(stuck)
+            || named.contains(Setting.TOLERABLE_FAILURES)
+        ? spec
+        : spec.withPolicy(spec.policy().with(stuck, 1));
+  }
+
   CompletableFuture<Reply> submit(Command command, Wanted wanted) {
     return FormatGate.fitted(command.replica(), wanted.event(command.replica().state()))
+        .thenApply(event -> wanted.withDefaults(event, command.replica().state()))
         .thenCompose(
             event ->
                 propose(

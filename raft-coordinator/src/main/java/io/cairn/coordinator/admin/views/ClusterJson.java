@@ -125,7 +125,16 @@ final class ClusterJson {
               used.getOrDefault(place, 0),
               tasks.getOrDefault(place, 0),
               agent.sinceWallMillis(),
-              drain(agent.drain())));
+              drain(agent.drain()),
+              agent.activeExclusions().stream()
+                  .map(
+                      one ->
+                          new AgentInfo.Exclusion(
+                              one.symptom().word(),
+                              one.evidence(),
+                              one.job(),
+                              one.sinceWallMillis()))
+                  .toList()));
     }
     return views;
   }

@@ -44,9 +44,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The terms, such as incarnation, attempt, segment and salvage, are defined in {@code
  * docs/architecture.md}.
  */
-@Reserved("19, 21, 24 to 27, 29, 44")
+@Reserved("19, 21, 24 to 27, 29, 44, 49 to 74")
 public sealed interface Event
     permits Event.OfJob,
+        HealthEvent,
         MemberEvent,
         BackupEnded,
         CheckpointsDeleted,

@@ -11,8 +11,8 @@ import io.cairn.coordinator.checkpoint.value.RuleLevel;
  *     without periodic checkpoints, the count is reset when an attempt lasts for {@link
  *     #FORGIVEN_AFTER_MILLIS}
  * @param notBeforeElapsedMillis when the next attempt is due, by the clock in the replicated state
- * @param excused how many of those failures an outage of a store has caused. They lengthen the
- *     pause before the next attempt, but do not use up the job's restarts
+ * @param excused how many of those failures an outage of a store or a sick agent has caused. They
+ *     lengthen the pause before the next attempt, but do not use up the job's restarts
  * @param killsAgents whether the job is HELD because it keeps killing its agents
  */
 public record RestartBudget(

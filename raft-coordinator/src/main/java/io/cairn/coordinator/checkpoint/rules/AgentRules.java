@@ -7,7 +7,6 @@ import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -103,11 +102,14 @@ final class AgentRules {
     int surplus = Math.max(0, fenced.size() - AgentState.MAX_FENCED);
     String reason = "agent " + known.id() + " was started again";
     ClusterState lost = failJobsOn(state, known, reason, event.salvage());
-    return grant(lost, event, fenced.subList(surplus, fenced.size()), known.drain());
+    return grant(lost, event, fenced.subList(surplus, fenced.size()), known);
   }
 
   private static Verdict grant(
-      ClusterState state, Event.RegisterAgent event, List<String> fenced, @Nullable Drain drain) {
+      ClusterState state,
+      Event.RegisterAgent event,
+      List<String> fenced,
+      @Nullable AgentState before) {
     Incarnation granted = new Incarnation(state.lastIncarnation() + 1);
     AgentState agent =
         new AgentState(
@@ -119,10 +121,11 @@ final class AgentRules {
             event.dataPort(),
             event.slots(),
             fenced,
-            drain,
+            before == null ? null : before.drain(),
             0,
             event.zone(),
-            false);
+            false,
+            before == null ? List.of() : before.exclusions());
     return Verdict.accepted(state.withAgent(agent), granted.value());
   }
 

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.rules;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
@@ -46,6 +47,9 @@ public final class Dispatch {
         (state, event) -> Verdict.accepted(state.withLimits(event.limits())));
     on(MemberEvent.EventsRefused.class, (state, event) -> Verdict.accepted(state));
     on(BackupEnded.class, BackupRules::ended);
+    on(HealthEvent.AgentExcluded.class, ExclusionRules::exclude);
+    on(HealthEvent.ExclusionServed.class, ExclusionRules::served);
+    on(HealthEvent.TasksEvicted.class, ExclusionRules::evict);
     on(JobHeld.class, HoldRules::killsAgents);
     on(Event.LoadMeasured.class, ofJob(RescaleRules::measured));
     on(Event.UpgradeOverdue.class, ofJob(UpgradeSteps::overdue));
@@ -64,6 +68,7 @@ public final class Dispatch {
     once(Event.SavepointDeleted.class, "savepoint-deletion", ofJob(SavepointRules::delete));
     once(CheckpointsDeleted.class, "checkpoint-deletion", DeletionRules::delete);
     once(Event.AgentDraining.class, "drain", DrainRules::change);
+    once(HealthEvent.AgentReadmitted.class, "readmission", ExclusionRules::readmit);
     once(Event.AgentRemoved.class, "agent-removal", AgentRules::remove);
     RULES.put(
         Event.Bootstrap.class, (state, event) -> Verdict.ignored(state, "the cluster has an id"));

@@ -83,11 +83,11 @@ final class JobRules {
 
   /**
    * Keeps the failure that the caller is about to record from using up a restart, if an outage of a
-   * store has caused it. A job that allows no restarts fails even then, because its user has said
-   * that it must not run twice.
+   * store or a sick agent has caused it. A job that allows no restarts fails even then, because its
+   * user has said that it must not run twice.
    */
-  static JobState excusedIf(boolean storeOutage, ClusterState state, JobState job) {
-    if (!storeOutage
+  static JobState excusedIf(boolean blameless, ClusterState state, JobState job) {
+    if (!blameless
         || !state.hasLevel(RuleLevel.STORE_OUTAGES)
         || job.policy().get(Setting.MAX_RESTARTS) == 0) {
       return job;

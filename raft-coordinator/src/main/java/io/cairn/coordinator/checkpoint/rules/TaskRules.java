@@ -51,7 +51,8 @@ final class TaskRules {
       return Verdict.accepted(RegionRules.failMore(state, job, task -> task == event.task()));
     }
     if (event.phase() == TaskPhase.FAILED) {
-      JobState kept = JobRules.excusedIf(event.storeOutage(), state, RescaleRules.takenBack(job));
+      boolean excused = event.storeOutage() || ExclusionRules.runsOnExcludedAgent(state, attempt);
+      JobState kept = JobRules.excusedIf(excused, state, RescaleRules.takenBack(job));
       boolean back = job.scale().unproven();
       String why = back ? "not rescaled, for with the new parallelism " : "";
       String reason = why + graph.taskName(event.task()) + " failed: " + event.reason();

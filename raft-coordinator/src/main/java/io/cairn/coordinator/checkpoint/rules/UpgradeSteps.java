@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
@@ -49,6 +50,7 @@ public final class UpgradeSteps {
     ClusterState next = state;
     if (event instanceof Event.AgentLost
         || event instanceof Event.RegisterAgent
+        || event instanceof HealthEvent.TasksEvicted
         || event instanceof JobHeld) {
       for (JobState job : state.jobs().values()) {
         next = step(next, next.job(job.id()));

@@ -93,7 +93,12 @@ public enum Setting implements Coded {
    */
   SCALING_SPARE_AGENTS("scalingSpareAgents", 13, 0, 1_000, 0),
   /** How long the cut of an upgrade is kept for a rollback. The maximum is a year. */
-  ROLLBACK_WINDOW_MILLIS("rollbackWindowMillis", 13, 0, 31_536_000_000L, 86_400_000);
+  ROLLBACK_WINDOW_MILLIS("rollbackWindowMillis", 13, 0, 31_536_000_000L, 86_400_000),
+  /**
+   * Whether a task fails when it has been stuck in one call of the job's code for a whole
+   * checkpoint timeout, as 1 or 0.
+   */
+  RESTART_STUCK_TASKS("restartStuckTasks", 14, 0, 1, 0);
 
   private final String shown;
   private final int level;
@@ -123,8 +128,9 @@ public enum Setting implements Coded {
   }
 
   /**
-   * Returns the value of every setting for a job that is submitted with the given ones. This is the
-   * only place for the defaults of a job: clients send only what the user has named.
+   * Returns the value of every setting for a job that is submitted with the given ones. Clients
+   * send only what the user has named. The default of {@link #RESTART_STUCK_TASKS} depends on the
+   * cluster, and is added with the submission.
    */
   public static Map<Setting, Long> ofNewJob(Map<Setting, Long> given) {
     Map<Setting, Long> values = new EnumMap<>(Setting.class);

@@ -1,11 +1,14 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     No rule of the state machine reads it, so it is not hashed
  * @param stopping whether this incarnation has been told to stop, which drains it. The value stays
  *     true for a LOST agent only if that agent has left without any task
+ * @param exclusions the present and the recent exclusions, at most one for each scope
  */
 @Editable
 @Field(2)
@@ -45,7 +49,8 @@ public record AgentState(
     @Field({9, 10}) @Nullable Drain drain,
     @Field(11) long sinceWallMillis,
     @Field(value = 12, level = 9, ignorable = true) String zone,
-    @Field(value = 13, level = 12) boolean stopping)
+    @Field(value = 13, level = 12) boolean stopping,
+    @Field(value = 14, level = RuleLevel.EXCLUSIONS) List<Exclusion> exclusions)
     implements Hashed, AgentStateEdit.With {
   /**
    * The number of replaced processes that are remembered. It allows for several processes being
@@ -53,9 +58,10 @@ public record AgentState(
    */
   public static final int MAX_FENCED = 8;
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public AgentState {
     fencedNonces = List.copyOf(fencedNonces);
+    exclusions = List.copyOf(exclusions);
   }
 
   /**
@@ -74,6 +80,34 @@ public record AgentState(
   /** Returns whether the agent is registered and is not draining. */
   public boolean mayHostMore() {
     return status == AgentStatus.REGISTERED && !isDraining();
+  }
+
+  /** Returns the exclusions that are in force. */
+  public List<Exclusion> activeExclusions() {
+    return exclusions.isEmpty()
+        ? exclusions
+        : exclusions.stream().filter(Exclusion::isActive).toList();
+  }
+
+  /** Returns the present or last exclusion for a job or for all jobs, or null if there is none. */
+  public @Nullable Exclusion exclusion(long job) {
+    for (Exclusion exclusion : exclusions) {
+      if (exclusion.job() == job) {
+        return exclusion;
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether the agent is excluded for all jobs. */
+  public boolean isExcluded() {
+    Exclusion exclusion = exclusion(Exclusion.ALL_JOBS);
+    return exclusion != null && exclusion.isActive();
+  }
+
+  /** Returns whether an exclusion keeps this job away from the agent. */
+  public boolean bars(JobId job) {
+    return !exclusions.isEmpty() && exclusions.stream().anyMatch(one -> one.bars(job));
   }
 
   /** Returns whether tasks must leave the agent, because a user drains it or it is stopping. */
@@ -114,6 +148,7 @@ public record AgentState(
     if (stopping) {
       hash.add("stopping");
     }
+    exclusions.forEach(exclusion -> exclusion.addTo(hash));
     return hash.end();
   }
 }

@@ -44,5 +44,8 @@ public final class RuleLevel {
   /** A job that keeps killing its agents is held. */
   public static final int AGENT_KILLS = 13;
 
+  /** Sick agents are excluded, and their tasks are evicted. */
+  public static final int EXCLUSIONS = 14;
+
   private RuleLevel() {}
 }

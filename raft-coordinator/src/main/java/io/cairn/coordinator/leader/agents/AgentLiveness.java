@@ -1,9 +1,11 @@
 package io.cairn.coordinator.leader.agents;
 
+import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.process.Patience;
+import io.cairn.process.health.Reading;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -45,21 +47,25 @@ public final class AgentLiveness {
    * @param kept the snapshots that its own tasks have left on its disk
    * @param copies its copies of snapshots whose tasks run elsewhere
    * @param fetched for each job, the id of the upgrade whose jars the agent has fetched
+   * @param probes the results of its own probes
    */
   public record Reported(
       int stuckTasks,
       boolean diskFull,
       KeptSnapshots kept,
       Map<JobId, Map<TaskKey, TaskCopy>> copies,
-      Map<JobId, Long> fetched) {
+      Map<JobId, Long> fetched,
+      Map<Symptom, Reading> probes) {
 
-    /** Creates the status of an agent that has fetched no jars for an upgrade. */
+    /**
+     * Creates the status of an agent that has no probes, and has fetched no jars for an upgrade.
+     */
     public Reported(
         int stuckTasks,
         boolean diskFull,
         KeptSnapshots kept,
         Map<JobId, Map<TaskKey, TaskCopy>> copies) {
-      this(stuckTasks, diskFull, kept, copies, Map.of());
+      this(stuckTasks, diskFull, kept, copies, Map.of(), Map.of());
     }
 
     /** Creates the status of an agent that has no copies. */

@@ -5,10 +5,12 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskPace;
+import io.cairn.coordinator.sickness.Finding;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -31,10 +33,23 @@ public interface AgentTroubles {
     return "";
   }
 
-  /** Returns the agents that this agent cannot connect to. */
-  default Set<AgentId> unreachable(AgentState from, ClusterState state) {
-    return Set.of();
+  /** Returns the links of this agent that fail, by the agent at their other end. */
+  default Map<AgentId, FailedLinks.Link> unreachable(AgentState from, ClusterState state) {
+    return Map.of();
   }
+
+  /** Returns the bytes that the task has uploaded so far for this checkpoint. */
+  default long uploaded(JobId job, CheckpointId checkpoint, int task) {
+    return 0;
+  }
+
+  /** Returns the job's tasks that are stuck in the job's code, by task number. */
+  default Map<Integer, TaskCounters> stuckIn(JobId job) {
+    return Map.of();
+  }
+
+  /** Receives what the leader has made of the reports, for the alarms. */
+  default void judged(List<Finding> findings) {}
 
   /** Returns the recent ends of agents that a job may have caused, oldest first. */
   default List<AgentKills.Kill> killsIn(ClusterState state) {

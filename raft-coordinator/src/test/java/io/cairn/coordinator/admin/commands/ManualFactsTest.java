@@ -29,6 +29,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,7 +104,8 @@ class ManualFactsTest {
           {"operators": [{"id": "read", "kind": "SOURCE", "parallelism": 1}], "edges": []}}
         """
             .formatted("0".repeat(64));
-    return new Body(request, Principal.ANYBODY).as(Submission.class).spec();
+    JobSpec spec = new Body(request, Principal.ANYBODY).as(Submission.class).spec();
+    return JobStarts.withDefaults(spec, Set.of(), FormatLevel.NEWEST);
   }
 
   private static Map<String, Long> limits() throws ReflectiveOperationException {

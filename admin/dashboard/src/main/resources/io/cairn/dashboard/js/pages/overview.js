@@ -182,14 +182,25 @@ const drain = (agent) =>
 
 const slots = (agent) => html`<span class="meter slots"><i .style=${`width:${(100 * agent.usedSlots) / Math.max(1, agent.slots)}%`}></i></span> ${agent.usedSlots}/${agent.slots}`;
 
+const isExcluded = (agent) => agent.exclusions?.length > 0;
+
+const shownState = (agent) =>
+  (agent.state === 'REGISTERED' && agent.exclusions?.some(({ job }) => job === 0) ? 'EXCLUDED' : agent.state);
+
+const exclusions = (agent) => (isExcluded(agent)
+  ? html`${agent.exclusions.map(({ job, evidence }) => html`<div>${job ? `job-${job}: ` : ''}${evidence}</div>`)}
+    ${offered('operator', html`<button @click=${() => commands.readmit(agent)}>Readmit</button>`)}`
+  : '');
+
 const agentsView = (agents) => html`<section class="card">
   ${table('Agents', [
     ['agent', (a) => a.id],
-    ['state', (a) => badge(a.state)],
+    ['state', (a) => badge(shownState(a))],
     ['since', (a) => when(a.since), 'wide-only'],
     ['address', (a) => html`<span class="mono">${a.host}:${a.port}</span>`, 'wide-only'],
     ...(agents.some((a) => a.zone) ? [['zone', (a) => a.zone ?? '']] : []),
     ['slots used', slots],
+    ...(agents.some(isExcluded) ? [['excluded because', exclusions]] : []),
     ['', drain],
   ], agents, 'No agent has registered. "cairn agent --config FILE" starts one.')}
 </section>`;

@@ -1,0 +1,52 @@
+package io.cairn.coordinator.health;
+
+import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.leader.files.TrialWrite;
+import io.cairn.process.health.Prober;
+import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.OwnerProbe;
+import io.cairn.storage.blob.StoreOwner;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * A coordinator's test of the blob store. It normally only reads, because writes cost more. While a
+ * checkpoint keeps waiting for its metadata, it also writes. All replicas see that checkpoint, so
+ * their results show whether the store refuses only the leader. Only one thread may use an
+ * instance.
+ */
+final class StoreQuestion implements Prober.Question {
+  private final BlobStore store;
+  private final OwnerProbe owner;
+  private final Supplier<ClusterState> states;
+  private Set<String> committing = Set.of();
+
+  StoreQuestion(BlobStore store, Supplier<ClusterState> states) {
+    this.store = store;
+    this.owner = new OwnerProbe(store);
+    this.states = states;
+  }
+
+  @Override
+  public String ask() throws IOException {
+    String failure = owner.ask();
+    ClusterState state = states.get();
+    Set<String> before = committing;
+    committing = new HashSet<>();
+    for (JobState job : state.jobs().values()) {
+      job.unfinished().stream()
+          .filter(open -> open.status() == CheckpointStatus.COMMITTING)
+          .forEach(open -> committing.add(job.id() + "/" + open.id()));
+    }
+    if (!Collections.disjoint(before, committing)
+        && StoreOwner.read(store).equals(state.clusterId())) {
+      TrialWrite.to(store);
+    }
+    return failure;
+  }
+}

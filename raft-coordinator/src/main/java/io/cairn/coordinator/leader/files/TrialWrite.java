@@ -1,0 +1,28 @@
+package io.cairn.coordinator.leader.files;
+
+import io.cairn.storage.blob.BlobOutput;
+import io.cairn.storage.blob.BlobRefusedException;
+import io.cairn.storage.blob.BlobStore;
+import java.io.IOException;
+import java.util.UUID;
+
+/** Tests whether the blob store takes a write, which a successful read does not show. */
+public final class TrialWrite {
+  private TrialWrite() {}
+
+  /**
+   * Writes and deletes a file of one byte. It lies among the unfinished uploads of jars, where it
+   * does no harm if it is left behind.
+   */
+  public static void to(BlobStore store) throws IOException {
+    String path = "jars/uploading/" + UUID.randomUUID();
+    try (BlobOutput out = store.create(path)) {
+      out.write(new byte[1], 0, 1);
+    }
+    try {
+      store.delete(path);
+    } catch (BlobRefusedException refused) {
+      // Checkpoints complete without deletions, and refused ones have an alarm of their own.
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.cairn.coordinator.session;
+
+import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AgentStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.process.health.Reading;
+import io.cairn.protocol.v1.OwnProbes;
+import io.cairn.protocol.v1.ProbeReading;
+import io.cairn.protocol.v1.ProbedPeer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+
+/** Reads the results of an agent's probes from its heartbeat, and tells it which links to probe. */
+final class ProbeMessages {
+  /**
+   * An agent probes the links to so many others, whatever the size of the cluster. A sick agent
+   * thus has up to six failed links, and each of its peers at most two.
+   */
+  static final int PEERS = 3;
+
+  private ProbeMessages() {}
+
+  static Map<Symptom, Reading> readings(OwnProbes probes) {
+    return Map.of(
+        Symptom.DISK,
+        reading(probes.getDisk()),
+        Symptom.STORE,
+        reading(probes.getStore()),
+        Symptom.THREADS,
+        reading(probes.getThreads()));
+  }
+
+  private static Reading reading(ProbeReading message) {
+    return new Reading(
+        message.getTroubleMillis(),
+        message.getFailingMillis(),
+        message.getHealthyMillis(),
+        message.getWhy());
+  }
+
+  /** Returns the registered agents that follow this one in the ring of all ids. */
+  static List<ProbedPeer> peersOf(AgentId self, ClusterState state) {
+    List<ProbedPeer> peers = new ArrayList<>();
+    NavigableMap<AgentId, AgentState> agents = state.agents().entries();
+    AgentId at = self;
+    for (int left = agents.size() - 1; left > 0 && peers.size() < PEERS; left--) {
+      Map.Entry<AgentId, AgentState> next = agents.higherEntry(at);
+      AgentState agent = (next == null ? agents.firstEntry() : next).getValue();
+      at = agent.id();
+      if (agent.status() == AgentStatus.REGISTERED) {
+        peers.add(
+            ProbedPeer.newBuilder().setHost(agent.dataHost()).setPort(agent.dataPort()).build());
+      }
+    }
+    return peers;
+  }
+}

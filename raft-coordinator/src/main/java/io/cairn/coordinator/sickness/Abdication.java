@@ -1,0 +1,112 @@
+package io.cairn.coordinator.sickness;
+
+import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.process.health.Reading;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what a leader does about its own sickness. It hands over to a healthier coordinator. It
+ * halts only if that keeps failing, it makes no progress, and the others can go on without it. Only
+ * one thread may use an instance.
+ */
+public final class Abdication {
+  /** A transfer that has failed blocks the log for an election timeout, so tries have a pause. */
+  static final long RETRY_MILLIS = 3_000;
+
+  /** How long a leader tries in vain, without any progress, before it halts. */
+  static final long HALT_AFTER_MILLIS = 9_000;
+
+  /** A leader that still completes checkpoints disturbs them less often with further tries. */
+  private static final long CALM_RETRY_MILLIS = 60_000;
+
+  private static final int QUICK_TRIES = 4;
+
+  private int tries;
+  private long triedMillis;
+  private long progressMillis;
+  private long completed;
+
+  /**
+   * What the leader must do now.
+   *
+   * @param successor the coordinator that should lead
+   * @param halts whether the process must halt, because it cannot hand over
+   */
+  public record Step(Finding finding, String successor, boolean halts) {}
+
+  /**
+   * Returns the next step, if there is one. It is called about once a second.
+   *
+   * @param followers the other voters that have answered, and name this coordinator as their leader
+   * @param voters the number of all voters
+   */
+  public Optional<Step> next(
+      Evidence.Member self,
+      List<Evidence.Member> followers,
+      int voters,
+      ClusterState state,
+      long patienceMillis,
+      long nowMillis) {
+    List<Evidence.Member> all = new ArrayList<>(followers);
+    all.add(self);
+    Finding finding =
+        Judgement.of(new Evidence(all, List.of(), List.of(), Reading.UNKNOWN, patienceMillis))
+            .stream()
+            .filter(
+                one ->
+                    one.isSick()
+                        && one.member().equals(self.id())
+                        && self.probe(one.symptom()).isFailing())
+            .findFirst()
+            .orElse(null);
+    List<Evidence.Member> healthier =
+        finding == null
+            ? List.of()
+            : followers.stream()
+                .filter(peer -> isHealthier(peer, self, finding.symptom()))
+                .toList();
+    if (finding == null || healthier.isEmpty()) {
+      tries = 0;
+      return Optional.empty();
+    }
+    if (hasProgressed(state, self) || tries == 0) {
+      progressMillis = nowMillis;
+    }
+    boolean halts =
+        tries > 1
+            && nowMillis - progressMillis >= HALT_AFTER_MILLIS
+            && 2 * healthier.size() > voters;
+    long pauseMillis = tries < QUICK_TRIES ? RETRY_MILLIS : CALM_RETRY_MILLIS;
+    if (!halts && tries > 0 && nowMillis - triedMillis < pauseMillis) {
+      return Optional.empty();
+    }
+    triedMillis = nowMillis;
+    return Optional.of(new Step(finding, healthier.get(tries++ % healthier.size()).id(), halts));
+  }
+
+  /** A successor may have only troubles that the leader has too, so it never hands back. */
+  private static boolean isHealthier(Evidence.Member peer, Evidence.Member self, Symptom symptom) {
+    return peer.probe(symptom).healthyMillis() >= Judgement.PATIENCE_MILLIS
+        && peer.probes().keySet().stream()
+            .allMatch(
+                other ->
+                    peer.probe(other).troubleMillis() == 0
+                        || self.probe(other).troubleMillis() > 0);
+  }
+
+  /** A leader for which no checkpoint waits counts as working, unless a thread of it is stuck. */
+  private boolean hasProgressed(ClusterState state, Evidence.Member self) {
+    long before = completed;
+    boolean waits = self.probe(Symptom.THREADS).isFailing();
+    completed = 0;
+    for (JobState job : state.jobs().values()) {
+      completed += job.counters().completed();
+      waits |= !job.unfinished().isEmpty();
+    }
+    return completed != before || !waits;
+  }
+}

@@ -1,0 +1,82 @@
+package io.cairn.coordinator.sickness;
+
+import io.cairn.coordinator.checkpoint.failure.Failure;
+import io.cairn.coordinator.checkpoint.member.Exclusion;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.storage.blob.StoreTrouble;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads from a job's history on which agents its tasks have failed. The history is replicated, so
+ * this evidence survives an election. This class has no side effects.
+ */
+public final class FailurePlaces {
+  /** Older failures say nothing about an agent. */
+  private static final long RECENT_MILLIS = 600_000;
+
+  /** A job is cured when it has run this many times as long as it did before a failure. */
+  private static final int TIMES_LONGER = 3;
+
+  private FailurePlaces() {}
+
+  /** Returns the recent failures of the job that an agent may have caused. */
+  public static List<Evidence.Failures> of(ClusterState state, JobState job) {
+    List<Evidence.Failures> all = new ArrayList<>();
+    for (Failure group : job.counters().history().groups()) {
+      // A task that has only lost contact with another one has no stack trace.
+      if (state.wallMillis() - group.last().wallMillis() > RECENT_MILLIS
+          || group.trace().isEmpty()
+          || StoreTrouble.namedIn(group.reason()).isPresent()) {
+        continue;
+      }
+      List<String> places =
+          group.recent().stream()
+              .filter(one -> counts(state, job, one))
+              .map(Failure.Occurrence::agent)
+              .toList();
+      int used = job.budget().counted();
+      boolean lastChance = used > 0 && used >= job.policy().get(Setting.MAX_RESTARTS);
+      all.add(
+          new Evidence.Failures(
+              job.id().value(), group.operator(), places, lastChance, isCured(job, group)));
+    }
+    return all;
+  }
+
+  /** A failure is settled once its agent has been excluded, or the job has got other code. */
+  private static boolean counts(ClusterState state, JobState job, Failure.Occurrence failure) {
+    AgentState agent =
+        AgentId.isOne(failure.agent()) ? state.agent(new AgentId(failure.agent())) : null;
+    return agent != null
+        && state.wallMillis() - failure.wallMillis() <= RECENT_MILLIS
+        && job.versions().of(failure.attempt()) == null
+        && agent.exclusions().stream()
+            .filter(one -> one.job() == Exclusion.ALL_JOBS || one.job() == job.id().value())
+            .noneMatch(one -> one.sinceWallMillis() >= failure.wallMillis());
+  }
+
+  /** The attempt directly after the failure must have completed checkpoints for long enough. */
+  private static boolean isCured(JobState job, Failure group) {
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    if (job.status() != JobStatus.RUNNING
+        || newest == null
+        || !job.attemptNumber().equals(group.last().attempt().next())) {
+      return false;
+    }
+    Set<String> agents =
+        group.recent().stream().map(Failure.Occurrence::agent).collect(Collectors.toSet());
+    long ranMillis = newest.requestedWallMillis() - job.counters().statusSinceWallMillis();
+    return ranMillis >= Judgement.PATIENCE_MILLIS + TIMES_LONGER * group.last().ranMillis()
+        && Slots.of(job).stream().noneMatch(place -> agents.contains(place.agent().value()));
+  }
+}

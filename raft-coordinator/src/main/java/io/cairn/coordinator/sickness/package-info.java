@@ -1,0 +1,12 @@
+/**
+ * Judges whether a member that sends heartbeats can do its work. Agents and coordinators are judged
+ * by the same function, which compares each member with its peers.
+ *
+ * <p>This package has no clock, no thread and no I/O, so the simulator runs it unchanged. It must
+ * not know how evidence is gathered, or how tasks are placed. Begin reading at {@link
+ * io.cairn.coordinator.sickness.Judgement}.
+ */
+@NullMarked
+package io.cairn.coordinator.sickness;
+
+import org.jspecify.annotations.NullMarked;

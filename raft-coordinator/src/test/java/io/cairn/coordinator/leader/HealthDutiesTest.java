@@ -1,0 +1,277 @@
+package io.cairn.coordinator.leader;
+
+import static io.cairn.coordinator.leader.Scenario.JOB;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
+import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.checkpoint.setting.SalvageWait;
+import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.leader.agents.AgentTroubles;
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskHealth;
+import io.cairn.process.health.Reading;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class HealthDutiesTest {
+  private static final AgentId A2 = new AgentId("a2");
+  private static final Reading BROKEN = Reading.failing(10_000, "Read-only file system");
+
+  private final Scenario s = Scenario.withState(100, "", "", "");
+  private long uploadedBytes;
+  private Map<Integer, TaskCounters> stuck = Map.of();
+
+  @BeforeEach
+  void allAreHealthy() {
+    List.of("a1", "a2", "a3").forEach(id -> s.disk(id, Reading.HEALTHY));
+    s.troubles =
+        new AgentTroubles() {
+          @Override
+          public String trouble(JobId job, CheckpointId checkpoint, int task) {
+            return "";
+          }
+
+          @Override
+          public long uploaded(JobId job, CheckpointId checkpoint, int task) {
+            return uploadedBytes;
+          }
+
+          @Override
+          public Map<Integer, TaskCounters> stuckIn(JobId job) {
+            return stuck;
+          }
+        };
+  }
+
+  /** Lets the leader act, except that it takes no checkpoints. */
+  private void pass(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      s.nowMillis += 1_000;
+      s.elapse(1_000);
+      s.proposals().stream()
+          .filter(event -> !(event instanceof Event.CheckpointRequest))
+          .forEach(s::apply);
+      if (s.job().status() == JobStatus.DEPLOYING) {
+        s.run();
+      }
+    }
+  }
+
+  private boolean isBarred() {
+    return s.state.agent(A2).bars(JOB);
+  }
+
+  private int secondsUntilReadmitted() {
+    s.disk("a2", Reading.HEALTHY);
+    int seconds = -1;
+    for (; isBarred() && seconds < 1_000; seconds++) {
+      pass(1);
+    }
+    return seconds;
+  }
+
+  private void breakDisk() {
+    s.disk("a2", BROKEN);
+    pass(5);
+  }
+
+  @Test
+  void tasksLeaveASickAgentWithoutUsingUpARestart() {
+    breakDisk();
+    assertFalse(s.placement().contains("a2"));
+    assertEquals("agent a2 is sick: its disk fails: Read-only file system", s.job().reason());
+    assertEquals(1, s.job().counters().restarts());
+    assertEquals(0, s.job().budget().counted());
+  }
+
+  @Test
+  void anExclusionOutlivesTheLeaderAndTheAgentsProcess() {
+    breakDisk();
+    s.apply(new Event.RegisterAgent(A2, "again", "a2", 1, 4, SalvageWait.NONE, ""));
+    s.copies("a2", Map.of());
+    s.examiner = new Examiner(true, CompletableFuture::new);
+    pass(100);
+    assertTrue(isBarred());
+  }
+
+  @Test
+  void eachRelapseDoublesTheProbationUntilAUserLiftsIt() {
+    for (int seconds : List.of(30, 60, 120)) {
+      breakDisk();
+      assertEquals(seconds, secondsUntilReadmitted());
+    }
+    breakDisk();
+    s.apply(new HealthEvent.AgentReadmitted("r", A2, "ada"));
+    pass(29);
+    assertFalse(isBarred());
+    pass(1);
+    assertEquals(30, secondsUntilReadmitted());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MAX_RESTARTS", "INTERVAL_MILLIS"})
+  void aJobThatMustNotRestartStays(Setting setting) {
+    s.change(setting, 0);
+    breakDisk();
+    assertTrue(isBarred());
+    assertFalse(
+        s.apply(new HealthEvent.TasksEvicted(JOB, s.job().attemptNumber(), A2, "")).isAccepted());
+    assertEquals(0, s.job().counters().restarts());
+  }
+
+  @Test
+  void aJobThatFitsNowhereElseStaysAndMayStartThereAgain() {
+    s.lose("a3");
+    s.stuck("a1", 1);
+    s.apply(new HealthEvent.AgentExcluded(A2, 0, Symptom.DISK, ""));
+    breakDisk();
+    assertEquals(0, s.job().counters().restarts());
+    s.phase(TaskPhase.FAILED, 0);
+    pass(5);
+    assertEquals(JobStatus.RUNNING, s.job().status());
+    assertTrue(s.placement().contains("a2"));
+    assertEquals(0, s.job().budget().counted());
+  }
+
+  @Test
+  void suspicionsExcludeAThirdOfTheAgentsAndNothingExcludesAll() {
+    assertTrue(excludes("a1", Symptom.LINKS));
+    assertFalse(excludes("a2", Symptom.LINKS));
+    assertTrue(excludes("a2", Symptom.DISK));
+    assertFalse(excludes("a3", Symptom.DISK));
+  }
+
+  private boolean excludes(String agent, Symptom symptom) {
+    return s.apply(new HealthEvent.AgentExcluded(new AgentId(agent), 0, symptom, "")).isAccepted();
+  }
+
+  @Test
+  void withoutSelfHealingExclusionsEndAndOnlyADrainMovesTheTasks() {
+    assertTrue(excludes("a2", Symptom.DISK));
+    s.examiner = new Examiner(false, CompletableFuture::new);
+    breakDisk();
+    assertFalse(isBarred());
+    assertTrue(s.placement().contains("a2"));
+    s.apply(new Event.AgentDraining("d", A2, true, "ada", 0));
+    pass(5);
+    assertFalse(s.placement().contains("a2"));
+  }
+
+  @Test
+  void aDrainWhoseCutTimesOutMovesTheTasksFromTheLastCheckpoint() {
+    s.apply(new Event.AgentDraining("d", A2, true, "ada", 0));
+    s.request(CheckpointKind.RELOCATION);
+    pass(599);
+    assertTrue(s.placement().contains("a2"));
+    pass(5);
+    assertFalse(s.placement().contains("a2"));
+    assertEquals(0, s.job().budget().counted());
+  }
+
+  /** Begins a checkpoint that lacks only one task of a2, whose snapshot stays in this phase. */
+  private void withhold(boolean sink, TaskPhase phase) {
+    int missing = sink ? s.placement().lastIndexOf("a2") : s.placement().indexOf("a2");
+    s.request(CheckpointKind.PERIODIC);
+    s.ack(2, IntStream.range(0, 4).filter(task -> task != missing).toArray());
+    s.apply(
+        new Event.TaskStatusUpdate(
+            JOB, s.job().attemptNumber(), missing, phase, new CheckpointId(2), ""));
+  }
+
+  @Test
+  void aLargeUploadIsNoSicknessUntilItStops() {
+    withhold(false, TaskPhase.LOCAL);
+    for (; uploadedBytes < 20; uploadedBytes++) {
+      pass(10);
+    }
+    assertFalse(isBarred());
+    pass(35);
+    assertFalse(s.placement().contains("a2"));
+    assertTrue(isBarred());
+    assertFalse(s.state.agent(A2).isExcluded());
+    pass(300);
+    assertFalse(isBarred());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, LOCAL, true", "false, STARTED, true", "false, LOCAL, false"})
+  void aSlowSinkAHotKeyAndAStoreThatTakesNoWritesAreNoSickness(
+      boolean sink, TaskPhase phase, boolean writable) {
+    if (!writable) {
+      s.examiner =
+          new Examiner(true, () -> CompletableFuture.failedFuture(new IOException("safe mode")));
+    }
+    withhold(sink, phase);
+    pass(200);
+    assertEquals(List.of(), s.state.agent(A2).exclusions());
+  }
+
+  @Test
+  void aJobLeavesTheAgentOnWhichItHasFailedTwice() {
+    for (int i = 0; i < 2; i++) {
+      int task = s.placement().indexOf("a2");
+      assertTrue(task >= 0);
+      s.apply(
+          new Event.TaskStatusUpdate(
+                  JOB, s.job().attemptNumber(), task, TaskPhase.FAILED, CheckpointId.NONE, "")
+              .withTexts("no such file", "java.io.IOException"));
+      pass(5);
+    }
+    assertFalse(s.placement().contains("a2"));
+    assertFalse(isBarred());
+  }
+
+  private void stuckFor(long millis) {
+    var still = new TaskCounters.Still(0, TaskCounters.Doing.WORKING, 0, millis, "shop.Lookup.ask");
+    stuck = Map.of(2, new TaskCounters(1, 0, 0, 0, 0, 0, still, null, null, 0, TaskHealth.NONE));
+    pass(5);
+  }
+
+  @Test
+  void aTaskThatIsStuckForAWholeTimeoutRestartsOnceIfTheSettingIsOn() {
+    stuckFor(600_000);
+    s.change(Setting.RESTART_STUCK_TASKS, 1);
+    stuckFor(599_999);
+    assertEquals(0, s.job().counters().restarts());
+    stuckFor(600_000);
+    assertEquals(1, s.job().counters().restarts());
+    assertTrue(s.job().reason().contains("stuck in shop.Lookup.ask"), s.job().reason());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a2, true", "a1, false"})
+  void refusedUploadsCountIfTheyKeepToOneAgent(String second, boolean sick) {
+    for (String agent : List.of("a2", second, "a2")) {
+      s.request(CheckpointKind.PERIODIC);
+      s.apply(
+          new Event.TaskStatusUpdate(
+              JOB,
+              s.job().attemptNumber(),
+              s.placement().indexOf(agent),
+              TaskPhase.DECLINED,
+              s.job().counters().lastCheckpoint(),
+              "its snapshot cannot be uploaded: denied"));
+      pass(6);
+    }
+    assertEquals(sick, isBarred());
+    assertEquals(!sick, s.placement().contains("a2"));
+  }
+}

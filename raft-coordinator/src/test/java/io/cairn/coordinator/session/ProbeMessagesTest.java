@@ -1,0 +1,39 @@
+package io.cairn.coordinator.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.setting.SalvageWait;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ProbeMessagesTest {
+  @Test
+  void eachAgentProbesThreeOthersAndIsProbedByThreeWhateverTheSizeOfTheCluster() {
+    for (int size : List.of(4, 100, 1_000)) {
+      List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("c")));
+      for (int i = 0; i < size; i++) {
+        events.add(
+            new Event.RegisterAgent(
+                new AgentId("a" + i), "n", "a" + i, 1, 1, SalvageWait.NONE, ""));
+      }
+      ClusterState state = StateMachine.apply(ClusterState.empty(), new Batch(0, 0, events)).next();
+      Map<String, Integer> probed = new HashMap<>();
+      for (AgentId agent : state.agents().entries().keySet()) {
+        var peers = ProbeMessages.peersOf(agent, state);
+        assertEquals(
+            3, peers.stream().filter(peer -> !peer.getHost().equals(agent.value())).count());
+        peers.forEach(peer -> probed.merge(peer.getHost(), 1, Integer::sum));
+      }
+      assertEquals(Set.of(3), Set.copyOf(probed.values()));
+    }
+  }
+}
