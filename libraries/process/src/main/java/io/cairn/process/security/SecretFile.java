@@ -1,5 +1,6 @@
 package io.cairn.process.security;
 
+import io.cairn.process.Repeated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,9 +15,11 @@ import java.util.function.Supplier;
  */
 public final class SecretFile {
   private final Supplier<List<SharedSecret>> secrets;
+  private final Supplier<Repeated.Running> follower;
 
-  private SecretFile(Supplier<List<SharedSecret>> secrets) {
+  private SecretFile(Supplier<List<SharedSecret>> secrets, Supplier<Repeated.Running> follower) {
     this.secrets = secrets;
+    this.follower = follower;
   }
 
   /**
@@ -29,12 +32,18 @@ public final class SecretFile {
   }
 
   static SecretFile open(Path file, LongSupplier nanoClock) throws IOException {
-    return new SecretFile(new WatchedFile<>(file, SharedSecret::readAll, nanoClock)::current);
+    WatchedFile<List<SharedSecret>> watched =
+        new WatchedFile<>(file, SharedSecret::readAll, nanoClock);
+    return new SecretFile(watched::current, watched::follow);
   }
 
   /** Returns an instance with one fixed secret. */
   public static SecretFile of(SharedSecret secret) {
-    return new SecretFile(() -> List.of(secret));
+    return new SecretFile(() -> List.of(secret), () -> () -> {});
+  }
+
+  Repeated.Running follow() {
+    return follower.get();
   }
 
   /** Returns whether the presented text equals any of the secrets. It runs in constant time. */

@@ -1,9 +1,12 @@
 package io.cairn.process.security;
 
+import io.cairn.process.Repeated;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.config.ConfigSection;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +139,15 @@ public record SecuritySettings(
   /** Returns the {@link Authentication} that checks requests to read the metrics. */
   public Authentication metricsAuthentication() {
     return openMetrics ? Authentication.off() : authentication();
+  }
+
+  /** Reloads the tokens and secrets in the background, so that checking one never reads a file. */
+  public Repeated.Running followFiles() {
+    List<Repeated.Running> threads = new ArrayList<>();
+    tokens.map(TokenFile::follow).ifPresent(threads::add);
+    agentSecret.map(SecretFile::follow).ifPresent(threads::add);
+    coordinatorSecret.map(SecretFile::follow).ifPresent(threads::add);
+    return () -> threads.forEach(Repeated.Running::close);
   }
 
   private interface Reader<T> {

@@ -56,6 +56,10 @@ public final class TokenFile {
     return new TokenFile(file, nanoClock);
   }
 
+  Repeated.Running follow() {
+    return tokens.follow();
+  }
+
   /** Returns the owner of a valid token. Changes to the file take effect within a second. */
   public Optional<Principal> find(String presented) {
     return tokens

@@ -1,5 +1,6 @@
 package io.cairn.process.security;
 
+import io.cairn.process.Repeated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds the parsed content of a small file of tokens or secrets, and reloads it when the file
- * changes. It checks for changes at most once a second. This class is thread-safe.
+ * changes. Its readers check for changes at most once a second, unless a thread does that for them.
+ * This class is thread-safe.
  *
  * <p>If the changed file is unreadable or invalid, the previous content stays in effect and one
  * warning is logged. This way, a typing error in the file neither locks all users out nor lets in
@@ -28,7 +30,8 @@ final class WatchedFile<T> {
   private final Path file;
   private final Reader<T> reader;
   private final LongSupplier nanoClock;
-  private T content;
+  private volatile T content;
+  private volatile boolean followed;
   private Stamp stamp;
   private @Nullable Stamp complained;
   private long checkedNanos;
@@ -70,17 +73,30 @@ final class WatchedFile<T> {
     this.checkedNanos = nanoClock.getAsLong();
   }
 
-  /** Returns the content, which is at most one second out of date. */
-  synchronized T current() {
+  /** Starts a thread that checks the file, so that readers never wait for its disk from now on. */
+  Repeated.Running follow() {
+    followed = true;
+    long millis = TimeUnit.NANOSECONDS.toMillis(CHECK_NANOS) / 2;
+    return new Repeated("read " + file, this::look).start("security-file", 0, millis);
+  }
+
+  /** Returns the content, which is at most one second out of date while the disk answers. */
+  T current() {
+    if (!followed) {
+      lookIfDue();
+    }
+    return content;
+  }
+
+  private synchronized void lookIfDue() {
     long now = nanoClock.getAsLong();
     if (now - checkedNanos >= CHECK_NANOS) {
       checkedNanos = now;
       look();
     }
-    return content;
   }
 
-  private void look() {
+  private synchronized void look() {
     Stamp seen = Stamp.of(file);
     if (seen.equals(stamp)) {
       return;
