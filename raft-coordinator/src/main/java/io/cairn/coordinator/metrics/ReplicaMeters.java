@@ -7,10 +7,12 @@ import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicaGroup;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.process.Daemons;
 import io.cairn.process.metrics.Metrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -27,13 +29,17 @@ public final class ReplicaMeters {
 
   private static final long RECENT = TimeUnit.MINUTES.toMillis(1);
 
+  /** A page waits so long for a scan of the disk, and otherwise shows the previous one. */
+  private static final long SCAN_MILLIS = 1_000;
+
   private final ReplicatedState replica;
   private final ReplicaGroup group;
   private final Path directory;
   private final Function<ClusterState, Ages> ages;
   private ReplicaStatus status = new ReplicaStatus(0, 0, 0, 0, 0, List.of());
   private Leadership leadership = Leadership.unknown(0);
-  private ReplicaDisk disk = ReplicaDisk.EMPTY;
+  private volatile ReplicaDisk disk = ReplicaDisk.EMPTY;
+  private CompletableFuture<Void> scan = CompletableFuture.completedFuture(null);
   private long lookedAtNanos = System.nanoTime() - LOOK_NANOS;
 
   private ReplicaMeters(
@@ -68,9 +74,13 @@ public final class ReplicaMeters {
     status = group.status();
     leadership = replica.leadership();
     long now = System.nanoTime();
-    if (now - lookedAtNanos >= LOOK_NANOS) {
+    if (now - lookedAtNanos >= LOOK_NANOS && scan.isDone()) {
       lookedAtNanos = now;
-      disk = ReplicaDisk.of(directory);
+      scan =
+          CompletableFuture.runAsync(
+              () -> disk = ReplicaDisk.of(directory),
+              task -> Daemons.of("disk-scan", task).start());
+      scan.copy().completeOnTimeout(null, SCAN_MILLIS, TimeUnit.MILLISECONDS).join();
     }
   }
 

@@ -41,6 +41,10 @@ public final class MemberCommands {
   private static final String UNKNOWN = "unknown";
 
   private static final long PAUSE_MILLIS = 20;
+
+  /** A transfer normally ends within this time. After it, the other coordinators are asked. */
+  private static final long ASK_MILLIS = 250;
+
   private static final Duration ANSWER = Duration.ofSeconds(3);
   private static final Set<String> ANYWHERE = Set.of("0.0.0.0", "::");
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
@@ -116,10 +120,10 @@ public final class MemberCommands {
 
   public CompletableFuture<Reply> transfer(Call call) {
     Transfer wanted = Body.of(call).as(Transfer.class);
-    return route.onLeader(call, term -> transfer(wanted.from(), wanted.to()));
+    return route.onLeader(call, term -> transfer(term, wanted.from(), wanted.to()));
   }
 
-  private CompletableFuture<Reply> transfer(String from, String to) {
+  private CompletableFuture<Reply> transfer(Term term, String from, String to) {
     String self = cluster.members().selfId();
     if (to.equals(self) || !(from.isEmpty() || from.equals(self))) {
       return CompletableFuture.completedFuture(Reply.ok(new Accepted.Transfer(self)));
@@ -136,8 +140,36 @@ public final class MemberCommands {
         .thenCompose(
             asked -> {
               awaitOther(answer, deadline);
+              cluster.members().members().stream()
+                  .filter(member -> !member.id().equals(self))
+                  .forEach(member -> askLater(member, term, answer));
               return answer;
             });
+  }
+
+  /** A replica whose disk hangs cannot store the new term, and so never learns who leads in it. */
+  private void askLater(ClusterMember other, Term ended, CompletableFuture<Reply> answer) {
+    CompletableFuture.delayedExecutor(ASK_MILLIS, TimeUnit.MILLISECONDS, executor)
+        .execute(() -> ask(other, ended, answer));
+  }
+
+  private void ask(ClusterMember other, Term ended, CompletableFuture<Reply> answer) {
+    if (answer.isDone()) {
+      return;
+    }
+    var unused =
+        peers
+            .get(other.admin(), "replica", ReplicaInfo.class, ANSWER)
+            .whenComplete(
+                (status, failure) -> {
+                  if (failure == null
+                      && status.term() > ended.value()
+                      && status.leader().equals(other.id())) {
+                    answer.complete(Reply.ok(new Accepted.Transfer(other.id())));
+                  } else {
+                    askLater(other, ended, answer);
+                  }
+                });
   }
 
   private void awaitOther(CompletableFuture<Reply> answer, long deadline) {

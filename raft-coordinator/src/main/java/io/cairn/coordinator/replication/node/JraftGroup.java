@@ -3,6 +3,8 @@ package io.cairn.coordinator.replication.node;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.NodeFacts;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.cairn.coordinator.replication.ClusterMember;
@@ -34,13 +36,15 @@ final class JraftGroup implements ReplicaGroup {
 
   private static final long PAUSE_MILLIS = 200;
 
+  /** A leader holds its node's lock only briefly, unless it is stepping down. */
+  private static final long LOCK_MILLIS = 1_000;
+
   private final Source node;
   private final LogStateMachine fsm;
   private final LeadershipTracker leadership;
   private final StateHashes hashes;
   private final Rebuilding rebuilding;
   private final Executor answers;
-  private volatile @Nullable ReplicaStatus lastStatus;
 
   /**
    * A requested change of the voters, with the deadline by which a new replica must respond. Before
@@ -78,40 +82,30 @@ final class JraftGroup implements ReplicaGroup {
     if (current == null) {
       return new ReplicaStatus(term, 0, 0, 0, 0, List.of());
     }
+    // Read the applied index before looking up the hash. The hash for that index is then certain
+    // to have been recorded.
+    LogIndexes log = LogIndexes.of(current);
+    long passed = log.applied();
+    long applied = heldEntry().map(held -> Math.min(passed, held.index() - 1)).orElse(passed);
+    long hash = hashes.at(applied).orElse(0);
+    long withoutTexts = hashes.withoutTextsAt(applied).orElse(0);
+    List<HostPort> voters = votersOfLeader(current).orElseGet(() -> appliedVoters(log));
+    return new ReplicaStatus(term, log.last(), applied, hash, withoutTexts, voters);
+  }
+
+  private static Optional<List<HostPort>> votersOfLeader(Node current) {
     try {
-      // Read the applied index before looking up the hash. The hash for that index is then certain
-      // to have been recorded.
-      long passed = current.getLastAppliedLogIndex();
-      long applied = heldEntry().map(held -> Math.min(passed, held.index() - 1)).orElse(passed);
-      long hash = hashes.at(applied).orElse(0);
-      long withoutTexts = hashes.withoutTextsAt(applied).orElse(0);
-      ReplicaStatus status =
-          new ReplicaStatus(
-              term, current.getLastLogIndex(), applied, hash, withoutTexts, voters(current));
-      lastStatus = status;
-      return status;
-    } catch (IllegalStateException failed) {
-      // A jraft node that has failed throws this exception. The other coordinators still ask for
-      // its status, so return the last known status. But never return an outdated status that shows
-      // an empty log, because the others might then bootstrap a new cluster.
-      ReplicaStatus last = lastStatus;
-      if (last == null || last.isEmpty()) {
-        throw failed;
-      }
-      return last;
+      return current.isLeader(false)
+          ? NodeFacts.within(LOCK_MILLIS, (NodeImpl) current, () -> addresses(current.listPeers()))
+          : Optional.empty();
+    } catch (IllegalStateException over) { // The node has just lost leadership.
+      return Optional.empty();
     }
   }
 
-  private List<HostPort> voters(Node current) {
-    if (current.isLeader()) {
-      try {
-        return addresses(current.listPeers());
-      } catch (IllegalStateException over) {
-        // The node has just lost leadership. Continue as for a follower.
-      }
-    }
+  private List<HostPort> appliedVoters(LogIndexes log) {
     List<HostPort> changed = fsm.voters();
-    if (!changed.isEmpty() || current.getLastLogIndex() == 0) {
+    if (!changed.isEmpty() || log.last() == 0) {
       return changed;
     }
     // jraft reports the voters only when they change. If they have never changed, the voters are
@@ -150,7 +144,7 @@ final class JraftGroup implements ReplicaGroup {
     Optional<HostPort> removing = change.removing();
     Optional<HostPort> adding = change.adding();
     Node current = node.get();
-    if (current == null || !current.isLeader()) {
+    if (current == null || !current.isLeader(false)) {
       answer.completeExceptionally(new NotLeaderException("this replica does not lead"));
       return;
     }

@@ -146,7 +146,7 @@ public final class JraftReplicatedState implements ReplicatedState {
     applied.subscribe(entry -> work.advance());
     this.files = new ReplicaFiles(settings.directory());
     this.mark = new RebuildMark(files);
-    this.rebuilding = new Rebuilding(mark, this::leadership, answers);
+    this.rebuilding = new Rebuilding(mark, this::leadership, snapshotWriter);
     this.group =
         new JraftGroup(
             () -> node, fsm, leadership, new JraftGroup.Collaborators(hashes, rebuilding, answers));

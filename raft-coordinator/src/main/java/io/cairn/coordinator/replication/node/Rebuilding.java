@@ -55,12 +55,13 @@ final class Rebuilding {
     var unused =
         reads
             .read(appliedIndex::getAsLong)
-            .whenComplete(
+            .whenCompleteAsync(
                 (index, failure) -> {
                   if (failure != null || !rebuilt(index)) {
                     later(reads, appliedIndex);
                   }
-                });
+                },
+                executor); // Clearing the mark waits for the disk.
   }
 
   private void later(LinearizableReads reads, LongSupplier appliedIndex) {

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.core.NodeFacts;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.error.RaftError;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -21,11 +22,19 @@ import java.util.function.Consumer;
  * takes only as long as one log entry, and the reader retries.
  */
 public record SteadyVoters(NodeImpl node, LogId since) {
+  /** After so long a wait for the node's lock, a read is tried again instead. */
+  private static final long LOCK_MILLIS = 50;
+
   private static final Status CHANGING =
-      new Status(RaftError.EAGAIN, "the members are being changed just now");
+      new Status(RaftError.EAGAIN, "the members or the term are being changed just now");
 
   public static SteadyVoters of(NodeImpl node) {
-    return new SteadyVoters(node, NodeFacts.voters(node).getId());
+    return new SteadyVoters(
+        node, voters(node).map(ConfigurationEntry::getId).orElseGet(() -> new LogId(-1, -1)));
+  }
+
+  private static Optional<ConfigurationEntry> voters(NodeImpl node) {
+    return NodeFacts.within(LOCK_MILLIS, node, () -> NodeFacts.voters(node));
   }
 
   /**
@@ -55,7 +64,6 @@ public record SteadyVoters(NodeImpl node, LogId since) {
    * Returns whether no change is in progress and none has happened since this object was created.
    */
   boolean areStill() {
-    ConfigurationEntry now = NodeFacts.voters(node);
-    return now.isStable() && now.getId().equals(since);
+    return voters(node).filter(now -> now.isStable() && now.getId().equals(since)).isPresent();
   }
 }
