@@ -40,6 +40,7 @@ import io.cairn.protocol.v1.Welcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -84,6 +85,7 @@ final class AgentSessionListener implements SessionListener {
   private final KeyQuestions keys;
   private final ClientQuestions clients;
   private final Copier copier;
+  private final Executor workers;
   private final JarPrefetch prefetch;
   private volatile boolean registered;
 
@@ -127,6 +129,7 @@ final class AgentSessionListener implements SessionListener {
     this.clients = services.clients();
     this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
     this.copier = services.copier();
+    this.workers = services.workers();
     this.prefetch =
         new JarPrefetch(
             services.jars(), services.loaders(), services.workers(), room::hasRoomForCopies);
@@ -165,9 +168,15 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public void members(List<Member> members) {
+    if (cluster.noteCoordinators(
+        members.stream().map(Member::getSessionAddress).filter(a -> !a.isEmpty()).toList())) {
+      workers.execute(this::storeCluster);
+    }
+  }
+
+  private void storeCluster() {
     try {
-      cluster.coordinators(
-          members.stream().map(Member::getSessionAddress).filter(a -> !a.isEmpty()).toList());
+      cluster.store();
     } catch (IOException e) {
       log.warn("cannot store the coordinators' addresses on disk: {}", e.toString());
     }

@@ -66,23 +66,34 @@ final class KnownCluster {
     return facts.coordinators();
   }
 
-  /** Records that this agent has joined the cluster. */
+  /**
+   * Records that this agent has joined the cluster. Only the first registration of a data directory
+   * waits for the disk here. The agent has no tasks then, and must get none before the id is
+   * durable.
+   */
   void joined(String clusterId) throws IOException {
-    remember(new Facts(clusterId, facts.coordinators()));
-  }
-
-  /** Records the current addresses of the coordinators. An empty list is ignored. */
-  void coordinators(List<String> addresses) throws IOException {
-    if (!addresses.isEmpty() && !facts.clusterId().isEmpty()) {
-      remember(new Facts(facts.clusterId(), addresses));
+    if (!clusterId.equals(facts.clusterId())) {
+      facts = new Facts(clusterId, facts.coordinators());
+      store();
     }
   }
 
-  private void remember(Facts now) throws IOException {
-    if (now.equals(facts)) {
-      return;
+  /**
+   * Notes the current addresses of the coordinators, and returns whether {@link #store} is due. An
+   * empty list is ignored.
+   */
+  boolean noteCoordinators(List<String> addresses) {
+    boolean news =
+        !addresses.isEmpty() && !clusterId().isEmpty() && !addresses.equals(coordinators());
+    if (news) {
+      facts = new Facts(facts.clusterId(), addresses);
     }
-    facts = now;
+    return news;
+  }
+
+  /** Writes the current values to the file. Any thread may call this method. */
+  synchronized void store() throws IOException {
+    Facts now = facts;
     StringBuilder text = new StringBuilder(CLUSTER).append(now.clusterId()).append('\n');
     now.coordinators().forEach(a -> text.append(COORDINATOR).append(a).append('\n'));
     DurableFiles.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
