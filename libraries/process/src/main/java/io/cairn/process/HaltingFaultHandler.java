@@ -38,8 +38,7 @@ public final class HaltingFaultHandler implements FaultHandler {
   private void halt(String kind, String what, @Nullable Throwable cause, int code) {
     try {
       String line = kind + " " + node + ": " + what + "; halting with code " + code;
-      out.print(LastLine.text(line, cause));
-      out.flush();
+      LastLine.print(out, LastLine.text(line, cause));
     } finally {
       halt.accept(code);
     }

@@ -10,9 +10,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prints the final message of a process, which explains why the process is exiting. The message has
  * the same format as the process's log. This class bypasses the logging framework, because a
- * halting process must not wait for a lock. This class is thread-safe.
+ * halting process must not wait for a lock. The message follows what is queued for the logs and the
+ * history. This class is thread-safe.
  */
 public final class LastLine {
+  /** Each thread that fails or reaches a failpoint queues one message. */
+  private static final int MAX_QUEUED = 256;
+
   /**
    * The id of this process, which JSON output includes. It is null while the output is plain text.
    */
@@ -21,7 +25,18 @@ public final class LastLine {
   /** The real standard error, if {@code System.err} has been replaced. */
   private static volatile @Nullable PrintStream realError;
 
+  /** The thread that prints, or null if each caller prints by itself. */
+  private static volatile @Nullable WriteQueue printer;
+
   private LastLine() {}
+
+  /**
+   * Limits the time that printing takes from now on, so that a full pipe cannot prevent a halt. The
+   * thread for this starts now, because a failing process may be unable to start one.
+   */
+  public static void limitWaiting() {
+    printer = WriteQueue.start("last-line", MAX_QUEUED, lost -> {});
+  }
 
   /** Keeps printing to this stream after {@code System.err} has been replaced. */
   public static void keepStream(PrintStream standardError) {
@@ -46,8 +61,28 @@ public final class LastLine {
 
   /** Prints a message on standard error. */
   public static void print(String line) {
-    stream().print(text(line, null));
-    stream().flush();
+    print(stream(), text(line, null));
+  }
+
+  /** Prints the line that says that the process has started, on standard output. */
+  public static void printReady(String line) {
+    print(System.out, line + System.lineSeparator());
+  }
+
+  static void print(PrintStream out, String text) {
+    WriteQueue.flushAll();
+    Runnable write =
+        () -> {
+          out.print(text);
+          out.flush();
+        };
+    WriteQueue queue = printer;
+    if (queue == null) {
+      write.run();
+    } else {
+      queue.add(1, write);
+      queue.flush(System.nanoTime() + WriteQueue.FLUSH_NANOS);
+    }
   }
 
   /** Returns the text to print, including the cause's stack trace and a final line break. */

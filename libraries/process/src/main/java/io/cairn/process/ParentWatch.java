@@ -23,7 +23,12 @@ public final class ParentWatch {
   /** Starts the watch if it is enabled. Call this once, at the start of {@code main}. */
   public static void startIfEnabled() {
     if (STDIN.equals(System.getProperty(PROPERTY))) {
-      start(System.in, () -> Runtime.getRuntime().halt(ExitCode.PARENT_GONE));
+      start(
+          System.in,
+          () -> {
+            WriteQueue.flushAll();
+            Runtime.getRuntime().halt(ExitCode.PARENT_GONE);
+          });
     }
   }
 

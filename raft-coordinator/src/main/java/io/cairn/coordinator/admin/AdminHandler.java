@@ -6,6 +6,7 @@ import io.cairn.coordinator.health.Readiness;
 import io.cairn.coordinator.http.AccessControl;
 import io.cairn.coordinator.http.Audience;
 import io.cairn.coordinator.http.AuditLog;
+import io.cairn.coordinator.http.AuditQueue;
 import io.cairn.coordinator.http.BodyReader;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Caller;
@@ -42,6 +43,7 @@ final class AdminHandler extends Handler.Abstract {
 
   private static final String EVENTS = "/api/v1/events";
   private static final List<String> PREFIX = List.of("api", "v1");
+  private static final List<String> TRANSFER = List.of("leader", "transfer");
   private static final Set<String> OUTSIDE_API =
       Set.of(TextPages.METRICS, Readiness.LIVE, Readiness.READY, JoinRoute.PATH);
 
@@ -61,9 +63,15 @@ final class AdminHandler extends Handler.Abstract {
    * @param join the route at which agents get their certificates
    * @param meters the metrics that count the requests
    * @param audit the log that records the commands
+   * @param auditQueue the lines of that log that have not been written yet
    */
   record Pages(
-      TextPages texts, Readiness probes, JoinRoute join, HttpMeters meters, AuditLog audit) {}
+      TextPages texts,
+      Readiness probes,
+      JoinRoute join,
+      HttpMeters meters,
+      AuditLog audit,
+      AuditQueue auditQueue) {}
 
   AdminHandler(
       Routes routes,
@@ -156,6 +164,9 @@ final class AdminHandler extends Handler.Abstract {
     List<String> segments = segments(path);
     request.setAttribute(AUDIENCE, audience(request, segments, caller));
     boolean isCommand = routes.isCommand(request.getMethod(), segments);
+    if (isCommand && !segments.equals(TRANSFER)) { // A transfer is the way out of a hanging disk.
+      pages.auditQueue().requireRoom();
+    }
     try {
       routes
           .roleFor(request.getMethod(), segments)
@@ -208,15 +219,19 @@ final class AdminHandler extends Handler.Abstract {
 
   private CompletableFuture<Reply> audited(Call call, CompletableFuture<Reply> reply) {
     long begun = System.nanoTime();
-    return reply.whenComplete(
-        (value, failure) -> {
-          long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-          if (Routes.isInspection(call.segments())) {
-            pages.audit().inspected(call, replyOf(value, failure), millis);
-          } else {
-            pages.audit().answered(call, replyOf(value, failure), millis);
-          }
-        });
+    return reply
+        .handle(
+            (value, failure) -> {
+              long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+              if (Routes.isInspection(call.segments())) {
+                pages.audit().inspected(call, replyOf(value, failure), millis);
+              } else {
+                pages.audit().answered(call, replyOf(value, failure), millis);
+              }
+              return pages.auditQueue().written();
+            })
+        .thenCompose(written -> written)
+        .thenCompose(done -> reply);
   }
 
   private static CompletableFuture<String> read(Request request) {

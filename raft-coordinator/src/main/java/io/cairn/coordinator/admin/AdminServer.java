@@ -36,6 +36,7 @@ import io.cairn.coordinator.http.AccessControl;
 import io.cairn.coordinator.http.AdminAccess;
 import io.cairn.coordinator.http.AdminPort;
 import io.cairn.coordinator.http.AuditLog;
+import io.cairn.coordinator.http.AuditQueue;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.HttpMeters;
 import io.cairn.coordinator.http.Limits;
@@ -109,6 +110,7 @@ public final class AdminServer implements AutoCloseable {
   private final AlarmWatch alarms;
   private final Readiness readiness;
   private final JoinRoute join;
+  private final AuditQueue audit;
   private final List<Repeated.Running> repeated = new ArrayList<>();
 
   /**
@@ -204,6 +206,7 @@ public final class AdminServer implements AutoCloseable {
     this.texts = new TextPages(observation.metrics());
     this.readiness = new Readiness(cluster, peers, store, disk, fit, observation.essential());
     this.join = join(entrance, live);
+    this.audit = startAudit(observation);
     JarReceiver jars = new JarReceiver(stores.own(), fit, jarThreads, System::nanoTime);
     AccessControl access = new AccessControl(entrance.access());
     server.setHandler(new AdminHandler(routes, jars, events, pages(observation), access, work));
@@ -228,6 +231,13 @@ public final class AdminServer implements AutoCloseable {
         cluster.replica(), queries, live.paces(), toLeader, leading, System::nanoTime);
   }
 
+  private AuditQueue startAudit(Observation observation) {
+    return AuditQueue.start(
+        observation.auditLines(),
+        () -> cluster.replica().leadership().isReady(),
+        observation.metrics());
+  }
+
   private AdminHandler.Pages pages(Observation observation) {
     observation.metrics().gauge("http.streams", "Open event streams", events::size);
     alarms.register(observation.metrics());
@@ -237,8 +247,8 @@ public final class AdminServer implements AutoCloseable {
         readiness,
         join,
         new HttpMeters(observation.metrics().registry()),
-        new AuditLog(
-            cluster.members().selfId(), cluster.replica()::leadership, observation.auditLines()));
+        new AuditLog(cluster.members().selfId(), cluster.replica()::leadership, audit::add),
+        audit);
   }
 
   /**
@@ -340,6 +350,7 @@ public final class AdminServer implements AutoCloseable {
       jarThreads.shutdownNow();
       restoreThreads.shutdownNow();
       libraryThreads.shutdownNow();
+      audit.close();
     }
   }
 

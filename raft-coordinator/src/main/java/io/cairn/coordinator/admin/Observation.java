@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * The destinations of the HTTP server's metrics and audit log.
  *
  * @param metrics the registry that is served at {@code /metrics}, and in which requests are counted
- * @param auditLines receives one line of JSON per command, on any thread
+ * @param auditLines receives one line of JSON per command, on a thread that may block
  * @param essential watches the threads that answer commands, and decides the answer of {@code
  *     /live}
  */

@@ -31,6 +31,7 @@ import io.cairn.process.FaultHandler;
 import io.cairn.process.StartPace;
 import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.logging.LogFile;
+import io.cairn.process.logging.QueuedLog;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.process.tls.CertificateRenewal;
 import io.cairn.process.tls.Peers;
@@ -120,6 +121,7 @@ final class Coordinator implements AutoCloseable {
     if (config.security().tokens().isPresent()) {
       components.push(config.security().tokens().get().keepRevocationsIn(config.dataDir()));
     }
+    components.push(config.security().followFiles());
     BlobStore blobs = opened(openStore(config));
     JraftReplicatedState replica = opened(replica(config, tls, faults));
     CoordinatorHistory history =
@@ -127,6 +129,7 @@ final class Coordinator implements AutoCloseable {
     startReplica(config, replica, history);
 
     Metrics metrics = opened(Metrics.ofThisProcess());
+    metrics.countDropped(QueuedLog::dropped, history::dropped);
     replica.watchWith(essential);
     components.push(essential.start(metrics));
     tls.ifPresent(own -> metrics.certificateEnds(own::expires));

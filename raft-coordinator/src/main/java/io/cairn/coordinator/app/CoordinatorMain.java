@@ -6,9 +6,11 @@ import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.LastLine;
 import io.cairn.process.NameCache;
+import io.cairn.process.WriteQueue;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
 import io.cairn.process.logging.LogSetup;
+import io.cairn.process.logging.QueuedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -30,6 +32,7 @@ public final class CoordinatorMain {
     try {
       CoordinatorConfig config = CoordinatorConfig.read(configFile);
       config.logFormat().use(config.self().id());
+      QueuedLog.start();
       return serve(config);
     } catch (ConfigException e) {
       LastLine.print(String.valueOf(e.getMessage()));
@@ -48,6 +51,8 @@ public final class CoordinatorMain {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitCode.FAILED;
+    } finally {
+      WriteQueue.flushAll();
     }
   }
 
@@ -68,10 +73,9 @@ public final class CoordinatorMain {
   }
 
   private static void ready(ClusterMember self) {
-    System.out.println(
+    LastLine.printReady(
         "ready id=%s raft=%s session=%s admin=%s"
             .formatted(self.id(), self.raft(), self.session(), self.admin()));
-    System.out.flush();
   }
 
   /**
@@ -85,6 +89,7 @@ public final class CoordinatorMain {
 
   private static void stop(CoordinatorRuns runs) {
     runs.stop();
+    WriteQueue.flushAll();
     // A requested stop is not a failure, but the JVM's own exit code would be 143.
     Runtime.getRuntime().halt(ExitCode.OK);
   }

@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
@@ -65,6 +66,9 @@ public final class AdminFixture implements AutoCloseable {
   final EssentialThreads essential = new EssentialThreads();
   final AdminServer server;
   public final LiveProgress progress = new LiveProgress();
+
+  /** The audit log's disk hangs until this future is complete. */
+  volatile CompletableFuture<Void> auditDisk = CompletableFuture.completedFuture(null);
 
   /** Sent with each request that says nothing else; empty for none. */
   String token = "";
@@ -103,7 +107,7 @@ public final class AdminFixture implements AutoCloseable {
             new AdminServer.Stores(blobs, root -> blobs),
             orphans,
             progress,
-            new Observation(metrics, audit::add, essential));
+            new Observation(metrics, this::writeAudit, essential));
     server.start();
     replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
     replica.applyAsOther(List.of(new MemberEvent.LeaderStarted(1, "c1")));
@@ -119,6 +123,11 @@ public final class AdminFixture implements AutoCloseable {
         orphans,
         new LiveProgress(),
         Observation.none());
+  }
+
+  private void writeAudit(String line) {
+    auditDisk.join();
+    audit.add(line);
   }
 
   private static HostPort port(int port) {

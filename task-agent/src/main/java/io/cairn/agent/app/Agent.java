@@ -21,6 +21,7 @@ import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.health.EssentialThreads;
 import io.cairn.process.history.HistoryWriter;
 import io.cairn.process.logging.JobLines;
+import io.cairn.process.logging.QueuedLog;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.process.security.Authentication;
 import io.cairn.process.tls.CertificateRenewal;
@@ -106,15 +107,17 @@ public final class Agent implements AutoCloseable {
     MemoryNeed.shortage(config.stateMemory().bytes()).ifPresent(log::warn);
     AgentDirectory directory = resources.own(takeDirectory());
     tls = startTls();
+    var unusedFiles = resources.own(config.security().followFiles());
     thread = essentialThread("agent", faults);
     AgentThread heartbeats = essentialThread("heartbeat", faults);
     KnownCluster cluster = KnownCluster.read(directory.identity());
-    AgentHistory history =
-        new AgentHistory(resources.own(HistoryWriter.open(directory.history(), config.id())));
+    HistoryWriter events = resources.own(HistoryWriter.open(directory.history(), config.id()));
+    AgentHistory history = new AgentHistory(events);
     dataPlane = startDataPlane(cluster);
     Metrics metrics = Metrics.ofThisProcess();
     tls.ifPresent(own -> metrics.certificateEnds(own::expires));
     tls.ifPresent(own -> metrics.authorityEnds(own::authorityExpires));
+    metrics.countDropped(QueuedLog::dropped, events::dropped);
     AgentMeters meters = new AgentMeters(metrics);
     AgentReporter reporter = new AgentReporter(history, meters, this::report);
     BlobStore store = openStore();

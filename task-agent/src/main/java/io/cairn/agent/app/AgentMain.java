@@ -4,8 +4,10 @@ import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
 import io.cairn.process.LastLine;
 import io.cairn.process.NameCache;
+import io.cairn.process.WriteQueue;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
+import io.cairn.process.logging.QueuedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
@@ -29,18 +31,18 @@ public final class AgentMain {
     try {
       AgentConfig config = AgentConfig.read(configFile);
       config.logFormat().use(config.id());
+      QueuedLog.start();
       try (Agent agent = Agent.start(config, new HaltingFaultHandler(config.id()))) {
         // The tasks must end before the process does, even after Ctrl-C or SIGTERM.
         Thread hook = new Thread(() -> stop(agent), "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
-        System.out.println(
+        LastLine.printReady(
             "ready id="
                 + config.id()
                 + " data="
                 + agent.dataAddress()
                 + " metrics="
                 + agent.metricsAddress());
-        System.out.flush();
         agent.warmUp();
         AgentSessionListener.AgentEnd end = agent.ended().get();
         LastLine.print("agent " + config.id() + " ends: " + end.reason());
@@ -55,6 +57,8 @@ public final class AgentMain {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitCode.FAILED;
+    } finally {
+      WriteQueue.flushAll();
     }
   }
 
@@ -64,6 +68,7 @@ public final class AgentMain {
       agent.moveTasksAway();
     }
     boolean well = agent.stop();
+    WriteQueue.flushAll();
     if (askedTo) {
       // After SIGTERM the JVM would exit with code 143. Set the code here, because a requested stop
       // that went well is not a failure.

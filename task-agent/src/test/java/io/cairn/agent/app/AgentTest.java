@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.agent.app.testjob.TallyJob;
 import io.cairn.agent.code.JobClassLoader;
 import io.cairn.agent.session.ScriptedCoordinator;
+import io.cairn.process.WriteQueue;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;
@@ -115,6 +116,7 @@ class AgentTest {
     send(JobView.newBuilder().setTerm(3).setJobId(JOB).setEnded(true).build());
     await(() -> isEmpty(directory.resolve("a1/work")));
     await(() -> isEmpty(directory.resolve("a1/snapshots")));
+    WriteQueue.flushAll();
     assertEquals(2 * TASKS, QuietAcks.confirmed(directory.resolve("a1/history.jsonl")));
   }
 
@@ -395,6 +397,7 @@ class AgentTest {
   }
 
   private List<HistoryEvent> events(String kind, String state) {
+    WriteQueue.flushAll();
     try {
       return HistoryReader.read(directory.resolve("a1/history.jsonl")).stream()
           .filter(event -> event.kind().equals(kind))

@@ -1,7 +1,9 @@
 package io.cairn.process.history;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.process.Repeated;
 import io.cairn.process.VisibleText;
+import io.cairn.process.WriteQueue;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,14 +14,17 @@ import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Appends events to a history file. In that file, a process logs what it does, with one JSON object
- * per line. Each event is passed to the operating system before {@link #write} returns. It
- * therefore survives a crash of the process, but not a crash of the machine. When the file reaches
- * {@link #MAX_BYTES}, it is renamed to {@code NAME.old} and replaces any earlier file of that name.
+ * per line. Callers only add to a {@link WriteQueue}, whose thread passes each event to the
+ * operating system at once. A process that is killed may thus lack its newest events, but no
+ * earlier ones. Events that do not fit into the queue are dropped, and a later line says so. When
+ * the file reaches {@link #MAX_BYTES}, it is renamed to {@code NAME.old} and replaces any earlier
+ * file of that name.
  *
  * <p>This class is thread-safe. If a write fails, for example on a full disk, the event is lost.
  * The first such failure is logged. No exception is thrown, because a problem with the history must
@@ -38,9 +43,18 @@ public final class HistoryWriter implements Closeable {
   /** A batch of events is written in chunks of about this size. */
   private static final int FLUSH_BYTES = 1 << 16;
 
+  /**
+   * The queue's capacity, in writes. At a thousand writes a second, it fills in about a minute, and
+   * then takes about 30 MB.
+   */
+  static final int MAX_QUEUED = 1 << 16;
+
   private final Path path;
   private final String node;
   private final long maxBytes;
+  private final WriteQueue queue;
+
+  // Only the queue's thread uses these fields.
   private final ByteArrayOutputStream lines = new ByteArrayOutputStream();
   private RandomAccessFile file;
   private long position;
@@ -53,6 +67,7 @@ public final class HistoryWriter implements Closeable {
     this.maxBytes = maxBytes;
     this.file = append(path);
     this.position = file.getFilePointer();
+    this.queue = WriteQueue.start(node + "-history", MAX_QUEUED, this::noteLoss);
   }
 
   /**
@@ -72,21 +87,40 @@ public final class HistoryWriter implements Closeable {
    * Writes one event, adding the time, the sequence number and the id of this process.
    *
    * @param fields the event's details. Each value is a string, a number or a boolean. Lists, arrays
-   *     and maps of such values are allowed too.
+   *     and maps of such values are allowed too. The caller must not change them afterwards.
    */
   public void write(String kind, Map<String, ?> fields) {
     writeAll(List.of(new HistoryLine(kind, fields)));
   }
 
   /**
-   * Writes several events with as few system calls as possible. Each event gets its own time and
-   * sequence number.
+   * Writes several events with as few system calls as possible. Each event gets its own sequence
+   * number.
    */
-  public synchronized void writeAll(List<HistoryLine> events) {
+  public void writeAll(List<HistoryLine> events) {
+    describe(() -> events);
+  }
+
+  /** Like {@link #writeAll}, but leaves it to the history's thread to compute the events. */
+  public synchronized void describe(Supplier<List<HistoryLine>> events) {
+    long atMillis = System.currentTimeMillis();
+    queue.add(1, new Repeated("write the history", () -> store(atMillis, events.get())));
+  }
+
+  /** Returns how many writes were dropped because the queue was full. */
+  public long dropped() {
+    return queue.dropped();
+  }
+
+  private void noteLoss(long writes) {
+    write("history-lost", Map.of("batches", writes));
+  }
+
+  private void store(long atMillis, List<HistoryLine> events) {
     try {
       for (HistoryLine event : events) {
         Map<String, Object> line = new LinkedHashMap<>();
-        line.put("at", System.currentTimeMillis());
+        line.put("at", atMillis);
         line.put("seq", ++seq);
         line.put("node", node);
         line.put("kind", event.kind());
@@ -115,9 +149,19 @@ public final class HistoryWriter implements Closeable {
     lines.reset();
   }
 
+  /** Waits up to two seconds until the queued events are written and the file is closed. */
   @Override
-  public synchronized void close() throws IOException {
-    file.close();
+  public void close() {
+    queue.add(0, this::closeFile);
+    queue.close();
+  }
+
+  private void closeFile() {
+    try {
+      file.close();
+    } catch (IOException e) {
+      LOG.warn("history {} cannot be closed: {}", path, e.toString());
+    }
   }
 
   private void rotate() throws IOException {

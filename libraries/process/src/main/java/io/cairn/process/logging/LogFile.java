@@ -10,6 +10,7 @@ import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
+import io.cairn.process.WriteQueue;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
@@ -79,14 +80,17 @@ public final class LogFile implements AutoCloseable {
     return String.valueOf(appender.getName()).startsWith(LogFile.class.getName());
   }
 
-  /** Writes a line. */
+  /** Writes a line, and waits for the disk. An essential thread must not call this method. */
   public void write(String line) {
     logger.info("{}", line);
   }
 
+  /** Closes the file, but waits at most two seconds for a write that hangs. */
   @Override
   public void close() {
     logger.detachAppender(appender);
-    appender.stop();
+    try (WriteQueue closing = WriteQueue.start("close-log", 0, lost -> {})) {
+      closing.add(0, appender::stop);
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.process.metrics;
 
 import io.cairn.process.VisibleText;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,6 +19,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +124,20 @@ public final class Metrics implements AutoCloseable {
   /** Adds a gauge whose name ends in a unit, which is {@code bytes} or {@code seconds}. */
   public void gauge(String name, @Nullable String unit, String what, Supplier<Number> value) {
     Gauge.builder("cairn." + name, value).description(what).baseUnit(unit).register(registry);
+  }
+
+  /** Adds the counter {@code cairn.NAME}. Its value is read for each page. */
+  public void counter(String name, String what, LongSupplier value) {
+    // The registry refers only weakly to the counted object, but strongly to the function.
+    FunctionCounter.builder("cairn." + name, this, unused -> (double) value.getAsLong())
+        .description(what)
+        .register(registry);
+  }
+
+  /** Adds the counters of what this process's log and event history have dropped. */
+  public void countDropped(LongSupplier logLines, LongSupplier historyWrites) {
+    counter("log.dropped", "Log lines that were dropped", logLines);
+    counter("history.dropped", "Writes to the event history that were dropped", historyWrites);
   }
 
   /** Adds a callback that runs before each page, on the requesting thread. It must be quick. */

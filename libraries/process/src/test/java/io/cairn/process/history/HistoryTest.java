@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,31 @@ final class HistoryTest {
     assertEquals("a \"b\"", events.get(30).text("state"));
     assertEquals(7, events.get(30).number("n"));
     assertEquals(0, events.get(30).numbers("tasks").count());
+  }
+
+  @Test
+  void eventsBeyondTheQueueAreDroppedAndALineSaysSo() throws Exception {
+    Path file = dir.resolve("h");
+    CompletableFuture<List<HistoryLine>> hanging = new CompletableFuture<>();
+    try (HistoryWriter writer = HistoryWriter.open(file, "a1")) {
+      writer.describe(hanging::join);
+      for (int i = 1; i < HistoryWriter.MAX_QUEUED - 1; i++) {
+        writer.writeAll(List.of());
+      }
+      CompletableFuture<Void> drained = new CompletableFuture<>();
+      writer.describe(
+          () -> {
+            drained.complete(null);
+            return List.of();
+          });
+      writer.write("dropped", Map.of());
+      assertEquals(1, writer.dropped());
+      hanging.complete(List.of(new HistoryLine("kept", Map.of())));
+      drained.join();
+    }
+    List<HistoryEvent> events = HistoryReader.read(file);
+    assertEquals(List.of("kept", "history-lost"), events.stream().map(HistoryEvent::kind).toList());
+    assertEquals(1, events.get(1).number("batches"));
   }
 
   @Test
