@@ -47,7 +47,6 @@ class SharedClusterIT {
   class JobUpgrade extends JobUpgradeScenario {}
 
   @Nested
-  @Tag("full")
   class JobRollback extends JobRollbackScenario {}
 
   @Nested

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies, upgrades and rolls back Flink jobs with the commands that other jobs have. */
-@Tag("full")
 final class JobFilesIT {
   private static FlinkCluster cluster;
   private static Path home;
@@ -38,6 +37,7 @@ final class JobFilesIT {
   }
 
   @Test
+  @Tag("slow")
   void aJarIsUpgradedIntoOtherChainsAndRolledBack() throws Exception {
     Path jar = JobJar.pack(directory.resolve("tally.jar"), ClassPaths.testClasses());
     IntFunction<String> file =
@@ -57,6 +57,7 @@ final class JobFilesIT {
   }
 
   @Test
+  @Tag("full")
   void anEarlierFileThatAllowsItDropsTheStateOfAnAddedOperator() throws Exception {
     Path jar = JobJar.pack(directory.resolve("tally.jar"), ClassPaths.testClasses());
     String file =
@@ -76,6 +77,7 @@ final class JobFilesIT {
   }
 
   @Test
+  @Tag("full")
   void sqlIsUpgradedAndRolledBack() throws Exception {
     String counts = "COUNT(id) OVER (PARTITION BY MOD(id, 5) ORDER BY pt ROWS UNBOUNDED PRECEDING)";
     IntFunction<String> file =
@@ -144,6 +146,7 @@ final class JobFilesIT {
   }
 
   @Test
+  @Tag("full")
   void jobsWithoutANameDoNotCollide() throws Exception {
     Path jar = JobJar.pack(directory.resolve("tally.jar"), ClassPaths.testClasses());
     for (String expected : List.of("flink-streaming-job", "flink-streaming-job-2")) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills agents and subtasks of a job whose subtasks exchange no records. */
-@Tag("full")
+@Tag("slow")
 final class RegionsIT {
   private static final int PARALLELISM = 3;
   private static final long NUMBERS = 3_000_000;

@@ -22,10 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares Cairn's test kit with Flink for many seeds. The system property {@code
  * cairn.differential.seeds} chooses them, for example as {@code 1-500}.
  */
-@Tag("full")
+@Tag("slow")
 final class DifferentialTest {
   private static final String[] SEEDS =
-      System.getProperty("cairn.differential.seeds", "1-20").split("-", -1);
+      System.getProperty(
+              "cairn.differential.seeds", Boolean.getBoolean("cairn.full") ? "1-20" : "1-4")
+          .split("-", -1);
 
   /** A program waits for most of its time. */
   private static final int AT_ONCE = 4;
