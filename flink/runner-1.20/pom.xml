@@ -19,8 +19,6 @@
     <!-- The module flink/runner lints the shared sources. Flink 1.20 deprecates other things. -->
     <cairn.javac.lint>-Xlint:none</cairn.javac.lint>
     <cairn.test.args>--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</cairn.test.args>
-    <!-- The tests that compare with Flink's MiniCluster run only in the profile "full". -->
-    <surefire.excludes>**/exact/**</surefire.excludes>
   </properties>
 
   <dependencies>
@@ -147,6 +145,9 @@
                       <replacestring from="functions.sink.legacy." to="functions.sink."/>
                       <replacestring from="runtime.operators.sink.GlobalCommitterOperator" to="api.connector.sink2.GlobalCommitterOperator"/>
                       <replacestring from="@Override // since Flink 2" to=""/>
+                      <!-- With this version of Flink, all shared tests run at night. -->
+                      <replaceregex pattern="^(public |final )*class \w+Test\b"
+                          replace="@org.junit.jupiter.api.Tag(&quot;full&quot;) \0"/>
                     </tokenfilter>
                   </filterchain>
                 </copy>
@@ -181,13 +182,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>full</id>
-      <properties>
-        <surefire.excludes>**/*$*</surefire.excludes>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -264,6 +264,9 @@
                   <filterchain>
                     <tokenfilter>
                       <replacestring from="@Override // since Flink 2" to=""/>
+                      <!-- With this version of Flink, all shared tests run at night. -->
+                      <replaceregex pattern="^(public |final )*class \w+Test\b"
+                          replace="@org.junit.jupiter.api.Tag(&quot;full&quot;) \0"/>
                     </tokenfilter>
                   </filterchain>
                 </copy>
