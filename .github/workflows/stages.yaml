@@ -40,18 +40,25 @@ jobs:
           key: maven-${{ inputs.script }}-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
 
+      # .ci/install needs it for the tools that Debian has no package for.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: ${{ runner.temp }}/micromamba-bin/micromamba
+          init-shell: none
+
       # The scripts expect to be root on Debian, and the runner is Ubuntu. The container is privileged
       # because the tests mount file systems, make networks and start a Docker engine of their own.
       - name: Test on Debian
         run: |
           mkdir -p ~/.m2/repository
           docker run --rm --init --privileged --cgroupns=host --shm-size=1g \
-            --env SCRIPT --env STAGES --env LANG=C.UTF-8 \
+            --env CI=true --env SCRIPT --env STAGES --env LANG=C.UTF-8 \
+            --volume "$RUNNER_TEMP/micromamba-bin/micromamba:/usr/local/bin/micromamba:ro" \
             --workdir /cairn --volume "$PWD:/cairn" \
             --volume ~/.m2/repository:/root/.m2/repository --volume /var/lib/docker \
             debian:bookworm bash -euc '
               apt-get update -q
-              apt-get install -q -y --no-install-recommends ca-certificates curl git procps
+              apt-get install -q -y --no-install-recommends ca-certificates git
               git config --global safe.directory /cairn
               .ci/$SCRIPT $STAGES'
 

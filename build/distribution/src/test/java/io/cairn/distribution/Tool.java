@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 record Tool(Path program) {
   private static final Duration BOUND = Duration.ofMinutes(2);
 
-  /** Where {@code .ci/manifests} installs helm if the machine lacks it. */
-  private static final Path FETCHED = Path.of("../../target/helm/bin").toAbsolutePath();
+  /** Where {@code .ci/install} puts the tools that Debian has no package for. */
+  private static final Path FETCHED = Path.of("../../target/tools/bin").toAbsolutePath();
 
   /** Where the machine lacks it, the test is skipped and says so. */
   static Tool named(String name) {
