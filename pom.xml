@@ -1169,7 +1169,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- Error Prone and NullAway; .ci/lint calls it. -->
+      <!-- Error Prone, NullAway and the checks of CI itself; .ci/lint calls it. -->
       <id>lint</id>
       <modules>
         <module>build/error-prone</module>

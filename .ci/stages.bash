@@ -58,7 +58,7 @@ stage() {
   local name=$1 began=$SECONDS result=ok
   local log=$LOGS/${name// /-}.log
   echo "== $name"
-  "${@:2}" >"$log" 2>&1 </dev/null || result=FAILED
+  CAIRN_STAGE=$name "${@:2}" >"$log" 2>&1 </dev/null || result=FAILED
   if [ $result = FAILED ]; then
     echo "== $name has failed; the end of $log:"
     tail -n 120 "$log" | cut -c 1-400
@@ -78,6 +78,8 @@ test_reports() {
 
 report() {
   local code=$?
+  stage "skips" .ci/skips
+  ! all_passed || cat "$LOGS/skips.log"
   echo
   test_reports sed -nE 's/^Tests run:.*Time elapsed: ([0-9.]+) s.* -- in (.*)/\1 \2/p' \
     | sort -rn | awk '{ printf "%6d s  %s\n", $1, $2 }' >"$LOGS/classes"
