@@ -5,12 +5,13 @@ import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.localcluster.Surroundings;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Provides the network, clocks and disks with which the cluster's processes run. There is one
- * implementation for local processes and one for containers. Only the thread that starts the
- * processes may use a backend.
+ * Provides the network, clocks and disks with which the cluster's processes run. There are
+ * implementations for local processes, for containers and for gray faults. Only the thread that
+ * starts the processes may use a backend.
  */
 public interface Backend extends Surroundings, AutoCloseable {
   /** Returns the proxy between the processes, or empty if no network fault was requested. */
@@ -35,6 +36,16 @@ public interface Backend extends Surroundings, AutoCloseable {
    */
   default long pid(String id, long child) {
     return child;
+  }
+
+  /** Returns Hadoop properties that override the defaults of the HDFS servers. */
+  default Map<String, String> hdfsSettings() {
+    return Map.of();
+  }
+
+  /** Returns whether the processes run with the failpoints that the {@link Gates} need. */
+  default boolean hasGates() {
+    return true;
   }
 
   @Override

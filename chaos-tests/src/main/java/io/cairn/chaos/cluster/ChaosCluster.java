@@ -81,26 +81,36 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
    */
   public static ChaosCluster start(
       Path directory, ChaosClusterPlan chaosPlan, Consumer<String> progress) throws Exception {
-    List<String> names = chaosPlan.agentNames();
     Backend backend =
         chaosPlan.inContainers()
             ? ContainerBackend.of(chaosPlan, directory)
             : ProcessBackend.of(chaosPlan, directory);
+    return start(directory, chaosPlan, backend, progress);
+  }
+
+  /** Starts the cluster on the given backend, which is closed with the cluster. */
+  public static ChaosCluster start(
+      Path directory, ChaosClusterPlan chaosPlan, Backend backend, Consumer<String> progress)
+      throws Exception {
+    List<String> names = chaosPlan.agentNames();
     HdfsServers hdfs = null;
     LocalCluster processes = null;
     try {
       if (chaosPlan.onHdfs()) {
         progress.accept("starting HDFS");
-        hdfs = HdfsServers.start(directory.resolve("hdfs"), Map.of());
+        hdfs = HdfsServers.start(directory.resolve("hdfs"), backend.hdfsSettings());
       }
       Gates gates = new Gates(directory.resolve("gates"), Gates.OF_AGENTS);
-      gates.addToCoordinators();
       ClusterPlan plan =
           ClusterPlan.small("cairn-chaos", ClusterPlan.Store.FILE, false)
               .withCoordinators(chaosPlan.coordinatorNames())
               .withAgents(names, SLOTS, List.of())
               .withStoreAt(hdfs == null ? "" : hdfs.uri() + "/cairn");
-      processes = LocalCluster.create(gates.addTo(plan), backend, progress);
+      if (backend.hasGates()) {
+        gates.addToCoordinators();
+        plan = gates.addTo(plan);
+      }
+      processes = LocalCluster.create(plan, backend, progress);
       gates.watch(processes);
       processes.start();
       ChaosCluster cluster = new ChaosCluster(processes, backend, gates, hdfs);

@@ -1,6 +1,8 @@
 package io.cairn.chaos.harness;
 
 import io.cairn.chaos.check.Verdict;
+import io.cairn.chaos.faults.net.OwnNetwork;
+import io.cairn.chaos.gray.GrayOptions;
 import io.cairn.chaos.operations.OperationsRun;
 import io.cairn.chaos.report.HtmlReport;
 import io.cairn.chaos.report.JsonSummary;
@@ -29,10 +31,14 @@ public final class ChaosMain {
     int code;
     try {
       List<String> arguments = List.of(args);
-      code =
-          ChaosOptions.namesOperations(arguments)
-              ? run(ChaosOptions.parseOperations(arguments))
-              : run(ChaosOptions.parse(arguments));
+      if (ChaosOptions.namesGray(arguments)) {
+        GrayOptions options = ChaosOptions.parseGray(arguments);
+        code = OwnNetwork.isEntered() ? run(options) : GrayRun.launch(options);
+      } else if (ChaosOptions.namesOperations(arguments)) {
+        code = run(ChaosOptions.parseOperations(arguments));
+      } else {
+        code = run(ChaosOptions.parse(arguments));
+      }
     } catch (IllegalArgumentException e) {
       System.err.println("chaos: " + e.getMessage());
       code = USAGE;
@@ -69,10 +75,25 @@ public final class ChaosMain {
     System.out.println("signals sent:");
     result.signals().forEach((kind, count) -> System.out.printf("  %-20s %d%n", kind, count));
     System.out.println("commands, logs and histories: " + options.keep());
-    int violations = result.verdicts().stream().mapToInt(one -> one.violations().size()).sum();
+    return conclude(result.verdicts(), result.rounds(), begun);
+  }
+
+  private static int run(GrayOptions options) throws Exception {
+    System.out.println("bin/chaos " + String.join(" ", options.arguments()));
+    long begun = System.nanoTime();
+    GrayRun.Result result = new GrayRun(options, new ProgressLine()::show).execute();
+    print(result.verdicts());
+    result.table().forEach(System.out::println);
+    System.out.println("logs and histories: " + options.keep());
+    return conclude(result.verdicts(), result.rounds(), begun);
+  }
+
+  /** Prints the last line, and returns the exit code. */
+  private static int conclude(List<Verdict> verdicts, int rounds, long begunNanos) {
+    int violations = verdicts.stream().mapToInt(one -> one.violations().size()).sum();
     System.out.printf(
         "%d violations in %d rounds, %d s%n",
-        violations, result.rounds(), Duration.ofNanos(System.nanoTime() - begun).toSeconds());
+        violations, rounds, Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds());
     return violations == 0 ? 0 : BROKEN;
   }
 

@@ -2,6 +2,7 @@ package io.cairn.chaos.harness;
 
 import io.cairn.chaos.cluster.ChaosClusterPlan;
 import io.cairn.chaos.cluster.Prerequisites;
+import io.cairn.chaos.gray.GrayOptions;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.chaos.nemesis.Nemeses;
 import io.cairn.chaos.operations.OperationsRun;
@@ -53,13 +54,18 @@ public record ChaosOptions(
       """
       Usage: bin/chaos [options]
 
-        --suite short|full|servers|operations
+        --suite short|full|servers|operations|gray
                              short (the default) injects six faults and takes a minute or two.
                              full injects every fault of the cluster, with HDFS as the store.
                              servers injects kills and faults of Kafka and PostgreSQL, and runs
                              the workload kafka-windows.
                              operations sends random commands and signals to a cluster with too
                              few slots. It takes only --minutes, --rounds, --seed and --keep.
+                             gray makes members sick, and heals them only after new output. It
+                             takes those four options, --nemesis, and the next two.
+        --hold-minutes M     how long a gray fault of all members lasts; default 1
+        --exclusions lift|wait
+                             lift (the default) ends most exclusions of healed agents by command
         --nemesis A,B+C,…    faults to inject, in random order; B+C injects both at once;
                              A@MOMENT injects A at that moment
         --workload W,…       workloads, which all run at the same time
@@ -121,7 +127,7 @@ public record ChaosOptions(
     String suite = given.text("--suite", "short");
     if (!Set.of("short", "full", "servers").contains(suite)) {
       throw new IllegalArgumentException(
-          "--suite is short, full, servers or operations, not '" + suite + "'");
+          "--suite is short, full, servers, operations or gray, not '" + suite + "'");
     }
     boolean full = suite.equals("full");
     boolean inContainers = given.isSecond("--backend", "processes", "containers");
@@ -184,6 +190,33 @@ public record ChaosOptions(
       throw new IllegalArgumentException("--minutes or --rounds must be above 0");
     }
     var options = new OperationsRun.Options(seed, minutes, rounds, keep(given, seed));
+    given.requireAllRead();
+    return options;
+  }
+
+  /** Returns whether a command line asks for the suite {@code gray}. */
+  static boolean namesGray(List<String> arguments) {
+    return new Arguments(arguments).text("--suite", "").equals("gray");
+  }
+
+  /**
+   * Parses a command line of the suite {@code gray}, which has its own faults and jobs.
+   *
+   * @throws IllegalArgumentException if it is invalid; the message is one line for the user
+   */
+  static GrayOptions parseGray(List<String> arguments) {
+    Arguments given = new Arguments(arguments);
+    var unused = given.text("--suite", "");
+    long seed = seed(given);
+    var options =
+        new GrayOptions(
+            given.list("--nemesis", List.of()),
+            given.decimal("--minutes", 0),
+            (int) given.number("--rounds", 0),
+            given.decimal("--hold-minutes", 1),
+            !given.isSecond("--exclusions", "lift", "wait"),
+            seed,
+            keep(given, seed));
     given.requireAllRead();
     return options;
   }

@@ -114,12 +114,13 @@ public final class ChaosRun {
               runHistory,
               options.intervalMillis(),
               options.standbyCopies(),
+              false,
               options.seed()),
           reader);
       observers.start();
       recovered = runRounds(rounds);
       output.over();
-      verdicts.addAll(finishWorkloads(recovered));
+      verdicts.addAll(finishWorkloads(workloads, recovered, progress));
     }
     verdicts.addAll(new EndState(cluster, reader).verdicts(recovered));
     Map<String, List<HistoryEvent>> coordinators = coordinators(cluster);
@@ -221,7 +222,8 @@ public final class ChaosRun {
     return recovered;
   }
 
-  private List<Verdict> finishWorkloads(boolean recovered) throws Exception {
+  static List<Verdict> finishWorkloads(
+      List<Workload> workloads, boolean recovered, Consumer<String> progress) throws Exception {
     List<Verdict> verdicts = new ArrayList<>();
     for (Workload workload : workloads) {
       progress.accept("ending the workload " + workload.name());
@@ -251,7 +253,7 @@ public final class ChaosRun {
    * Checks the checkpoint acks in the agents' event histories. The histories are read one at a
    * time, because after a run of half an hour they would not all fit into memory together.
    */
-  private static Verdict acks(ChaosCluster cluster) throws IOException {
+  static Verdict acks(ChaosCluster cluster) throws IOException {
     AckChecker acks = new AckChecker();
     for (String agent : cluster.agents()) {
       acks.read(agent, HistoryReader.read(cluster.history(agent)));
@@ -263,8 +265,7 @@ public final class ChaosRun {
     return options.nemeses().stream().map(spec -> spec.split("@", 2)[0]).distinct().toList();
   }
 
-  private static Map<String, List<HistoryEvent>> coordinators(ChaosCluster cluster)
-      throws IOException {
+  static Map<String, List<HistoryEvent>> coordinators(ChaosCluster cluster) throws IOException {
     Map<String, List<HistoryEvent>> histories = new LinkedHashMap<>();
     for (String name : cluster.everCoordinators()) {
       histories.put(name, HistoryReader.read(cluster.history(name)));

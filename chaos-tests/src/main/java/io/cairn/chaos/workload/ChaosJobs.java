@@ -49,7 +49,10 @@ public final class ChaosJobs {
       String name,
       Map<String, String> arguments,
       long interval) {
-    var policy = new JobSubmission.Policy(interval, TIMEOUT_MILLIS, RETAINED, RESTART_DELAY_MILLIS);
+    var policy =
+        context.defaultSettings()
+            ? JobSubmission.Policy.every(interval)
+            : new JobSubmission.Policy(interval, TIMEOUT_MILLIS, RETAINED, RESTART_DELAY_MILLIS);
     JobHandle job =
         JobHandle.submit(
                 context.cluster(), new JobSubmission(jar, code.getName(), name, arguments, policy))

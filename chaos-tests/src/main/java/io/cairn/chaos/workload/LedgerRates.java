@@ -13,10 +13,21 @@ import java.util.Random;
  *     pause
  * @param skewed whether there are phases in which nearly all records have the same key
  * @param unaligned whether all checkpoints are unaligned
+ * @param paddingBytes the bytes that each record carries between tasks, besides its number
  */
 record LedgerRates(
-    long perSecond, Duration work, Duration pause, boolean skewed, boolean unaligned) {
-  static final LedgerRates STEADY = new LedgerRates(500, Duration.ZERO, Duration.ZERO, false, true);
+    long perSecond,
+    Duration work,
+    Duration pause,
+    boolean skewed,
+    boolean unaligned,
+    int paddingBytes) {
+  static final LedgerRates STEADY =
+      new LedgerRates(500, Duration.ZERO, Duration.ZERO, false, true, 0);
+
+  /** Few records, none of which fits into a small packet. */
+  static final LedgerRates WIDE =
+      new LedgerRates(40, Duration.ZERO, Duration.ZERO, false, false, 2_000);
 
   private static final int[] WORK_MILLIS = {10, 25, 50};
 
@@ -36,7 +47,8 @@ record LedgerRates(
         Duration.ofMillis(WORK_MILLIS[random.nextInt(WORK_MILLIS.length)]),
         random.nextBoolean() ? PAUSE : Duration.ZERO,
         random.nextBoolean(),
-        random.nextBoolean());
+        random.nextBoolean(),
+        0);
   }
 
   /** Returns these settings as job arguments. */
@@ -45,6 +57,7 @@ record LedgerRates(
         RecordLedger.RATE, Long.toString(perSecond),
         RecordLedger.WORK, Long.toString(work.toMillis()),
         RecordLedger.PAUSE, Long.toString(pause.toMillis()),
+        RecordLedger.PADDING_BYTES, Integer.toString(paddingBytes),
         RecordLedger.SKEWED, Boolean.toString(skewed));
   }
 }

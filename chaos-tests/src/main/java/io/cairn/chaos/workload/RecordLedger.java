@@ -6,6 +6,7 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Output;
+import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.api.files.TransactionalFileSink;
@@ -59,6 +60,9 @@ public final class RecordLedger implements Job {
   /** The argument that adds phases in which nearly all records have the same key. */
   public static final String SKEWED = "skewed";
 
+  /** The argument that adds this many bytes to each record that leaves a source. */
+  public static final String PADDING_BYTES = "paddingBytes";
+
   /** The argument that sets the number of copies of the pipeline. */
   public static final String COPIES = "copies";
 
@@ -88,7 +92,8 @@ public final class RecordLedger implements Job {
             Duration.ofMillis(arguments.integer(PAUSE, 0, 3_600_000, 0)),
             Duration.ofMillis(arguments.integer(WORK, 0, 60_000, 0)),
             arguments.bool(SKEWED, false),
-            (int) arguments.integer(FIXED_PAGE_BYTES, 0, 1 << 20, 0));
+            (int) arguments.integer(FIXED_PAGE_BYTES, 0, 1 << 20, 0),
+            (int) arguments.integer(PADDING_BYTES, 0, 1 << 20, 0));
     long copies = arguments.integer(COPIES, 1, 9, 1);
     for (int copy = 1; copy <= copies; copy++) {
       String suffix = suffix(copy);
@@ -98,7 +103,12 @@ public final class RecordLedger implements Job {
   }
 
   private record LedgerRates(
-      long rate, Duration pause, Duration work, boolean skewed, int fixedPageBytes) {}
+      long rate,
+      Duration pause,
+      Duration work,
+      boolean skewed,
+      int fixedPageBytes,
+      int paddingBytes) {}
 
   /**
    * Returns the suffix of a copy's operator ids and directories: none for the first, {@code -2} for
@@ -117,6 +127,27 @@ public final class RecordLedger implements Job {
     return witness.resolveSibling(witness.getFileName() + ".fail");
   }
 
+  /**
+   * Returns the path of a file that a test can create to make the operator fail in one process, for
+   * as long as the file exists. Each failure adds a byte to the file.
+   */
+  static Path failuresIn(Path witness, long pid) {
+    return witness.resolveSibling(witness.getFileName() + ".fail-in-" + pid);
+  }
+
+  private static Serializer<Long> padded(int bytes) {
+    return Serializers.of(
+        "padded",
+        (number, out) -> {
+          out.write(Entries.randomBytes(number, bytes));
+          out.writeLong(number);
+        },
+        in -> {
+          in.readFully(new byte[bytes]);
+          return in.readLong();
+        });
+  }
+
   private static void define(
       JobBuilder job, String suffix, LedgerRates pace, URI output, Path witness) {
     job.source(
@@ -125,7 +156,7 @@ public final class RecordLedger implements Job {
             () ->
                 new PausingSource<>(
                     new GeneratorSource<Long>(number -> number, 0, pace.rate()), pace.pause()),
-            Serializers.longs())
+            pace.paddingBytes() == 0 ? Serializers.longs() : padded(pace.paddingBytes()))
         .keyBy(number -> key(number, pace.skewed()), Serializers.longs())
         .process(
             "ledger" + suffix,
@@ -149,6 +180,7 @@ public final class RecordLedger implements Job {
   /** Counts the records of each key. */
   static final class Entries implements KeyedOperator<Long, Long, String> {
     private final Path directory;
+    private final Path failuresHere;
     private final Duration work;
     private final int fixedPageBytes;
     private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
@@ -165,6 +197,7 @@ public final class RecordLedger implements Job {
     Entries(Path directory, Duration work, int fixedPageBytes) {
       this.fixedPageBytes = fixedPageBytes;
       this.directory = directory;
+      this.failuresHere = failuresIn(directory, ProcessHandle.current().pid());
       this.work = work;
     }
 
@@ -186,6 +219,10 @@ public final class RecordLedger implements Job {
       long now = before == null ? 1 : before + 1;
       if (record % 16 == 0 && Files.deleteIfExists(failure(directory))) {
         throw new IllegalStateException("on purpose");
+      }
+      if (Files.exists(failuresHere)) {
+        Files.write(failuresHere, new byte[1], StandardOpenOption.APPEND);
+        throw new IllegalStateException("on purpose, in this process");
       }
       LockSupport.parkNanos(work.toNanos()); // This imitates a call to an external service.
       count.put(now);

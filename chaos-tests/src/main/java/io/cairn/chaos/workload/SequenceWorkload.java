@@ -24,7 +24,7 @@ import java.util.function.LongFunction;
  *   <li>{@code slow} makes the sources faster than the operator, which causes backpressure.
  * </ul>
  */
-final class SequenceWorkload implements Workload {
+public final class SequenceWorkload implements Workload {
   private final String name;
   private final boolean watched;
   private final int copies;
@@ -51,6 +51,31 @@ final class SequenceWorkload implements Workload {
     this.watched = watched;
     this.copies = copies;
     this.paces = paces;
+  }
+
+  /** Returns the workload {@code slow} under the given name. */
+  public static SequenceWorkload slow(String name) {
+    return new SequenceWorkload(name, false, 1, LedgerRates::slow);
+  }
+
+  /** Returns a light variant of {@code sequence} whose records need large packets. */
+  public static SequenceWorkload wide(String name) {
+    return new SequenceWorkload(name, false, 1, seed -> LedgerRates.WIDE);
+  }
+
+  /** Returns the workload's only job. */
+  public JobHandle job() {
+    return job;
+  }
+
+  /** Returns the directory of the committed files. */
+  public Path committed() {
+    return SinkFiles.committedDirectory(output());
+  }
+
+  /** Returns the {@linkplain RecordLedger#failuresIn file} that makes the job fail in a process. */
+  public Path failuresIn(long pid) {
+    return RecordLedger.failuresIn(witness(1), pid);
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.nio.file.Path;
  * @param directory the directory for the workload's files
  * @param intervalMillis the checkpoint interval of the workload's jobs
  * @param standbyCopies the number of standby copies that the jobs get
+ * @param defaultSettings whether the jobs keep the defaults of the other settings
  * @param seed the seed for the workload's random choices
  */
 public record WorkloadContext(
@@ -18,4 +19,5 @@ public record WorkloadContext(
     RunHistory runHistory,
     long intervalMillis,
     int standbyCopies,
+    boolean defaultSettings,
     long seed) {}

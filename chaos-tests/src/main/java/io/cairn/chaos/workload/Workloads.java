@@ -30,7 +30,7 @@ public final class Workloads {
       case "sequence" -> new SequenceWorkload(name, false, 1, seed -> LedgerRates.STEADY);
       case "sink" -> new SequenceWorkload(name, true, 1, seed -> LedgerRates.STEADY);
       case "parts" -> new SequenceWorkload(name, false, 2, seed -> LedgerRates.STEADY);
-      case "slow" -> new SequenceWorkload(name, false, 1, LedgerRates::slow);
+      case "slow" -> SequenceWorkload.slow(name);
       case "registers" -> new RegistersWorkload();
       case KAFKA_WINDOWS -> new KafkaWindowsWorkload();
       default ->

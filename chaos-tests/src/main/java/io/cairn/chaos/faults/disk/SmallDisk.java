@@ -107,9 +107,24 @@ public final class SmallDisk implements AutoCloseable {
     Shell.run("xfs_io", "-x", "-c", "shutdown", mount.toString());
   }
 
+  /** Makes the file system refuse all writes, even to open files, as it does after a disk error. */
+  public void makeReadOnly() throws IOException, InterruptedException {
+    Shell.run("mount", "-o", "remount,abort,errors=remount-ro", mount.toString());
+  }
+
+  /** Returns whether the creation of a file fails. */
+  public boolean refusesWrites() {
+    try {
+      Files.delete(Files.createTempFile(mount, "probe", ""));
+      return false;
+    } catch (IOException refused) {
+      return true;
+    }
+  }
+
   /**
-   * Remounts the disk after {@link #fail}. Synced data is preserved, and other data may be lost. No
-   * process may have a file open on the disk.
+   * Remounts the disk after {@link #fail} or {@link #makeReadOnly}. Synced data is preserved, and
+   * other data may be lost. No process may have a file open on the disk.
    */
   public void recover() throws IOException, InterruptedException {
     unmount();
