@@ -91,6 +91,11 @@ final class Examiner {
     List<Finding> found =
         Judgement.of(new Evidence(members, links, failures, uploads.writes(), patience));
     view.troubles().judged(found);
+    if (found.stream()
+        .anyMatch(one -> one.symptom() == Symptom.LINKS && one.grade() == Finding.Grade.SHARED)) {
+      // The links that recover last from an outage of the network must not look sick by its length.
+      presentSince.replaceAll((agent, since) -> view.nowMillis());
+    }
     Map<AgentId, List<Finding>> findings = new TreeMap<>();
     for (Finding finding : found) {
       findings.computeIfAbsent(new AgentId(finding.member()), id -> new ArrayList<>()).add(finding);

@@ -12,7 +12,7 @@ import io.cairn.coordinator.checkpoint.member.Symptom;
 public record Finding(String member, long job, Symptom symptom, Grade grade, String evidence) {
   /** What a finding justifies. */
   public enum Grade {
-    /** The trouble lasts, but no peers are known to be free of it. It justifies only an alarm. */
+    /** Too few peers are known to be free of the trouble. It justifies only an alarm. */
     SHARED,
     /** Tasks that start anyway should go elsewhere. Nothing is restarted or handed over. */
     DOUBTFUL,

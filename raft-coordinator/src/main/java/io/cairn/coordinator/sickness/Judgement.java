@@ -120,13 +120,14 @@ public final class Judgement {
     int rest = evidence.members().size() - blamed.size();
     boolean few = rest >= Math.max(2, blamed.size());
     blamed.forEach(
-        (member, link) ->
-            add(
-                member,
-                Exclusion.ALL_JOBS,
-                Symptom.LINKS,
-                few && link.millis() >= evidence.patienceMillis() ? Grade.SICK : Grade.DOUBTFUL,
-                link.from() + " does not reach " + link.to() + ": " + brief(link.why())));
+        (member, link) -> {
+          String text = link.from() + " does not reach " + link.to() + ": " + brief(link.why());
+          boolean sick = few && link.millis() >= evidence.patienceMillis();
+          add(member, Exclusion.ALL_JOBS, Symptom.LINKS, sick ? Grade.SICK : Grade.DOUBTFUL, text);
+          if (!few) {
+            add(member, Exclusion.ALL_JOBS, Symptom.LINKS, Grade.SHARED, text);
+          }
+        });
   }
 
   /** Of two ends with equally many failed links, one that is excluded already keeps the blame. */

@@ -74,7 +74,7 @@ class JudgementTest {
   void theCommonEndOfFailedLinksIsBlamedUnlessAllLinksFail() {
     assertEquals("a1 SICK", ofLinks("21", "31"));
     assertEquals("a2 SICK", ofLinks("12", "21"));
-    assertEquals("a3 DOUBTFUL, a2 DOUBTFUL", ofLinks("12", "13", "23"));
+    assertEquals("a3 DOUBTFUL, a3 SHARED, a2 DOUBTFUL, a2 SHARED", ofLinks("12", "13", "23"));
   }
 
   @Test
