@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 final class Cluster {
   private final World world;
   private final Faults faults;
+  private final Ailments ailments;
   private final Setup setup;
   private final Often often;
   private final CopyFaults copyFaults;
@@ -46,6 +47,7 @@ final class Cluster {
   Cluster(World world, int coordinatorCount, Drill.Plan drill, Often often) {
     this.world = world;
     this.often = often;
+    this.ailments = new Ailments(world);
     this.faults = new Faults(world, drill == null);
     this.setup = Setup.draw(world, faults, drill, often);
     this.copyFaults = new CopyFaults(world, faults, drill == null);
@@ -83,6 +85,10 @@ final class Cluster {
 
   Faults faults() {
     return faults;
+  }
+
+  Ailments ailments() {
+    return ailments;
   }
 
   Setup setup() {
@@ -171,7 +177,8 @@ final class Cluster {
 
   /** What comes to a job. */
   Load load(long job) {
-    return loads.computeIfAbsent(job, first -> Load.draw(world, often));
+    return loads.computeIfAbsent(
+        job, first -> setup.isGray() ? Load.CALM : Load.draw(world, often));
   }
 
   /** The coordinator that is ready to act, in the newest term; null when there is none. */
@@ -234,7 +241,11 @@ final class Cluster {
         new SimStore.Trouble() {
           @Override
           public double failure() {
-            return agent ? faults.agentStoreFailure() : faults.storeFailure();
+            boolean refused = !agent && ailments.has(id, Ailments.Ailment.HANGING_UPLOADS);
+            return refused
+                ? 1
+                : ailments.storeFailure(id)
+                    + (agent ? faults.agentStoreFailure() : faults.storeFailure());
           }
 
           @Override

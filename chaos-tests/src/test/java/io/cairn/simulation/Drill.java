@@ -50,6 +50,8 @@ final class Drill {
     SILENCE,
     /** An owner is killed while an earlier standby still has an outdated copy. */
     NEW_STANDBY,
+    /** See {@link GrayDrill}. */
+    GRAY,
     /** See {@link UpgradeDrill}. */
     UPGRADE
   }
@@ -109,6 +111,7 @@ final class Drill {
         kill();
       }
       case STUCK_DRAIN, STUCK_RESCALE -> moveWithoutCopies();
+      case GRAY -> new GrayDrill(simulation, cluster, job().id()).run();
       case SILENCE -> silence();
       case UPGRADE -> {
         if (world.chance(0.3)) {

@@ -13,7 +13,7 @@ package io.cairn.simulation;
  */
 record Load(long work, int burst, long pause, boolean slowSinks, int hot) {
   private static final int KEYS = 8;
-  private static final Load CALM = new Load(0, 1, 0, false, 0);
+  static final Load CALM = new Load(0, 1, 0, false, 0);
 
   /**
    * So many records are under way to a sink at most: 8 buffers of 35 in each of three channels, two

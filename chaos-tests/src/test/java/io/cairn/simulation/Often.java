@@ -18,6 +18,8 @@ enum Often {
   BACKPRESSURE,
   /** Every run is a {@link Drill}. */
   DRILLS,
+  /** Every run is a {@link GrayDrill}. */
+  GRAY,
   /** Users give every kind of command, for a longer time, and slots are scarce. */
   COMMANDS,
   /** Jobs are upgraded. Some runs are an {@link UpgradeDrill}. */

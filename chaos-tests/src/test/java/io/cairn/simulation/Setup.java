@@ -77,6 +77,10 @@ record Setup(
         4 + world.random.nextInt(40));
   }
 
+  boolean isGray() {
+    return drill != null && drill.kind() == Drill.Kind.GRAY;
+  }
+
   boolean hasScarceSlots() {
     return !slots.contains(PLENTY);
   }

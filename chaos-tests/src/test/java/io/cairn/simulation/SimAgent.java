@@ -2,18 +2,24 @@ package io.cairn.simulation;
 
 import io.cairn.agent.app.HostedJobs;
 import io.cairn.agent.app.PeerGrace;
+import io.cairn.agent.session.ProbeReports;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.session.SessionClient;
 import io.cairn.agent.session.SessionClientSettings;
 import io.cairn.agent.session.SessionListener;
+import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.sickness.Evidence;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.Deploy;
+import io.cairn.protocol.v1.FailedLink;
 import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.Member;
+import io.cairn.protocol.v1.OwnProbes;
+import io.cairn.protocol.v1.ProbedPeer;
 import io.cairn.protocol.v1.Refused;
 import io.cairn.protocol.v1.TaskPlace;
 import io.cairn.protocol.v1.UploadProgress;
@@ -53,6 +59,8 @@ final class SimAgent {
     private final Map<Long, Map<Integer, SimAttempt>> attempts = new TreeMap<>();
 
     private final Set<CheckpointComplete> confirmed = new HashSet<>();
+    private final SimProbes probes = new SimProbes(id, cluster, life);
+    private List<ProbedPeer> peers = List.of();
     private long term;
     private boolean terminated;
     private boolean leaving;
@@ -200,6 +208,23 @@ final class SimAgent {
     @Override
     public List<HostedAttempt> hosted() {
       return disk.hosted(jobs.hosted());
+    }
+
+    @Override
+    public OwnProbes probes() {
+      Evidence.Member own = probes.evidence();
+      return ProbeReports.of(
+          own.probe(Symptom.DISK), own.probe(Symptom.STORE), own.probe(Symptom.THREADS));
+    }
+
+    @Override
+    public void probeLinks(List<ProbedPeer> named) {
+      peers = named;
+    }
+
+    @Override
+    public List<FailedLink> failedLinks() {
+      return probes.failedLinks(peers);
     }
 
     @Override

@@ -63,6 +63,11 @@ final class SimAttempt implements HostedJobs.Host {
   /** Whether sources read nothing more in this attempt. */
   private boolean stopsReading;
 
+  /** Whether a link has lost a buffer, after which nothing more is sent. */
+  private boolean silenced;
+
+  private String trace = "";
+
   private JobView view;
 
   /** A snapshot that is on the agent's disk and not on its way to the store. */
@@ -216,7 +221,7 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   private void connect() {
-    if (cluster.isPrepared(deploy, region)) {
+    if (cluster.isPrepared(deploy, region) && !hasDeadLink()) {
       state = State.RUNNING;
       runningSince = world.micros();
       chains.forEach(SimChain::open);
@@ -231,6 +236,14 @@ final class SimAttempt implements HostedJobs.Host {
     } else {
       later(5 * World.MILLI, this::connect);
     }
+  }
+
+  private boolean hasDeadLink() {
+    return cluster.ailments().hasBegun()
+        && !IntStream.range(0, deploy.getPlacesCount()).allMatch(this::hosts)
+        && deploy.getPlacesList().stream()
+            .anyMatch(
+                place -> cluster.ailments().has(place.getAgentId(), Ailments.Ailment.DEAD_LINKS));
   }
 
   @Override
@@ -295,6 +308,7 @@ final class SimAttempt implements HostedJobs.Host {
                 .setPhase(phase)
                 .setCheckpointId(checkpoint)
                 .setReason(phase == TaskPhase.TASK_PHASE_FAILED ? "on purpose" : "")
+                .setTrace(trace)
                 .build()));
   }
 
@@ -325,7 +339,14 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   void send(SimChannel channel, ChannelBuffer buffer) {
-    cluster.send(deploy, channel, buffer);
+    String to = deploy.getPlaces(channel.key().toTask()).getAgentId();
+    if (!silenced && cluster.ailments().brokenMillis(agent.id, to) >= 0) {
+      silenced = true;
+      later(CONNECT_WITHIN, this::peerGone);
+    }
+    if (!silenced) {
+      cluster.send(deploy, channel, buffer);
+    }
   }
 
   void arrived(SimChannel from, ChannelBuffer buffer) {
@@ -373,6 +394,11 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   void snapshot(int task, long checkpoint, Position.State state) {
+    if (cluster.ailments().has(agent.id, Ailments.Ailment.BAD_MACHINE)) {
+      trace = "java.io.FileNotFoundException";
+      later(0, this::breakDown);
+      return;
+    }
     Version version = Version.of(deploy);
     if (version == Version.FAILS_SOON && task == graph.tasks() - 1) {
       later(world.random.nextLong(80 * World.MILLI), this::breakDown);
@@ -393,12 +419,21 @@ final class SimAttempt implements HostedJobs.Host {
     byte[] bytes = state.encode();
     later(
         world.delay(100, 5 * World.MILLI),
-        () -> {
-          agent.disk().put(new SimDisk.Kept(deploy, task, checkpoint, bytes));
-          report(task, TaskPhase.TASK_PHASE_LOCAL, checkpoint);
-          locals.add(new Local(task, checkpoint, bytes));
-          beginUploads();
-        });
+        () ->
+            cluster
+                .ailments()
+                .sync(agent.id, life, synced -> keep(new Local(task, checkpoint, bytes), synced)));
+  }
+
+  private void keep(Local local, boolean synced) {
+    if (synced) {
+      agent.disk().put(new SimDisk.Kept(deploy, local.task(), local.checkpoint(), local.bytes()));
+      report(local.task(), TaskPhase.TASK_PHASE_LOCAL, local.checkpoint());
+      locals.add(local);
+      beginUploads();
+    } else {
+      report(local.task(), TaskPhase.TASK_PHASE_DECLINED, local.checkpoint());
+    }
   }
 
   /** The barrier can be faster than the view of its checkpoint; what is over is not uploaded. */

@@ -37,6 +37,7 @@ final class SimCoordinator {
   private final World world;
   private RaftDisk disk;
   boolean retired;
+  SimAbdication abdication;
   private World.Life life = new World.Life();
   private Running running;
 
@@ -53,7 +54,7 @@ final class SimCoordinator {
     private final MembershipChanges changes;
     private final Map<Long, SimulatedReplica.Appended> waiting = new TreeMap<>();
     private final RaftDisk disk;
-    private final LiveProgress progress = new LiveProgress();
+    private final LiveProgress progress = new LiveProgress(this::nanos);
     private final LossCheck losses = new LossCheck(cluster, this::nanos);
     private final TakeoverCheck takeovers = new TakeoverCheck(cluster, progress.copies());
     private long electedIn;
@@ -92,6 +93,9 @@ final class SimCoordinator {
               new LeaderSettings(LEASE_MILLIS, LEASE_MILLIS, shortest),
               this::nanos);
       leader.publishOn(progress.copies());
+      if (cluster.setup().isGray()) {
+        leader.ask(progress);
+      }
       this.sessions =
           new SessionService(
               replica,
@@ -171,6 +175,10 @@ final class SimCoordinator {
     }
 
     private void turn() {
+      cluster.ailments().without(id, life, this::takeTurn, Ailments.Ailment.STUCK_THREAD);
+    }
+
+    private void takeTurn() {
       turnDue = false;
       long wait = SimThread.turnOf(leader);
       turnNumber++;
@@ -336,6 +344,7 @@ final class SimCoordinator {
     life = World.Life.of(() -> crash("at a failpoint"));
     running = new Running(life);
     running.start();
+    abdication = new SimAbdication(this, cluster);
     world.trace(id, "starts; its log ends at %d", disk.last());
   }
 

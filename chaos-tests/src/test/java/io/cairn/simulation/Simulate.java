@@ -23,6 +23,8 @@ public final class Simulate {
           Often.NOTHING,
           "drills",
           Often.DRILLS,
+          "gray",
+          Often.GRAY,
           "upgrades",
           Often.UPGRADES,
           "rollbacks",
@@ -152,6 +154,7 @@ public final class Simulate {
     List<String> missed =
         switch (often) {
           case DRILLS -> Reached.missedDeaths(summary.counts());
+          case GRAY -> GrayDrill.missed(summary.counts());
           case UPGRADES -> UpgradeCheck.missed(summary.counts());
           case COMMANDS -> Commands.missed(summary.counts());
           case ROLLBACKS -> Rollbacks.missed(summary.counts());

@@ -45,6 +45,10 @@ public final class Simulation {
     if (often == Often.UPGRADES && seed % UpgradeDrill.EVERY == 0) {
       plan = new Drill.Plan(Drill.Kind.UPGRADE, null, null);
     }
+    if (often == Often.GRAY
+        || (often == Often.NOTHING && plan == null && seed % GrayDrill.EVERY == 0)) {
+      plan = new Drill.Plan(Drill.Kind.GRAY, null, null);
+    }
     boolean commands = often == Often.NOTHING && plan == null && seed % COMMANDS_EVERY == 0;
     Often kind = commands ? Often.COMMANDS : often;
     this.faultsUntil =

@@ -56,7 +56,18 @@ final class Uploads {
     world.after(
         attempt.faults().uploadDelay(),
         agent.life(),
-        () -> upload(attempt, task, checkpoint, new Content(root, path, state, running)));
+        () ->
+            agent
+                .cluster()
+                .ailments()
+                .without(
+                    agent.id,
+                    agent.life(),
+                    () ->
+                        upload(attempt, task, checkpoint, new Content(root, path, state, running)),
+                    Ailments.Ailment.CUT_FROM_STORE,
+                    Ailments.Ailment.HANGING_UPLOADS,
+                    Ailments.Ailment.STUCK_THREAD));
   }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
