@@ -61,13 +61,23 @@ public final class MetadataFiles {
         written.put(path, MetadataCodec.stampOf(bytes));
         return;
       } catch (FileAlreadyExistsException e) {
-        if (Arrays.equals(WholeFiles.read(store, path), bytes)) {
+        if (!isUnfinished(checkpointDirectory, path)
+            && Arrays.equals(WholeFiles.read(store, path), bytes)) {
           return;
         }
         store.delete(path);
       }
     }
     throw new IOException(path + " still reappeared after " + WRITE_ATTEMPTS + " deletions");
+  }
+
+  /**
+   * Returns whether the file is listed as empty, as HDFS lists one that a former leader has left
+   * open. Reading such a file can take many seconds, and then fail.
+   */
+  private boolean isUnfinished(String directory, String path) throws IOException {
+    return store.list(directory).stream()
+        .anyMatch(file -> file.path().equals(path) && file.length() == 0);
   }
 
   /**
