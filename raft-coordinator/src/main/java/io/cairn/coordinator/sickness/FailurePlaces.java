@@ -53,7 +53,10 @@ public final class FailurePlaces {
     return all;
   }
 
-  /** A failure is settled once its agent has been excluded, or the job has got other code. */
+  /**
+   * A failure is settled once its agent has been excluded or a user has readmitted it, or the job
+   * has got other code.
+   */
   private static boolean counts(ClusterState state, JobState job, Failure.Occurrence failure) {
     AgentState agent =
         AgentId.isOne(failure.agent()) ? state.agent(new AgentId(failure.agent())) : null;
@@ -61,7 +64,11 @@ public final class FailurePlaces {
         && state.wallMillis() - failure.wallMillis() <= RECENT_MILLIS
         && job.versions().of(failure.attempt()) == null
         && agent.exclusions().stream()
-            .filter(one -> one.job() == Exclusion.ALL_JOBS || one.job() == job.id().value())
+            .filter(
+                one ->
+                    one.job() == Exclusion.ALL_JOBS
+                        || one.status() == Exclusion.Status.LIFTED
+                        || one.job() == job.id().value())
             .noneMatch(one -> one.sinceWallMillis() >= failure.wallMillis());
   }
 

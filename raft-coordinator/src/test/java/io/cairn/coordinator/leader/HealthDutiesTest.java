@@ -19,6 +19,7 @@ import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
+import io.cairn.coordinator.sickness.FailurePlaces;
 import io.cairn.process.health.Reading;
 import java.io.IOException;
 import java.util.List;
@@ -237,6 +238,12 @@ class HealthDutiesTest {
     }
     assertFalse(s.placement().contains("a2"));
     assertFalse(isBarred());
+
+    // A user who has mended the machine for another job has mended it for this one too.
+    s.apply(new HealthEvent.AgentExcluded(A2, 9, Symptom.FAILURES, ""));
+    assertEquals(List.of("a2", "a2"), FailurePlaces.of(s.state, s.job()).get(0).places());
+    s.apply(new HealthEvent.AgentReadmitted("r", A2, "ada"));
+    assertEquals(List.of(), FailurePlaces.of(s.state, s.job()).get(0).places());
   }
 
   private void stuckFor(long millis) {
