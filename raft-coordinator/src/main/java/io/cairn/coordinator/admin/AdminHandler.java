@@ -161,7 +161,11 @@ final class AdminHandler extends Handler.Abstract {
       requireRead(request.getMethod());
       return afterBody(request, CompletableFuture.completedFuture(pages.texts().openapi()));
     }
-    List<String> segments = segments(path);
+    return answerInApi(request, segments(path), caller);
+  }
+
+  private CompletableFuture<Reply> answerInApi(
+      Request request, List<String> segments, Caller caller) {
     request.setAttribute(AUDIENCE, audience(request, segments, caller));
     boolean isCommand = routes.isCommand(request.getMethod(), segments);
     if (isCommand && !segments.equals(TRANSFER)) { // A transfer is the way out of a hanging disk.
