@@ -590,6 +590,25 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Done"}
         default: {$ref: "#/components/responses/Problem"}
+  /cluster/continue:
+    post:
+      operationId: continueJobs
+      x-role: operator
+      tags: [cluster]
+      summary: Continue the jobs that are held because the log is an old copy; needs format level 14
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, who]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                who: {$ref: "#/components/schemas/Who"}
+      responses:
+        "200": {$ref: "#/components/responses/Done"}
+        default: {$ref: "#/components/responses/Problem"}
   /agents/{agent}/readmit:
     parameters: [{name: agent, in: path, required: true, schema: {type: string}}]
     post:
@@ -1423,7 +1442,7 @@ components:
         severity: {type: string, enum: [warning, critical]}
         kind:
           type: string
-          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, agent-sick, link, agent-lost, agent-killed, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
+          enum: [no-leader, diverged, old-log, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, agent-sick, link, agent-lost, agent-killed, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
         count: {type: integer, minimum: 1, description: "The number of subjects"}

@@ -33,6 +33,11 @@ final class KeptSlotsCheck {
     this.world = world;
   }
 
+  /** All jobs have been held, so none is owed any slots. */
+  void released() {
+    owed.clear();
+  }
+
   static int slotsOf(JobGraph graph) {
     Graph shape = Graph.of(graph);
     return shape.sources() + shape.lanes();

@@ -45,6 +45,9 @@ final class Ledger {
   private ClusterState state = ClusterState.empty();
   private long newestData;
 
+  /** The log has been restored. Effects are checked against its last true state meanwhile. */
+  private boolean rewound;
+
   Ledger(World world, InMemoryBlobStore files, Faults faults) {
     this.world = world;
     this.faults = faults;
@@ -65,8 +68,19 @@ final class Ledger {
   /** A replica comes by an entry that says who votes. */
   void passed(long index) {
     if (index == states.size()) {
-      states.add(state);
+      states.add(states.get(states.size() - 1));
     }
+  }
+
+  /** All replicas have lost the entries after this index. */
+  void rewind(long index) {
+    states.subList((int) index + 1, states.size()).clear();
+    newestData = index;
+    rewound = true;
+  }
+
+  boolean isRewound() {
+    return rewound;
   }
 
   /** The state's hash there. */
@@ -122,9 +136,14 @@ final class Ledger {
       Step step =
           StateMachine.apply(current, new Batch(elapsed, batch.wallMillis(), List.of(event)));
       ClusterState next = step.next();
+      elapsed = 0;
+      if (rewound) {
+        recovers(current, next);
+        current = next;
+        continue;
+      }
       names.observe(event, step.outcomes().get(0), current, next);
       slots.observe(event, step.outcomes().get(0), current, next);
-      elapsed = 0;
       transitions.observe(event, current, next);
       upgraded(event, current, next);
       finished(current, next);
@@ -132,7 +151,18 @@ final class Ledger {
     }
     states.add(applied.after());
     newestData = applied.index();
-    state = applied.after();
+    state = rewound ? state : applied.after();
+  }
+
+  /** The usual checks go on when the jobs do. */
+  private void recovers(ClusterState before, ClusterState after) {
+    if (before.oldLog() != null && after.oldLog() == null) {
+      rewound = false;
+      slots.released();
+      RestoredLog.check(world, state, after);
+      after.jobs().values().forEach(transitions::adopted);
+      after.jobs().values().forEach(upgrades::adopted);
+    }
   }
 
   private void same(String id, long index, ClusterState replica) {
@@ -170,7 +200,7 @@ final class Ledger {
     boolean counts =
         checkpoint != null && isOf(job, checkpoint, ack) && checkpoint.status().wantsAcks();
     Violation.unless(
-        !counts || checkpoint.isAcked(ack.getTask()),
+        !counts || rewound || checkpoint.isAcked(ack.getTask()),
         "the ack of task %d for checkpoint %d is confirmed and not in the log",
         ack.getTask(),
         ack.getCheckpointId());

@@ -22,6 +22,8 @@ enum Often {
   GRAY,
   /** Users give every kind of command, for a longer time, and slots are scarce. */
   COMMANDS,
+  /** Users give every kind of command, and then all coordinators get a {@link RestoredLog}. */
+  RESTORED_LOGS,
   /** Jobs are upgraded. Some runs are an {@link UpgradeDrill}. */
   UPGRADES,
   /** Jobs are upgraded with a probation, and are taken back to their cuts, for a longer time. */

@@ -46,6 +46,16 @@ final class RaftDisk {
     return new RaftDisk(true, Voters.NONE);
   }
 
+  /** Returns a backup of this disk. */
+  RaftDisk copy() {
+    RaftDisk copy = new RaftDisk(rebuilding, voters);
+    copy.term = term;
+    copy.voted = voted;
+    copy.log.addAll(log);
+    copy.settle(base());
+    return copy;
+  }
+
   boolean isRebuilding() {
     return rebuilding;
   }

@@ -180,7 +180,7 @@ final class RaftNode {
     lookout.connectionLost();
   }
 
-  private void observe(long term) {
+  void observe(long term) {
     if (term > disk.term) {
       stepDown(term);
     }

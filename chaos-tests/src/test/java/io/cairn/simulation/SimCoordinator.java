@@ -35,7 +35,7 @@ final class SimCoordinator {
   final String id;
   private final Cluster cluster;
   private final World world;
-  private RaftDisk disk;
+  RaftDisk disk;
   boolean retired;
   SimAbdication abdication;
   private World.Life life = new World.Life();
@@ -249,6 +249,12 @@ final class SimCoordinator {
         cluster.network().to(id, heir, RaftNode::stand);
       }
       return !others.isEmpty();
+    }
+
+    @Override
+    public void raiseTerm(long term) {
+      world.count("raft: term raised for an agent");
+      raft.observe(term);
     }
 
     @Override

@@ -29,6 +29,8 @@ public final class Simulate {
           Often.UPGRADES,
           "rollbacks",
           Often.ROLLBACKS,
+          "restored-logs",
+          Often.RESTORED_LOGS,
           "commands",
           Often.COMMANDS);
 
@@ -156,6 +158,7 @@ public final class Simulate {
           case DRILLS -> Reached.missedDeaths(summary.counts());
           case GRAY -> GrayDrill.missed(summary.counts());
           case UPGRADES -> UpgradeCheck.missed(summary.counts());
+          case RESTORED_LOGS -> RestoredLog.missed(summary.counts());
           case COMMANDS -> Commands.missed(summary.counts());
           case ROLLBACKS -> Rollbacks.missed(summary.counts());
           default -> Reached.missed(summary.counts());

@@ -21,6 +21,7 @@ public final class Simulation {
 
   private final long seed;
   private final long faultsUntil;
+  private final boolean restoresLog;
   private final World world;
   private final Cluster cluster;
   private final Script script;
@@ -50,7 +51,8 @@ public final class Simulation {
       plan = new Drill.Plan(Drill.Kind.GRAY, null, null);
     }
     boolean commands = often == Often.NOTHING && plan == null && seed % COMMANDS_EVERY == 0;
-    Often kind = commands ? Often.COMMANDS : often;
+    this.restoresLog = often == Often.RESTORED_LOGS;
+    Often kind = commands || restoresLog ? Often.COMMANDS : often;
     this.faultsUntil =
         kind == Often.COMMANDS || kind == Often.ROLLBACKS ? COMMANDS_UNTIL : FAULTS_UNTIL;
     this.cluster = new Cluster(world, 3, plan, kind);
@@ -96,7 +98,11 @@ public final class Simulation {
     cluster.start();
     script.start();
     progress.watch();
-    if (cluster.setup().drill() == null) {
+    if (restoresLog) {
+      if (!new RestoredLog(this, cluster).run(faultsUntil)) {
+        return;
+      }
+    } else if (cluster.setup().drill() == null) {
       advance(faultsUntil);
     } else {
       new Drill(this, cluster).run();

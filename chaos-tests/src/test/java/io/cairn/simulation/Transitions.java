@@ -70,11 +70,19 @@ final class Transitions {
     return highestCompleted.getOrDefault(job, 0L);
   }
 
+  /** A job continues after its log was restored. Its newest checkpoint may have been pending. */
+  void adopted(JobState job) {
+    newestCompleted.put(job.id().value(), job.newestCompleted().value());
+    highestCompleted.merge(job.id().value(), job.newestCompleted().value(), Math::max);
+    stored.condemned(job);
+  }
+
   long newestCompleted(long job) {
     return newestCompleted.getOrDefault(job, 0L);
   }
 
   void observe(Event event, ClusterState before, ClusterState after) {
+    Violation.unless(after.oldLog() == null, "a log that was not restored is taken for an old one");
     moves.next(event, after);
     Violation.unless(
         after.wallMillis() >= before.wallMillis()

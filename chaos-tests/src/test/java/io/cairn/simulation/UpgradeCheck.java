@@ -67,6 +67,12 @@ final class UpgradeCheck {
     return missed;
   }
 
+  /** A job continues after its log was restored, with the version of its newest checkpoint. */
+  void adopted(JobState job) {
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    proven.put(job.id(), (newest == null ? job.spec() : job.specOf(newest)).jarSha256());
+  }
+
   /** An agent has fetched this jar. */
   void fetched(long job, String jar) {
     fetched.add(job + "/" + jar);

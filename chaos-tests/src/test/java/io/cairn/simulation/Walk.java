@@ -15,6 +15,7 @@ public enum Walk {
   DRILLS(200, seed -> cluster(seed, Often.DRILLS)),
   UPGRADES(1_000, seed -> cluster(seed, Often.UPGRADES)),
   GRAY(100, seed -> cluster(seed, Often.GRAY)),
+  RESTORED_LOGS(300, seed -> cluster(seed, Often.RESTORED_LOGS)),
   MIRRORS(100, seed -> MirrorWalk.firstFailure(seed, 1, new TreeMap<>())),
   WINDOWS(100, seed -> WindowWalk.firstFailure(seed, 1)),
   OUTAGES(100, seed -> OutageWalk.firstFailure(seed, 1)),

@@ -382,6 +382,11 @@ public final class AdminClient {
     return tellAgent(id, "remove");
   }
 
+  /** Lets the jobs continue that are held because the log was restored from an old copy. */
+  public Accepted continueJobs() throws InterruptedException {
+    return calls.post("cluster/continue", calls.signedBody(), Accepted.class);
+  }
+
   /** Adds a coordinator. */
   public Accepted.Membership addMember(NewMember member) throws InterruptedException {
     return calls.post("members", member.into(calls.signedBody()), Accepted.Membership.class);

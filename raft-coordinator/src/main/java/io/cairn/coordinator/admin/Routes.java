@@ -167,6 +167,7 @@ final class Routes {
     command("POST jobs", given -> JobCommands.submit(given, of.secrets, of.libraries, starts));
     command(
         "POST jobs/*/upgrade", given -> UpgradeCommands.upgrade(given, of.secrets, of.libraries));
+    command("POST cluster/continue", JobCommands::continueAll);
     command("POST jobs/*/rollback", UpgradeCommands::rollBack);
     command("POST jobs/*/stop", JobCommands::stop);
     command("POST jobs/*/rescale", JobCommands::rescale);

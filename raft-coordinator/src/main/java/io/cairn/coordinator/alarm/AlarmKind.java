@@ -8,6 +8,8 @@ public enum AlarmKind {
   NO_LEADER,
   /** The states of the replicas differ, or one replica belongs to another cluster. */
   DIVERGED,
+  /** The log was restored from an old copy, and all jobs wait for a user. */
+  OLD_LOG,
   /** A coordinator cannot reach the blob store. */
   STORE,
   /** A job ended after too many restarts. */

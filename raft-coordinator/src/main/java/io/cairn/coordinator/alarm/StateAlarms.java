@@ -1,6 +1,7 @@
 package io.cairn.coordinator.alarm;
 
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
+import io.cairn.coordinator.checkpoint.rules.OldLogRules;
 import io.cairn.coordinator.checkpoint.rules.SlotShares;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
@@ -12,6 +13,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.OldLog;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
@@ -78,8 +80,22 @@ public final class StateAlarms {
       judged.newestOfName.merge(
           job.spec().name(), job, (old, next) -> old.status().isEnded() ? next : old);
     }
-    judged.newestOfName.values().forEach(judged::ofJob);
+    OldLog old = state.oldLog();
+    if (old == null) {
+      judged.newestOfName.values().forEach(judged::ofJob);
+    } else {
+      judged.alarms.add(oldLog(old));
+    }
     return judged.alarms;
+  }
+
+  /** Returns the one alarm that stands for all held jobs. */
+  private static Alarm oldLog(OldLog old) {
+    String next = old.caughtUp() ? OldLogRules.REMEDY : "wait until the leader has read the store";
+    return Alarm.critical(
+            AlarmKind.OLD_LOG, "cluster", "its log is an old copy, so all jobs are HELD")
+        .becauseAtLength(old.evidence() + (old.obstacle().isEmpty() ? "" : "; " + old.obstacle()))
+        .next(next + "; docs/troubleshooting.md#the-log-is-an-old-copy");
   }
 
   private void ofAgent(AgentState agent) {
@@ -251,7 +267,8 @@ public final class StateAlarms {
     long oldest = newest;
     Set<Attempt> moved = new HashSet<>();
     for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
-      if (ages.since(checkpoint.requestedElapsedMillis()) > RECENT_MILLIS) {
+      if (ages.since(checkpoint.requestedElapsedMillis()) > RECENT_MILLIS
+          || newest - checkpoint.attempt().value() >= OldLogRules.ATTEMPT_GAP) {
         break;
       }
       oldest = checkpoint.attempt().value();

@@ -113,7 +113,8 @@ final class SnapshotReader {
         new SettingsHistory(start.lastSettingsChange(), settings.changes()),
         members.withFormat(FormatLevel.told(start.formatLevel())),
         names,
-        limits);
+        limits,
+        start.oldLog());
   }
 
   private void begin(SnapshotRecords.Header first) throws NewerFormatException {

@@ -14,14 +14,17 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterLimits;
 import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.OldLog;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Reserved;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads the records of a Raft snapshot. Each record is a protobuf message that is
@@ -80,7 +83,8 @@ final class SnapshotRecords {
       @Field(6) long lastIncarnation,
       @Field(7) long nextRequest,
       @Field(8) long lastSettingsChange,
-      @Field(value = 9, level = 2) int formatLevel) {}
+      @Field(value = 9, level = 2) int formatLevel,
+      @Field(value = 10, level = RuleLevel.OLD_LOGS) @Nullable OldLog oldLog) {}
 
   /**
    * Two lists of a job's segments. The condemned segments are waiting to be deleted. The missing

@@ -44,7 +44,8 @@ final class SnapshotWriter {
             state.lastIncarnation(),
             state.requests().next(),
             state.settings().last(),
-            level));
+            level,
+            state.oldLog()));
     putAll(state.agents().values());
     putAll(state.requests().answers().values());
     putAll(state.settings().changes().values());

@@ -36,6 +36,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   private final RefusedDeletions deletions;
   private final LeadershipTransfers transfers;
   private final Mailbox mailbox;
+  private final OldLogCheck oldLog;
   private LeaderMemory memory = LeaderMemory.EMPTY;
   private long leaseMillis;
   private ClusterState planned = ClusterState.empty();
@@ -62,6 +63,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
     this.deletions = sources.deletions();
     this.transfers = transfers;
     this.mailbox = mailbox;
+    this.oldLog = new OldLogCheck(term, replicated, work, mailbox);
   }
 
   Term term() {
@@ -91,10 +93,13 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
     Plan plan = Reconciler.plan(view, memory);
     planned = view.state();
     for (Action action : plan.actions()) {
-      begin(action);
+      if (!oldLog.holdsBack(planned, action)) {
+        begin(action);
+      }
     }
     entries.proposeOverdue(view.nowMillis());
-    return Math.min(plan.wakeInMillis(), views.longestWaitMillis());
+    long wakeInMillis = Math.min(plan.wakeInMillis(), oldLog.step(view.nowMillis()));
+    return Math.min(wakeInMillis, views.longestWaitMillis());
   }
 
   private void begin(Action action) {
@@ -164,7 +169,11 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
 
   @Override
   public CompletableFuture<List<Outcome>> writePending(Action.WritePending action) {
-    return work.writePending(planned, action.job(), action.checkpoint(), this::leads)
+    ClusterState state = planned;
+    return oldLog
+        .before(state.existing(action.job()), List.of(action.checkpoint()))
+        .thenCompose(
+            current -> work.writePending(state, action.job(), action.checkpoint(), this::leads))
         .thenCompose(
             stamp ->
                 entries.propose(
@@ -180,7 +189,10 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
 
   @Override
   public CompletableFuture<List<Outcome>> delete(Action.Delete action) {
-    return work.delete(planned, action)
+    ClusterState state = planned;
+    return oldLog
+        .before(state.existing(action.job()), action.checkpoints())
+        .thenCompose(current -> work.delete(state, action))
         .whenComplete(
             (done, error) ->
                 deletions.ended(action.job(), error == null ? null : Futures.unwrap(error)))

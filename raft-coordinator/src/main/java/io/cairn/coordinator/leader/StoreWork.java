@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.leader.files.BlobOwnership;
 import io.cairn.coordinator.leader.files.MetadataFiles;
+import io.cairn.coordinator.leader.files.NewerCheckpoints;
 import io.cairn.coordinator.leader.files.StorePaths;
 import io.cairn.coordinator.leader.files.StoreThreads;
 import io.cairn.coordinator.leader.files.TrialWrite;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Does the leader's work on the blob store. It writes a checkpoint's metadata under a temporary
@@ -69,6 +71,16 @@ final class StoreWork implements AutoCloseable {
           TrialWrite.to(store);
           return true;
         });
+  }
+
+  /** A question about the checkpoints that the log lacks. */
+  interface Search<T> {
+    T in(NewerCheckpoints newer) throws IOException;
+  }
+
+  /** Compares the store with the current state. */
+  <T> CompletableFuture<T> search(Supplier<ClusterState> state, Search<T> search) {
+    return Futures.call(threads.deciding(), () -> search.in(new NewerCheckpoints(store, state)));
   }
 
   /** Renames the pending metadata of a COMPLETED checkpoint. */

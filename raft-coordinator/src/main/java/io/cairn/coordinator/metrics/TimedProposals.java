@@ -7,6 +7,7 @@ import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.Lateness;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.LeadershipListener;
+import io.cairn.coordinator.replication.LogTrust;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -87,6 +88,16 @@ public final class TimedProposals implements ReplicatedState {
         (outcome, failure) ->
             (failure == null ? timer : failed)
                 .record(System.nanoTime() - begun, TimeUnit.NANOSECONDS));
+  }
+
+  @Override
+  public LogTrust trust() {
+    return replica.trust();
+  }
+
+  @Override
+  public void raiseTerm(long term) {
+    replica.raiseTerm(term);
   }
 
   @Override

@@ -66,6 +66,17 @@ public interface ReplicatedState extends AutoCloseable {
     return Lateness.NONE;
   }
 
+  /** Returns whether this process knows that its log is no old copy. */
+  default LogTrust trust() {
+    return LogTrust.granted();
+  }
+
+  /**
+   * Makes this replica step down into a later term, as if a peer had sent it that term. The next
+   * leader's term is then higher still. A replica without elections ignores the call.
+   */
+  default void raiseTerm(long term) {}
+
   /** Adds a listener for the batches that are applied after this call. */
   void subscribe(AppliedListener listener);
 

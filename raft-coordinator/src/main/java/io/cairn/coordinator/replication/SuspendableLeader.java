@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps a replica, so that its coordinator can be kept from acting as the leader. While it is
- * suspended, the users of this wrapper see a replica that does not lead.
+ * suspended, the users of this wrapper see a replica that does not lead. The wrapper also holds the
+ * process's {@link LogTrust}.
  *
  * <p>The replica may still be Raft's leader, because no other coordinator may be fit to lead
  * either. It then keeps confirming reads, so that the cluster can say what is wrong. This class is
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class SuspendableLeader implements ReplicatedState {
   private final ReplicatedState replica;
   private final String selfId;
+  private final LogTrust trust;
   private final List<LeadershipListener> listeners = new ArrayList<>();
   private volatile boolean suspended;
   private @Nullable Term ready;
@@ -26,6 +28,7 @@ public final class SuspendableLeader implements ReplicatedState {
   private SuspendableLeader(ReplicatedState replica, String selfId, boolean suspended) {
     this.replica = replica;
     this.selfId = selfId;
+    this.trust = LogTrust.watching(replica);
     this.suspended = suspended;
   }
 
@@ -91,7 +94,7 @@ public final class SuspendableLeader implements ReplicatedState {
   public CompletableFuture<List<Outcome>> propose(Term term, List<Event> events) {
     return suspended
         ? CompletableFuture.failedFuture(new NotLeaderException(selfId + " must not lead now"))
-        : replica.propose(term, events);
+        : trust.guard(events, () -> replica.propose(term, events));
   }
 
   @Override
@@ -125,6 +128,16 @@ public final class SuspendableLeader implements ReplicatedState {
   @Override
   public boolean transferLeadership() {
     return replica.transferLeadership();
+  }
+
+  @Override
+  public LogTrust trust() {
+    return trust;
+  }
+
+  @Override
+  public void raiseTerm(long term) {
+    replica.raiseTerm(term);
   }
 
   @Override

@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
 final class AgentRegistration {
   private static final int PROTOCOL_VERSION = 1;
 
+  /**
+   * An agent raises the term by at most this much, so that a broken one cannot exhaust the terms.
+   */
+  private static final long MAX_TERM_STEP = 1_000_000;
+
   private final Sessions sessions;
   private final ReplicatedState replicated;
   private final MembershipMessages membership;
@@ -152,6 +157,12 @@ final class AgentRegistration {
     if (outcomes == null || !term.equals(sessions.leading())) {
       sessions.sendAway(agent);
       return;
+    }
+    AgentHello hello = agent.hello();
+    if (hello != null && hello.getLostTerm() > term.value()) {
+      // An entry of this term has committed after the agent knew a later term, so the log is an old
+      // copy. The agent obeys no leader until the terms have caught up.
+      replicated.raiseTerm(Math.min(hello.getLostTerm(), term.value() + MAX_TERM_STEP));
     }
     Outcome outcome = outcomes.get(0);
     if (outcome instanceof Outcome.Accepted accepted) {

@@ -3,6 +3,7 @@ package io.cairn.coordinator.session;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
+import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.rules.Change;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -44,6 +45,8 @@ final class PendingChanges {
         addChanged(change.before(), change.after());
       } else if (event instanceof HealthEvent.TasksEvicted evicted) {
         jobs.add(evicted.job());
+      } else if (event instanceof OldLogEvent) {
+        addChanged(change.before(), change.after());
       } else if (event instanceof JobHeld held) {
         jobs.add(held.job());
       } else if (event instanceof Event.OfJob of && !change.isProgress()) {

@@ -89,6 +89,14 @@ class GoldenFilesTest {
     assertEquals("Source: Köln\nCalc(select=[id])", graph.operators().get(1).description());
   }
 
+  /** The log has one whole recovery, and ends in a second one. */
+  @Test
+  void aRestoredLogKeepsItsFindingAndItsAdoptedCheckpoints() throws IOException {
+    ClusterState state = throughASnapshot("log-restored.txt");
+    assertTrue(state.oldLog().caughtUp());
+    assertEquals("nightly", state.existing(new JobId(4)).completed().get(0).savepoint().name());
+  }
+
   /** Applies a log, and returns its state after that has been written and read as a snapshot. */
   static ClusterState throughASnapshot(String log) throws IOException {
     List<String> lines = lines(log);

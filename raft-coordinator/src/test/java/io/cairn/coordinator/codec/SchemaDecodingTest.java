@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.GatedWalk;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
+import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
@@ -47,6 +48,7 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.protocol.FormatLevel;
 import java.io.ByteArrayOutputStream;
@@ -103,7 +105,19 @@ class SchemaDecodingTest {
       ofLevel13.apply(event);
       decoder.snapshot(snapshot(ofLevel13.state()));
     }
+    readRestoredLog();
     assertEquals(Set.of(), decoder.fieldsNeverMet(), "add them to rareEvents or rareRecords");
+  }
+
+  private void readRestoredLog() throws IOException {
+    List<String> log = GoldenFilesTest.lines("log-restored.txt");
+    ClusterState state = ClusterState.empty();
+    for (String line : log.subList(0, log.size() - 1)) {
+      byte[] entry = HexFormat.of().parseHex(line);
+      assertWithin(RuleLevel.OLD_LOGS, decoder.logEntry(entry));
+      state = StateMachine.apply(state, LogCodec.decode(entry)).next();
+      decoder.snapshot(snapshot(state));
+    }
   }
 
   private void readGoldenFiles() throws IOException {

@@ -10,7 +10,13 @@ import picocli.CommandLine.Spec;
     description = "Generate the files of a new cluster, restart a cluster, or back it up.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {NewCommand.class, RestartCommand.class, BackupCommand.class, PathsCommand.class})
+    subcommands = {
+      NewCommand.class,
+      RestartCommand.class,
+      BackupCommand.class,
+      ContinueCommand.class,
+      PathsCommand.class
+    })
 public final class ClusterCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -14,6 +14,7 @@ import io.cairn.coordinator.replication.AppliedListener;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.LeadershipListener;
+import io.cairn.coordinator.replication.LogTrust;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.ReplicationSettings;
@@ -48,6 +49,7 @@ public final class SimulatedReplica implements ReplicatedState {
   private final Proposer proposer;
   private final LogStateMachine machine;
   private final Log log;
+  private final LogTrust trust;
   private final LinearizableReads reads;
   private final IdentityHashMap<Object, Term> wanted = new IdentityHashMap<>();
 
@@ -67,6 +69,9 @@ public final class SimulatedReplica implements ReplicatedState {
 
     /** Asks another replica to lead. */
     boolean transfer();
+
+    /** Steps down into that term. */
+    void raiseTerm(long term);
 
     /** These events wait to be appended in that term. */
     void proposed(long term, List<Event> events);
@@ -94,6 +99,7 @@ public final class SimulatedReplica implements ReplicatedState {
   public SimulatedReplica(
       Membership membership, Log log, Threads threads, FaultHandler faults, Clocks clocks) {
     this.log = log;
+    this.trust = LogTrust.watching(this);
     this.proposer =
         new Proposer(this::append, threads.answers(), faults, clocks.nanos(), clocks.wallMillis());
     this.reads =
@@ -207,6 +213,20 @@ public final class SimulatedReplica implements ReplicatedState {
 
   @Override
   public CompletableFuture<List<Outcome>> propose(Term term, List<Event> events) {
+    return trust.guard(events, () -> proposeNow(term, events));
+  }
+
+  @Override
+  public LogTrust trust() {
+    return trust;
+  }
+
+  @Override
+  public void raiseTerm(long term) {
+    log.raiseTerm(term);
+  }
+
+  private CompletableFuture<List<Outcome>> proposeNow(Term term, List<Event> events) {
     CompletableFuture<List<Outcome>> answer = proposer.propose(term, events);
     wanted.put(answer, term);
     log.proposed(term.value(), events);

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.rules.Requests;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -27,6 +28,12 @@ import java.util.function.Supplier;
 /** The HTTP commands that submit, stop, rescale and restart jobs. */
 public final class JobCommands {
   private JobCommands() {}
+
+  /** Lets the jobs continue that are held because the log was restored from an old copy. */
+  public static CompletableFuture<Reply> continueAll(Command command) {
+    Body body = command.body().empty();
+    return command.propose(new OldLogEvent.JobsContinued(body.requestId(), body.who()));
+  }
 
   public static CompletableFuture<Reply> submit(
       Command command, PlainSecretCheck secrets, LibraryCommands libraries, JobStarts starts) {

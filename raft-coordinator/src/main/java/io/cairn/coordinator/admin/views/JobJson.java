@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
+import io.cairn.coordinator.checkpoint.rules.OldLogRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.setting.JobSettings;
@@ -215,7 +216,7 @@ final class JobJson {
 
   private static @Nullable String waitsFor(@Nullable ClusterState state, JobState job) {
     if (job.status() == JobStatus.HELD) {
-      return HoldRules.remedy(job);
+      return OldLogRules.holds(job) ? OldLogRules.REMEDY : HoldRules.remedy(job);
     }
     return state != null && Slots.isWaitingForThem(state, job)
         ? Slots.lack(state, job, job.spec().graph())

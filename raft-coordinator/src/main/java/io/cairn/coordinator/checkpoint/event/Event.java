@@ -41,14 +41,14 @@ import org.jspecify.annotations.Nullable;
  * allocates any new ids. The constructors check bounds and shorten long reasons. An event that does
  * not fit the current state is rejected by its rule. Events are immutable.
  *
- * <p>The terms, such as incarnation, attempt, segment and salvage, are defined in {@code
- * docs/architecture.md}.
+ * <p>{@code docs/architecture.md} defines terms such as incarnation, attempt, segment and salvage.
  */
-@Reserved("19, 21, 24 to 27, 29, 44, 49 to 74")
+@Reserved("19, 21, 24 to 27, 29, 44, 49 to 70")
 public sealed interface Event
     permits Event.OfJob,
         HealthEvent,
         MemberEvent,
+        OldLogEvent,
         BackupEnded,
         CheckpointsDeleted,
         JobHeld,

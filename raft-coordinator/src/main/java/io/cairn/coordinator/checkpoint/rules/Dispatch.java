@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -56,6 +57,10 @@ public final class Dispatch {
     on(VersionEvent.OperatorsTried.class, ofJob(UpgradeSteps::tried));
     on(VersionEvent.CutGivenUp.class, ofJob(UpgradeSteps::cutGivenUp));
     on(VersionEvent.CutExpired.class, ofJob(KeptCuts::expired));
+    on(OldLogEvent.OldLogFound.class, OldLogRules::found);
+    on(OldLogEvent.CheckpointsAdopted.class, AdoptionRules::adopt);
+    on(OldLogEvent.AdoptionEnded.class, OldLogRules::adoptionEnded);
+    once(OldLogEvent.JobsContinued.class, "continue", OldLogRules::continued);
     once(VersionEvent.ReturnToCut.class, "rollback", ofJob(RollbackRules::returnToCut));
     once(Event.SubmitJob.class, Requests.SUBMIT, SubmitRules::submit);
     once(Event.RestoreJob.class, Requests.RESTORE, ForeignRules::restore);
@@ -87,7 +92,8 @@ public final class Dispatch {
     if (rule == null) {
       throw new IllegalStateException("no rule for " + event.getClass());
     }
-    Verdict verdict = rule.apply(state, event);
+    Verdict refusal = OldLogRules.refusal(state, event);
+    Verdict verdict = refusal == null ? rule.apply(state, event) : refusal;
     if (!verdict.outcome().isAccepted()) {
       return verdict;
     }

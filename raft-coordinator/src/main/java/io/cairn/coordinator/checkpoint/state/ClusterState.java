@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *     that the cluster uses
  * @param names the names whose last job has been forgotten
  * @param limits how many jobs, names, savepoints and requests the state holds
+ * @param oldLog the finding that the log is an old copy, until a user lets the jobs continue
  */
 @Editable
 public record ClusterState(
@@ -49,7 +50,8 @@ public record ClusterState(
     SettingsHistory settings,
     MemberDirectory members,
     HashedMap<String, ForgottenName> names,
-    ClusterLimits limits)
+    ClusterLimits limits,
+    @Nullable OldLog oldLog)
     implements HashedWithTexts, ClusterStateEdit.With {
 
   /** Returns the state before the first event. */
@@ -67,7 +69,8 @@ public record ClusterState(
         SettingsHistory.EMPTY,
         MemberDirectory.EMPTY,
         HashedMap.empty(),
-        ClusterLimits.USUAL);
+        ClusterLimits.USUAL,
+        null);
   }
 
   /** Returns the job with this id, or null if there is none. */
@@ -174,6 +177,9 @@ public record ClusterState(
       hash.add("names").add(names.sum());
     }
     limits.addTo(hash);
+    if (oldLog != null) {
+      hash.add("old log").add(oldLog.caughtUp());
+    }
     return hash.end();
   }
 }

@@ -62,6 +62,15 @@ public record JobVersions(
     this(upgrade, former, done, rolledBack, history, 0, 0);
   }
 
+  /** Returns the versions of a job of which only the specifications of some attempts are known. */
+  public static JobVersions ofWriters(SortedMap<Attempt, JobSpec> writers) {
+    SortedMap<Attempt, FormerVersion> former = new TreeMap<>();
+    writers.forEach(
+        (attempt, spec) ->
+            former.put(attempt, new FormerVersion(spec, JobScale.NONE, false, new TreeSet<>())));
+    return new JobVersions(null, former, 0, 0, VersionHistory.EMPTY);
+  }
+
   private static long hashOf(
       @Nullable Upgrade upgrade,
       SortedMap<Attempt, FormerVersion> former,

@@ -47,5 +47,8 @@ public final class RuleLevel {
   /** Sick agents are excluded, and their tasks are evicted. */
   public static final int EXCLUSIONS = 14;
 
+  /** A log that is older than the blob store holds the jobs, which adopt the stored checkpoints. */
+  public static final int OLD_LOGS = 14;
+
   private RuleLevel() {}
 }

@@ -3,6 +3,7 @@ package io.cairn.coordinator.leader.files;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.api.SinceLevel;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.rules.OldLogRules;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.replication.ReplicatedState;
@@ -162,8 +163,24 @@ public final class OrphanSweep implements AutoCloseable {
       throw e;
     }
     ClusterState after = readState();
+    requireCurrentLog(listing, after);
     reportMissing(before, listing, after);
     return follow(planOf(listing, after));
+  }
+
+  /** An old log would take needed files for orphans, and files that were retired for lost ones. */
+  private void requireCurrentLog(StoreListing listing, ClusterState after) throws IOException {
+    if (after.oldLog() != null) {
+      throw new IOException("the log is an old copy; " + OldLogRules.REMEDY);
+    }
+    OrphanPlan plan = OrphanPlanner.plan(listing, after);
+    if (!plan.delete().isEmpty() || !plan.keep().isEmpty()) {
+      Optional<String> evidence = new NewerCheckpoints(store, replicated::state).evidence();
+      if (evidence.isPresent()) {
+        replicated.trust().doubt();
+        throw new IOException(evidence.get());
+      }
+    }
   }
 
   private void reportMissing(ClusterState before, StoreListing listing, ClusterState after)

@@ -1,0 +1,183 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.event.OldLogEvent;
+import io.cairn.coordinator.checkpoint.event.OldLogEvent.AdoptedCheckpoint;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
+import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
+import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
+import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
+import io.cairn.coordinator.checkpoint.snapshot.TaskRows;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.CheckpointTally;
+import io.cairn.coordinator.checkpoint.state.Checkpoints;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobFiles;
+import io.cairn.coordinator.checkpoint.state.JobSavepoints;
+import io.cairn.coordinator.checkpoint.state.JobScale;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.JobVersions;
+import io.cairn.coordinator.checkpoint.state.OldLog;
+import io.cairn.coordinator.checkpoint.state.SavepointInfo;
+import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rebuilds a job from the checkpoints in the blob store, because the {@linkplain OldLogRules log is
+ * an old copy}. The job gets the code, the parallelism and the settings of its newest checkpoint.
+ *
+ * <p>All that the log knew of the job's files is dropped, including their marks for deletion. The
+ * old log may have condemned segments on which the stored checkpoints build. Files that no adopted
+ * checkpoint needs become orphans.
+ */
+final class AdoptionRules {
+
+  private AdoptionRules() {}
+
+  static Verdict adopt(ClusterState state, OldLogEvent.CheckpointsAdopted event) {
+    OldLog old = state.oldLog();
+    if (old == null || old.caughtUp()) {
+      return OldLogRules.notAdopting(state);
+    }
+    if (!event.checkpoints().stream().allMatch(AdoptionRules::isWhole)) {
+      return Verdict.invalid(state, "a checkpoint of " + event.job() + " is incomplete");
+    }
+    AdoptedCheckpoint newest =
+        event.checkpoints().stream()
+            .filter(each -> each.kind().isProgress())
+            .max(Comparator.comparing(each -> each.acks().checkpoint()))
+            .orElse(null);
+    JobState known = state.job(event.job());
+    ClusterState next = state;
+    if (known == null) {
+      if (newest == null) {
+        return Verdict.ignored(state, event.job() + " has committed no output");
+      }
+      known = JobState.submitted(event.job(), newest.spec());
+      // To exceed the limit of jobs does less harm than to lose a job.
+      next =
+          Objects.requireNonNullElse(Forgetting.makeRoom(state, newest.spec().name(), null), state);
+    }
+    JobState job = withCheckpoints(state, emptied(known, newest), event.checkpoints());
+    next = next.withLastJob(Math.max(event.job().value(), next.lastJob()));
+    next = next.withHistory(next.history().minusJob(known)).with(job);
+    return Verdict.accepted(endReplaced(endIfOver(next, known), job.spec().name()));
+  }
+
+  private static boolean isWhole(AdoptedCheckpoint stored) {
+    List<Ack> acks = stored.acks().acks();
+    return acks.size() == stored.spec().graph().taskCount()
+        && IntStream.range(0, acks.size()).allMatch(task -> acks.get(task).task() == task)
+        && stored.kind().isSavepoint() != stored.savepoint().isEmpty();
+  }
+
+  /** Returns the job as it was at its newest checkpoint, but without any checkpoints. */
+  private static JobState emptied(JobState known, @Nullable AdoptedCheckpoint newest) {
+    if (newest == null || newest.acks().checkpoint().compareTo(known.newestCompleted()) < 0) {
+      return known.withCheckpoints(Checkpoints.EMPTY).withFiles(JobFiles.EMPTY);
+    }
+    // A job that has ended runs once more, because its sinks may not have committed the end.
+    JobSavepoints.Stop stop =
+        newest.kind().isSavepoint() ? new JobSavepoints.Stop(newest.savepoint(), "") : null;
+    return JobState.submitted(known.id(), newest.spec())
+        .withCounters(known.counters())
+        .withBadRecords(
+            known.badRecords().stream()
+                .filter(each -> newest.spec().graph().operator(each.operator()) != null)
+                .toList())
+        .withNewestCompleted(newest.acks().checkpoint())
+        .withDraining(newest.kind() == CheckpointKind.FINAL)
+        .withSavepoints(new JobSavepoints(stop, null));
+  }
+
+  private static JobState withCheckpoints(
+      ClusterState state, JobState empty, List<AdoptedCheckpoint> stored) {
+    JobState job = empty;
+    CheckpointId last = job.counters().lastCheckpoint();
+    TreeMap<Attempt, JobSpec> writers = new TreeMap<>();
+    for (AdoptedCheckpoint each : stored) {
+      job = job.with(completed(state, each));
+      last = Collections.max(List.of(last, each.acks().checkpoint()));
+      writers.put(each.acks().attempt(), each.spec().withPolicy(empty.spec().policy()));
+    }
+    boolean oneVersion = writers.values().stream().allMatch(empty.spec()::equals);
+    job =
+        job.withVersions(oneVersion ? JobVersions.NONE : JobVersions.ofWriters(writers))
+            .withScale(JobScale.NONE)
+            .withFiles(JobFiles.of(job.checkpoints().values(), SegmentSet.EMPTY))
+            .withCounters(job.counters().withLastCheckpoint(last));
+    return OldLogRules.held(state, job, writers.isEmpty() ? Attempt.NONE : writers.lastKey());
+  }
+
+  private static CheckpointState completed(ClusterState state, AdoptedCheckpoint stored) {
+    List<Ack> acks = stored.acks().acks();
+    TaskRows.Edit rows = TaskRows.empty().edit(acks.size());
+    SegmentSet segments = SegmentSet.EMPTY;
+    long stateBytes = 0;
+    for (Ack ack : acks) {
+      rows.put(new TaskProgress(ack.task(), SnapshotPhase.ACKED, false, ack.handle(), ack.stats()));
+      stateBytes += ack.handle().stateBytes();
+      for (SegmentPath path : ack.handle().segments()) {
+        segments = segments.plus(path);
+      }
+    }
+    boolean savepoint = stored.kind().isSavepoint();
+    return new CheckpointState(
+        stored.acks().checkpoint(),
+        stored.kind(),
+        stored.acks().attempt(),
+        CheckpointId.NONE,
+        state.elapsedMillis(),
+        stored.requestedWallMillis(),
+        acks.size(),
+        stored.floors(),
+        CheckpointStatus.COMPLETED,
+        state.elapsedMillis(),
+        null,
+        CheckpointTally.ZERO.plusAcks(acks.size(), acks.size(), stateBytes, SnapshotStats.NONE),
+        rows.done(),
+        savepoint ? SegmentSet.EMPTY : segments,
+        stored.metadata(),
+        savepoint ? new SavepointInfo(stored.savepoint(), "", "") : null,
+        "",
+        stored.spec().policy());
+  }
+
+  /** Keeps a cancelled job cancelled, and cancels one whose checkpoints have been deleted. */
+  private static ClusterState endIfOver(ClusterState state, JobState known) {
+    JobState job = state.existing(known.id());
+    if (known.status() == JobStatus.CANCELLED) {
+      return JobRules.end(state, job, JobStatus.CANCELLED, known.reason());
+    }
+    return job.newestCompleted().isNone() || job.checkpoint(job.newestCompleted()) != null
+        ? state
+        : JobRules.end(
+            state,
+            job,
+            JobStatus.CANCELLED,
+            "its checkpoints were deleted after the log was copied");
+  }
+
+  /** Only one job of a name runs at a time, so all but the last one must have ended. */
+  private static ClusterState endReplaced(ClusterState state, String name) {
+    List<JobState> newestFirst = NameHistory.jobs(state, name);
+    String reason = newestFirst.get(0).id() + " has taken its name after the log was copied";
+    ClusterState next = state;
+    for (JobState job : newestFirst.subList(1, newestFirst.size())) {
+      next = job.status().isEnded() ? next : JobRules.end(next, job, JobStatus.CANCELLED, reason);
+    }
+    return next;
+  }
+}
