@@ -41,8 +41,8 @@ class RestoredCoordinatorsIT {
         copy(directory.resolve(id), cluster.dataDir(id));
         cluster.restart(id);
       }
-      cluster.agents().forEach(cluster::kill);
-      cluster.agents().forEach(cluster::restart);
+      // The agents keep their tasks, and know a later term than the restored log does.
+
       Await.until(
           JobHandle.BOUND,
           () -> CliResult.at(cluster, List.of("status")).output().contains("must not run"),

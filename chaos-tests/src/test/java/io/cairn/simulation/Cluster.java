@@ -208,6 +208,12 @@ final class Cluster {
         && coordinators().stream().noneMatch(c -> !c.id.equals(id) && isRebuilding(c, leader));
   }
 
+  /** Returns whether a new coordinator tells the leader that it may vote. */
+  boolean mayVote(String leader, String id) {
+    SimCoordinator asked = coordinators.get(id);
+    return asked.isAlive() && !network.isCut(leader, id) && !asked.isRebuilding();
+  }
+
   /** Whether all have their disks and what was on them. */
   boolean hasAllDisks() {
     SimCoordinator leader = leader();

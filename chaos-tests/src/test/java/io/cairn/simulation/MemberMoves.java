@@ -17,9 +17,6 @@ final class MemberMoves {
   private static final long PAUSE = 150 * World.MILLI;
   private static final long PATIENCE = 6_000 * World.MILLI;
 
-  /** After this time, all faults have ceased and every process has started again. */
-  private static final long RUNBOOK = 15_000 * World.MILLI;
-
   private final Cluster cluster;
   private final World world;
   private int newcomers;
@@ -49,26 +46,9 @@ final class MemberMoves {
     if (dice == 0 && may) {
       start("add", null, fresh());
     } else if (dice == 1 && may) {
-      ClusterMember fresh = fresh();
-      start("replace", old, fresh);
-      if (voters.size() == 2) {
-        world.after(RUNBOOK, cluster.eternal(), () -> allowVotesIfLeaderless(fresh));
-      }
+      start("replace", old, fresh());
     } else if (voters.size() > 2) {
       start("remove", old, null);
-    }
-  }
-
-  /**
-   * Two voters cannot elect a leader if the last one died before the newer voter had caught up. An
-   * operator then follows docs/troubleshooting.md; see docs/decisions/votes-after-a-rebuild.md.
-   */
-  private void allowVotesIfLeaderless(ClusterMember fresh) {
-    for (SimCoordinator one : cluster.coordinators()) {
-      if (one.id.equals(fresh.id()) && one.isRebuilding() && cluster.leader() == null) {
-        world.count("person lets a new coordinator vote");
-        one.allowVotes();
-      }
     }
   }
 

@@ -31,6 +31,10 @@ final class RaftNode {
   private final Up up;
   final Peers known = new Peers();
   private final Set<String> votes = new HashSet<>();
+
+  /** The replica that gets the log so that it may vote, or null. */
+  String newcomer;
+
   private VoterChange change;
   private Role role = Role.FOLLOWER;
   private String leader = "";
@@ -256,6 +260,9 @@ final class RaftNode {
     Set<String> peers = disk.voters().all();
     if (change != null) {
       peers.addAll(change.learners());
+    }
+    if (newcomer != null && role == Role.LEADER) {
+      peers.add(newcomer);
     }
     peers.remove(id);
     return peers;

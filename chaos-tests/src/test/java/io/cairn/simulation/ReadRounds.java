@@ -55,7 +55,7 @@ final class ReadRounds {
   private void asked(String asker, long number) {
     long term = node.term();
     long index = node.readable(term);
-    if (index < 0 || !node.disk.voters().contains(asker)) {
+    if (index < 0) {
       answer(asker, number, -1);
       return;
     }

@@ -22,6 +22,7 @@ import io.cairn.protocol.v1.CoordinatorMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -81,7 +82,10 @@ final class SimCoordinator {
               new SimulatedReplica.Clocks(this::nanos, this::wallMillis));
       this.changes =
           new MembershipChanges(
-              replica, new SimGroup(raft, replica, answers, life, world), replica.members());
+              replica,
+              new SimGroup(raft, replica, answers, life, world),
+              replica.members(),
+              member -> CompletableFuture.completedFuture(cluster.mayVote(id, member.id())));
       AgentLiveness liveness = new AgentLiveness(this::nanos);
       long shortest = cluster.setup().shortestLeaseMillis();
       this.leader =
@@ -387,11 +391,6 @@ final class SimCoordinator {
 
   boolean isRetired() {
     return retired;
-  }
-
-  /** An operator deletes the file that keeps this replica from voting. */
-  void allowVotes() {
-    disk.rebuilt();
   }
 
   /** Who votes, as far as it knows. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** The group of the simulated log, as the shipped changes of members use it. */
 final class SimGroup implements ReplicaGroup {
@@ -68,6 +69,30 @@ final class SimGroup implements ReplicaGroup {
     CompletableFuture<Void> answer = new CompletableFuture<>();
     look(removing, adding, answer, removing.isEmpty());
     return answer;
+  }
+
+  @Override
+  public CompletableFuture<Void> catchUp(
+      HostPort newcomer, Supplier<CompletableFuture<Boolean>> mayVote) {
+    CompletableFuture<Void> answer = new CompletableFuture<>();
+    raft.newcomer = newcomer.host();
+    await(mayVote, raft.term(), world.micros() + VoterChange.CATCH_UP, answer);
+    return answer;
+  }
+
+  private void await(
+      Supplier<CompletableFuture<Boolean>> mayVote,
+      long term,
+      long deadline,
+      CompletableFuture<Void> answer) {
+    boolean leads = raft.isLeader() && raft.term() == term;
+    boolean votes = mayVote.get().join();
+    if (leads && !votes && world.micros() < deadline) {
+      world.after(100 * World.MILLI, life, () -> await(mayVote, term, deadline, answer));
+    } else {
+      raft.newcomer = null;
+      end(!leads ? "not the leader" : votes ? "" : "unreachable", answer);
+    }
   }
 
   private void look(

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * several at once over a configuration that needs both majorities.
  */
 final class VoterChange {
-  private static final long CATCH_UP = 3_000 * World.MILLI;
+  static final long CATCH_UP = 3_000 * World.MILLI;
 
   private final RaftNode node;
   private final World world;

@@ -8,10 +8,12 @@ import io.cairn.coordinator.checkpoint.member.RemovedMember;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
 import io.cairn.process.Futures;
+import io.cairn.process.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public final class MembershipChanges {
   private final ReplicatedState replica;
   private final ReplicaGroup group;
   private final CurrentMembership members;
+  private final Function<ClusterMember, CompletableFuture<Boolean>> mayVote;
   private @Nullable Running running;
 
   /** The change in progress. A second request for the same change shares its future. */
@@ -44,8 +47,17 @@ public final class MembershipChanges {
    */
   public record Order(Term term, String who) {}
 
-  /** Creates an instance for a replica and its group. */
-  public MembershipChanges(ReplicatedState replica, ReplicaGroup group, CurrentMembership members) {
+  /**
+   * Creates an instance for a replica and its group.
+   *
+   * @param mayVote asks a new coordinator whether it has caught up, and must end in bounded time
+   */
+  public MembershipChanges(
+      ReplicatedState replica,
+      ReplicaGroup group,
+      CurrentMembership members,
+      Function<ClusterMember, CompletableFuture<Boolean>> mayVote) {
+    this.mayVote = mayVote;
     this.replica = replica;
     this.group = group;
     this.members = members;
@@ -106,11 +118,7 @@ public final class MembershipChanges {
             done ->
                 votes(member)
                     ? CompletableFuture.completedFuture(null)
-                    : undoing(
-                        order,
-                        member,
-                        described,
-                        group.change(Optional.empty(), Optional.of(member.raft()))));
+                    : undoing(order, member, described, admit(member, Optional.empty())));
   }
 
   private CompletableFuture<Void> removeNow(Order order, String id, Optional<ClusterMember> by) {
@@ -141,9 +149,20 @@ public final class MembershipChanges {
     if (removing.isEmpty() && adding.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    CompletableFuture<Void> change =
-        group.change(removing.map(ClusterMember::raft), adding.map(ClusterMember::raft));
-    return adding.isEmpty() ? change : undoing(order, adding.get(), described, change);
+    Optional<HostPort> leaving = removing.map(ClusterMember::raft);
+    return adding.isEmpty()
+        ? group.change(leaving, Optional.empty())
+        : undoing(order, adding.get(), described, admit(adding.get(), leaving));
+  }
+
+  /**
+   * Makes a coordinator a voter once it may vote. It can get that right only from a leader, so a
+   * quorum that needed its vote any earlier could never elect one.
+   */
+  private CompletableFuture<Void> admit(ClusterMember member, Optional<HostPort> removing) {
+    return group
+        .catchUp(member.raft(), () -> mayVote.apply(member))
+        .thenCompose(caughtUp -> group.change(removing, Optional.of(member.raft())));
   }
 
   private CompletableFuture<Void> alreadyRemoved(

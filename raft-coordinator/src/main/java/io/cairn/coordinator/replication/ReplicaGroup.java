@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Inspects and changes the voters and the leader of a running Raft group. All methods are
@@ -35,6 +36,17 @@ public interface ReplicaGroup {
    * level. It therefore does not depend on which release has applied an entry.
    */
   OptionalLong hashWithoutTextsAt(long index);
+
+  /**
+   * Sends the log to a replica that is no voter, until it may vote. The future fails like that of
+   * {@link #change}. A group without a log of its own has nothing to send.
+   *
+   * @param mayVote asks that replica, and must end in bounded time
+   */
+  default CompletableFuture<Void> catchUp(
+      HostPort replica, Supplier<CompletableFuture<Boolean>> mayVote) {
+    return CompletableFuture.completedFuture(null);
+  }
 
   /**
    * Changes the voters in one step. A new voter first catches up with the log.

@@ -29,7 +29,9 @@ class MembershipChangesTest {
   private final CurrentMembership members =
       new CurrentMembership(
           new Membership("c1", List.of(member("c1"), member("c2"), member("c3"))), replica::state);
-  private final MembershipChanges changes = new MembershipChanges(replica, group, members);
+  private final MembershipChanges changes =
+      new MembershipChanges(
+          replica, group, members, member -> CompletableFuture.completedFuture(true));
   private Order order;
 
   private static ClusterMember member(String id) {

@@ -21,6 +21,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -78,8 +79,13 @@ class ReplicaGroupTest {
     return cluster.replica(cluster.awaitLeader());
   }
 
-  private static MembershipChanges changes(JraftReplicatedState leader) {
-    return new MembershipChanges(leader, leader.group(), leader.members());
+  private MembershipChanges changes(JraftReplicatedState leader) {
+    return new MembershipChanges(
+        leader,
+        leader.group(),
+        leader.members(),
+        member ->
+            CompletableFuture.completedFuture(added != null && !added.group().isRebuilding()));
   }
 
   private static Term term(JraftReplicatedState leader) {
@@ -181,6 +187,37 @@ class ReplicaGroupTest {
   }
 
   @Test
+  void aNewReplicaIsNoVoterUntilItSaysThatItMayVote() throws Exception {
+    startFourth();
+    List<Integer> votersMeanwhile = new CopyOnWriteArrayList<>();
+    JraftReplicatedState leader =
+        asked(
+            l ->
+                new MembershipChanges(
+                        l,
+                        l.group(),
+                        l.members(),
+                        member -> {
+                          boolean mayVote = !added.group().isRebuilding();
+                          if (mayVote) {
+                            votersMeanwhile.add(l.group().status().voters().size());
+                          }
+                          return CompletableFuture.completedFuture(mayVote);
+                        })
+                    .add(order(l), fourth));
+
+    assertEquals(List.of(3), votersMeanwhile.stream().distinct().toList());
+    assertEquals(4, leader.group().status().voters().size());
+  }
+
+  @Test
+  void theNextLeaderHasATermAboveOneThatWasRaised() {
+    leader().raiseTerm(50);
+
+    Await.until("a later leader is ready", () -> leader().leadership().currentTerm() > 50);
+  }
+
+  @Test
   void aDeadReplicaIsReplacedInOneStep() throws Exception {
     String leading = cluster.awaitLeader();
     String dead = follower(leading);
@@ -202,7 +239,6 @@ class ReplicaGroupTest {
     String replaced = follower(leading);
     startFourth();
     asked(l -> changes(l).replace(order(l), replaced, fourth));
-    Await.until("c4 may vote", () -> !Files.exists(root.resolve("c4").resolve("rebuilding")));
     List.copyOf(cluster.ids()).forEach(cluster::stop);
     cluster.start(away);
     Await.until("c4 leads", () -> added.leadership().isReady());

@@ -60,7 +60,15 @@ public final class MemberCommands {
     this.cluster = cluster;
     this.route = route;
     this.executor = executor;
-    this.changes = new MembershipChanges(cluster.replica(), cluster.group(), cluster.members());
+    this.changes =
+        new MembershipChanges(cluster.replica(), cluster.group(), cluster.members(), this::mayVote);
+  }
+
+  private CompletableFuture<Boolean> mayVote(ClusterMember member) {
+    return peers
+        .get(member.admin(), "replica", ReplicaInfo.class, ANSWER)
+        .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(status -> !status.empty() && !status.rebuilding());
   }
 
   public CompletableFuture<Reply> add(Call call) {

@@ -15,6 +15,7 @@ import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.ReplicaGroup;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.coordinator.replication.rpc.JraftAddresses;
+import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link ReplicaGroup} with jraft. This class is thread-safe. */
@@ -138,6 +140,17 @@ final class JraftGroup implements ReplicaGroup {
     CompletableFuture<Void> answer = new CompletableFuture<>();
     attempt(new Change(removing, adding, System.nanoTime() + PATIENCE.toNanos(), false), answer);
     return answer;
+  }
+
+  @Override
+  public CompletableFuture<Void> catchUp(
+      HostPort replica, Supplier<CompletableFuture<Boolean>> mayVote) {
+    // The steps take the node's lock, for which the thread that answers commands must not wait.
+    Executor steps = step -> Daemons.of("new-replica", step).start();
+    return node.get() instanceof NodeImpl current
+        ? new NewReplica(current, leadership.view().currentTerm(), replica, mayVote, steps)
+            .catchUp()
+        : CompletableFuture.failedFuture(new NotLeaderException("this replica does not lead"));
   }
 
   private void attempt(Change change, CompletableFuture<Void> answer) {

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
+import com.alipay.sofa.jraft.core.NodeActions;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.NodeId;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -356,6 +357,14 @@ public final class JraftReplicatedState implements ReplicatedState {
       return CompletableFuture.failedFuture(new NotLeaderException("this replica is not running"));
     }
     return current.read(this::state);
+  }
+
+  @Override
+  public void raiseTerm(long term) {
+    if (node instanceof NodeImpl current) {
+      // The new term is synced to the disk, for which the caller must not wait.
+      snapshotWriter.execute(() -> NodeActions.raiseTerm(current, term));
+    }
   }
 
   @Override

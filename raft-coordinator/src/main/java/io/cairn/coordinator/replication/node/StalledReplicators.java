@@ -43,13 +43,22 @@ final class StalledReplicators implements Runnable, AutoCloseable {
   StalledReplicators(NodeImpl node, Supplier<List<HostPort>> members) {
     this.members = members;
     try {
-      replicators = (ReplicatorGroup) field(NodeImpl.class, "replicatorGroup").get(node);
+      replicators = replicatorsOf(node);
       state = field(Replicator.class, "state");
       reader = field(Replicator.class, "reader");
       block = Replicator.class.getDeclaredMethod("block", long.class, int.class);
       block.setAccessible(true);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("this version of jraft has another replicator", e);
+    }
+  }
+
+  /** Returns the objects that send a node's log to its followers. */
+  static ReplicatorGroup replicatorsOf(NodeImpl node) {
+    try {
+      return (ReplicatorGroup) field(NodeImpl.class, "replicatorGroup").get(node);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of jraft has another node", e);
     }
   }
 

@@ -33,8 +33,9 @@ final class ReadRequests extends ReadIndexRequestProcessor {
       return super.processRequest0(service, request, done);
     }
     SteadyVoters voters = SteadyVoters.of(node);
+    // jraft answers only members, but a new replica must complete a read before it becomes one.
     service.handleReadIndexRequest(
-        request,
+        request.toBuilder().setServerId(request.getPeerId()).build(),
         new RpcResponseClosureAdapter<ReadIndexResponse>() {
           @Override
           public void run(Status status) {
