@@ -227,8 +227,10 @@ final class AgentSession {
       reply.addAllProbedPeers(ProbeMessages.peersOf(agent(), state));
       libraries.addTo(reply, state);
       InspectionMessages.addTo(reply, agent(), heartbeat, progress, state);
-      for (JobPlans.Question asked : progress.plans().next(agent())) {
-        reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
+      if (!ProbeMessages.isSpared(agent(), state)) {
+        for (JobPlans.Question asked : progress.plans().next(agent())) {
+          reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
+        }
       }
       connection.send(settings.answer().setHeartbeatReply(reply).build());
     }

@@ -75,7 +75,7 @@ final class InspectionMessages {
         live.taps().refused(order.id(), agent, "its release has no taps; upgrade the agent");
       }
     }
-    if (heartbeat.getInspects()) {
+    if (heartbeat.getInspects() && !ProbeMessages.isSpared(agent, state)) {
       live.keys().next(agent).ifPresent(next -> reply.addKeys(message(next)));
     }
     live.clients().next(agent).ifPresent(next -> reply.addClientQuestions(message(next)));

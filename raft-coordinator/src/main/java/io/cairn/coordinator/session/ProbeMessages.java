@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/** Reads the results of an agent's probes from its heartbeat, and tells it which links to probe. */
+/**
+ * Reads the results of an agent's probes from its heartbeat, and decides what it is asked in
+ * return.
+ */
 final class ProbeMessages {
   /**
    * An agent probes the links to so many others, whatever the size of the cluster. A sick agent
@@ -40,6 +43,15 @@ final class ProbeMessages {
         message.getFailingMillis(),
         message.getHealthyMillis(),
         message.getWhy());
+  }
+
+  /** Returns whether an agent is spared the questions that any agent can answer. */
+  static boolean isSpared(AgentId id, ClusterState state) {
+    AgentState agent = state.agent(id);
+    return agent != null
+        && agent.isExcluded()
+        && state.agents().entries().values().stream()
+            .anyMatch(other -> other.status() == AgentStatus.REGISTERED && !other.isExcluded());
   }
 
   /** Returns the registered agents that follow this one in the ring of all ids. */

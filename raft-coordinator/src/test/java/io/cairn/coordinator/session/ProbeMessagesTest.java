@@ -1,13 +1,21 @@
 package io.cairn.coordinator.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.HealthEvent;
+import io.cairn.coordinator.checkpoint.event.MemberEvent;
+import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.leader.Scenario;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,5 +43,19 @@ class ProbeMessagesTest {
       }
       assertEquals(Set.of(3), Set.copyOf(probed.values()));
     }
+  }
+
+  @Test
+  void anExcludedAgentGetsQuestionsOnlyIfNoOtherIsLeft() {
+    Scenario cluster = Scenario.running();
+    AgentId sick = new AgentId("a1");
+    AgentId other = new AgentId("a2");
+    cluster.apply(new MemberEvent.FormatRaised(RuleLevel.EXCLUSIONS));
+    cluster.apply(new HealthEvent.AgentExcluded(sick, 0, Symptom.STORE, ""));
+    assertTrue(ProbeMessages.isSpared(sick, cluster.state));
+    assertFalse(ProbeMessages.isSpared(other, cluster.state));
+
+    cluster.apply(new Event.AgentLost(other, new Incarnation(2), SalvageWait.NONE, false));
+    assertFalse(ProbeMessages.isSpared(sick, cluster.state));
   }
 }
