@@ -160,7 +160,10 @@ public final class LeaderRoute {
       if (answer.isDone()) {
         return;
       }
-      failed = null;
+      // An unknown outcome stays unknown, but "there is no leader" may not hold for this try.
+      if (!(failed instanceof IOException)) {
+        failed = null;
+      }
       CompletableFuture<Reply> reply;
       try {
         reply = once(call, within, command);
