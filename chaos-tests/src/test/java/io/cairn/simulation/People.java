@@ -41,6 +41,23 @@ final class People {
     }
   }
 
+  /** Lets a slow command reach the log when its leader may already lead in a later term. */
+  void proposeLate() {
+    SimCoordinator leader = cluster.leader();
+    if (leader != null) {
+      Term term = leader.replica().leadership().readyTerm().orElseThrow();
+      Event harmless = new Event.Bootstrap("again");
+      world.after(
+          world.random.nextLong(3_000 * World.MILLI),
+          leader.life(),
+          () -> {
+            if (leader.replica().state().isBootstrapped()) {
+              var unused = leader.replica().propose(term, List.of(harmless));
+            }
+          });
+    }
+  }
+
   private void readNow() {
     if (!over) {
       List<SimCoordinator> all = List.copyOf(cluster.coordinators());

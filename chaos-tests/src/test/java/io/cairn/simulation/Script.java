@@ -155,7 +155,10 @@ final class Script {
 
   private void more() {
     switch (often) {
-      case TRANSFERS -> askForTransfer();
+      case TRANSFERS -> {
+        people.proposeLate();
+        askForTransfer();
+      }
       case SAVEPOINTS -> touchSavepoint();
       case UPGRADES -> upgrades.touch(jobs.any());
       case DOUBLE_FAILURES -> failTwice(jobs.any());
