@@ -1229,7 +1229,8 @@
         <!-- These run long enough for the optimising compiler to pay. -->
         <cairn.test.compiler>-XX:+UseParallelGC</cairn.test.compiler>
         <!-- CI gives them only the processor time that the slow tests leave. -->
-        <cairn.test.timeout>40 m</cairn.test.timeout>
+        <cairn.test.timeout>70 m</cairn.test.timeout>
+        <cairn.module.timeout.seconds>4200</cairn.module.timeout.seconds>
       </properties>
     </profile>
     <profile>

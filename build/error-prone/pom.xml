@@ -23,7 +23,8 @@
     <cairn.test.forks>1</cairn.test.forks>
     <!-- With 1 GB, garbage collection takes a seventh of the time. -->
     <cairn.test.heap>3g</cairn.test.heap>
-    <cairn.test.timeout>40 m</cairn.test.timeout>
+    <cairn.test.timeout>70 m</cairn.test.timeout>
+    <cairn.module.timeout.seconds>4200</cairn.module.timeout.seconds>
     <!-- The optimising compiler costs the analysis as much as it saves. -->
     <cairn.test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC</cairn.test.compiler>
     <cairn.test.args>
