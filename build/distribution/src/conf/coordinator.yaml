@@ -51,6 +51,10 @@ blobStore: hdfs://localhost:8020/cairn
 # with for example "shortestAgentLeaseMillis: 1200" on all coordinators. That key cannot be combined
 # with agentLeaseMillis.
 
+# Whether the leader excludes sick agents, and hands over if it is sick itself. With false, Cairn only
+# raises alarms. Set the same value on all coordinators.
+#selfHealing: true
+
 # Stops the cluster from writing formats that the previous release cannot read. Set it before an
 # upgrade that you may want to roll back, and remove it once you keep the new release.
 #formatLevel: 1
