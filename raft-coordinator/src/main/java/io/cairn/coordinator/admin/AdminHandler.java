@@ -232,9 +232,9 @@ final class AdminHandler extends Handler.Abstract {
               } else {
                 pages.audit().answered(call, replyOf(value, failure), millis);
               }
-              return pages.auditQueue().written();
+              return pages.auditQueue();
             })
-        .thenCompose(written -> written)
+        .thenCompose(queue -> queue.written())
         .thenCompose(done -> reply);
   }
 

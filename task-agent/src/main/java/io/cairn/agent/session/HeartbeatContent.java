@@ -42,7 +42,7 @@ final class HeartbeatContent {
             .setProbes(agent.probes())
             .setInspects(true)
             .build();
-    freeBytes = MAX_BYTES - essential.getSerializedSize();
+    freeBytes = (long) MAX_BYTES - essential.getSerializedSize();
     return essential.toBuilder()
         .addAllCopies(optional("copies of state", agent::copies))
         .addAllFailedLinks(optional("failed connections", agent::failedLinks))
