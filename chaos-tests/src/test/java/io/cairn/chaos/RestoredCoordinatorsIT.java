@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real coordinators are restored from copies of their directories. */
+@Tag("slow")
 class RestoredCoordinatorsIT {
 
   @TempDir Path directory;
