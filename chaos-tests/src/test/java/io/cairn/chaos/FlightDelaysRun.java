@@ -93,7 +93,7 @@ final class FlightDelaysRun implements AutoCloseable {
   /** Works like {@link #start(String, long)}, with another plan and policy. */
   static FlightDelaysRun start(ClusterPlan plan, long repeat, JobSubmission.Policy policy)
       throws Exception {
-    return start(plan, new Unhurried(), repeat, policy);
+    return start(plan, Unhurried.of(plan), repeat, policy);
   }
 
   /** Starts a run in other surroundings. */

@@ -46,7 +46,7 @@ final class GatedCluster implements AutoCloseable {
     ClusterPlan plan =
         gates.addTo(ClusterPlan.small(name, ClusterPlan.Store.FILE, false).withStoreAt(store));
     GatedCluster gated =
-        new GatedCluster(LocalCluster.create(plan, new Unhurried(), System.out::println), gates);
+        new GatedCluster(LocalCluster.create(plan, Unhurried.of(plan), System.out::println), gates);
     try {
       gates.watch(gated.cluster);
       gated.cluster.start();
