@@ -64,7 +64,7 @@ abstract class JobRollbackScenario extends SharedClusterScenario {
 
   private void replaceAVersionThatHangs() throws Exception {
     assertFalse(upgrade("hangs").contains("without any input"));
-    job().client().changeSettings(Map.of("timeoutMillis", 2_000L));
+    job().client().changeSettings(Map.of("timeoutMillis", 2_000L, "restartStuckTasks", 0L));
     long aborted = job().info().counts().aborted();
     Files.createFile(directory.resolve(FlawedCounts.TRIGGER));
     job().await("a checkpoint times out", now -> now.counts().aborted() > aborted);
