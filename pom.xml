@@ -1215,6 +1215,8 @@
       <!-- What takes too long for every change, alone: mvn -P slow verify -->
       <id>slow</id>
       <properties>
+        <!-- The tests of Flink jobs take minutes, and several times as long on a busy machine. -->
+        <cairn.test.timeout>20 m</cairn.test.timeout>
         <groups>slow</groups>
         <cairn.excluded.tags>full</cairn.excluded.tags>
         <cairn.test.classes>${project.build.directory}/classes.jsa</cairn.test.classes>
