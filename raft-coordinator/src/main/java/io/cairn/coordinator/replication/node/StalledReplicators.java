@@ -3,6 +3,7 @@ package io.cairn.coordinator.replication.node;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.Replicator;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.util.ThreadId;
 import io.cairn.coordinator.replication.rpc.JraftAddresses;
 import io.cairn.process.HostPort;
@@ -21,8 +22,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If a follower rejects a probe after the leader has begun to send its snapshot, jraft 1.4.1
  * abandons that transfer, but its replicator stays in the state {@code Snapshot} and so refuses to
- * begin another one. The follower would then lag until the next election. jraft has no interface
- * for this, so this class uses private members, which are looked up when it is created.
+ * begin another one. The follower would then lag until the next election.
+ *
+ * <p>jraft also starts the replicator of a new voter before it waits for that voter to catch up. If
+ * the voter answers in between, jraft misses the answer, and the change of members would wait for
+ * the next log entry.
+ *
+ * <p>jraft has no interface for either case, so this class uses private members, which are looked
+ * up when it is created.
  */
 final class StalledReplicators implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StalledReplicators.class);
@@ -34,6 +41,8 @@ final class StalledReplicators implements Runnable, AutoCloseable {
   private final Field state;
   private final Field reader;
   private final Method block;
+  private final Field succeeded;
+  private final Method notifyCaughtUp;
 
   /**
    * Creates a watch over the replicators of a node.
@@ -48,6 +57,10 @@ final class StalledReplicators implements Runnable, AutoCloseable {
       reader = field(Replicator.class, "reader");
       block = Replicator.class.getDeclaredMethod("block", long.class, int.class);
       block.setAccessible(true);
+      succeeded = field(Replicator.class, "hasSucceeded");
+      notifyCaughtUp =
+          Replicator.class.getDeclaredMethod("notifyOnCaughtUp", int.class, boolean.class);
+      notifyCaughtUp.setAccessible(true);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("this version of jraft has another replicator", e);
     }
@@ -87,6 +100,10 @@ final class StalledReplicators implements Runnable, AutoCloseable {
     }
     boolean locked = true;
     try {
+      if (succeeded.getBoolean(replicator)) {
+        // This does nothing unless a change of members waits, and the follower has caught up.
+        notifyCaughtUp.invoke(replicator, RaftError.SUCCESS.getNumber(), false);
+      }
       // A transfer that is under way has a reader of the snapshot.
       if (state.get(replicator) == Replicator.State.Snapshot && reader.get(replicator) == null) {
         LOG.warn("the transfer of the snapshot to {} was abandoned, and starts again", follower);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.closure.CatchUpClosure;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.util.ThreadId;
@@ -17,6 +19,7 @@ import io.cairn.coordinator.replication.rpc.JraftAddresses;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +49,37 @@ class StalledReplicatorsTest {
       Await.until(
           "the follower catches up", () -> cluster.replica(follower).appliedIndex() >= index);
       assertEquals(List.of(), cluster.faults);
+    }
+  }
+
+  @Test
+  void aChangeOfMembersNoticesAVoterThatHasAnsweredBeforeItWasWaitedFor() throws Exception {
+    try (TestCluster cluster = new TestCluster(root, 3)) {
+      cluster.startAll();
+      String leaderId = cluster.awaitLeader();
+      JraftReplicatedState leader = cluster.replica(leaderId);
+      String follower = cluster.ids().stream().filter(id -> !id.equals(leaderId)).findAny().get();
+      register(leader, "a1");
+      Await.until(
+          "the follower has the log",
+          () -> cluster.replica(follower).appliedIndex() >= leader.appliedIndex());
+      NodeImpl node = (NodeImpl) field(JraftReplicatedState.class, "node").get(leader);
+      CompletableFuture<Status> end = new CompletableFuture<>();
+
+      StalledReplicators.replicatorsOf(node)
+          .waitCaughtUp(
+              node.getGroupId(),
+              JraftAddresses.peer(cluster.membership(follower).self().raft()),
+              0,
+              0,
+              new CatchUpClosure() {
+                @Override
+                public void run(Status status) {
+                  end.complete(status);
+                }
+              });
+
+      assertTrue(Await.get(end).isOk());
     }
   }
 
