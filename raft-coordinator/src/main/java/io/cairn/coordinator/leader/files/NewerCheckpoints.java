@@ -105,7 +105,8 @@ public final class NewerCheckpoints {
       Found found = read(directory);
       return found != null && isAhead(directory, found.published());
     } catch (UnreadableException e) {
-      return isAhead(directory, true);
+      // The directory of an unknown job may be another cluster's, or a copy that is under way.
+      return state.get().job(directory.job()) != null && isAhead(directory, true);
     }
   }
 
