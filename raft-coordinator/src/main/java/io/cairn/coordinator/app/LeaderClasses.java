@@ -23,7 +23,7 @@ final class LeaderClasses {
   private static final Pattern WANTED =
       Pattern.compile(
           "io/cairn/(protocol|coordinator/(leader|session|replication|cluster|inspection|progress"
-              + "|checkpoint))/[\\w/$]+\\.class");
+              + "|checkpoint|sickness))/[\\w/$]+\\.class");
 
   private LeaderClasses() {}
 

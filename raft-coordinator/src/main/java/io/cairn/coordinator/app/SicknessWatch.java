@@ -12,6 +12,7 @@ import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
 import io.cairn.process.Repeated;
+import io.cairn.process.health.Overload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ final class SicknessWatch {
   private final CoordinatorHistory history;
   private final FaultHandler faults;
   private final Abdication abdication = new Abdication();
+  private final Overload overload = new Overload();
   private CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
 
   SicknessWatch(
@@ -63,7 +65,10 @@ final class SicknessWatch {
 
   private void look(boolean acts) {
     Evidence.Member self = OwnProbes.evidence(cluster.members().selfId(), probes.results());
-    long patience = Judgement.PATIENCE_MILLIS + cluster.replica().lateness().extra().toMillis();
+    overload.look(self.probes().values());
+    long patience =
+        overload.stretched(Judgement.PATIENCE_MILLIS)
+            + cluster.replica().lateness().extra().toMillis();
     boolean lasts =
         self.probes().values().stream().anyMatch(one -> one.failingMillis() >= patience);
     List<ReplicaInfo> followers = acts && lasts ? followers(self.id()) : List.of();

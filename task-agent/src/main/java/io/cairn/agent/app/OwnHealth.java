@@ -3,6 +3,7 @@ package io.cairn.agent.app;
 import io.cairn.agent.session.ProbeReports;
 import io.cairn.process.Repeated;
 import io.cairn.process.health.EssentialThreads;
+import io.cairn.process.health.Overload;
 import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Prober;
 import io.cairn.process.health.Reading;
@@ -35,6 +36,7 @@ final class OwnHealth {
 
   private final ProbeHistory disk = new ProbeHistory(System::nanoTime);
   private final ProbeHistory store = new ProbeHistory(System::nanoTime);
+  private final Overload overload = new Overload();
   private final EssentialThreads threads;
   private volatile long uploadedBytes;
 
@@ -61,7 +63,10 @@ final class OwnHealth {
   }
 
   OwnProbes report() {
-    return ProbeReports.of(disk.reading(), store.reading(), Reading.of(threads));
+    return ProbeReports.of(
+        overload.discounted(disk.reading()),
+        overload.discounted(store.reading()),
+        overload.discounted(Reading.of(threads)));
   }
 
   private void look() {
@@ -76,7 +81,8 @@ final class OwnHealth {
     }
     writtenBefore = written;
     uploadedBefore = uploaded;
-    OwnProbes unused = report(); // The histories count only time in which they are read.
+    // The histories count only time in which they are read.
+    overload.look(List.of(disk.reading(), store.reading(), Reading.of(threads)));
   }
 
   private static long writtenBytes() {
