@@ -15,7 +15,9 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Checks that slots belong to a job. A job that has run is owed its slots until an agent is lost or
@@ -28,6 +30,9 @@ final class KeptSlotsCheck {
 
   /** The slots that each job had when it last had no pending change. */
   private final Map<JobId, Integer> owed = new TreeMap<>();
+
+  /** The jobs whose upgrade waits, because a job that has lost an agent got its slots. */
+  private final Set<JobId> overtaken = new TreeSet<>();
 
   KeptSlotsCheck(World world) {
     this.world = world;
@@ -92,7 +97,11 @@ final class KeptSlotsCheck {
       int slots = Math.max(inUse(after, job), owed.getOrDefault(job.id(), 0));
       claimed += slots;
       anyDown |= !job.status().isEnded() && job.attempt() != null && !owed.containsKey(job.id());
-      growth += owed.containsKey(job.id()) ? Math.max(0, targetOf(job) - slots) : 0;
+      if (!waits(job)) {
+        overtaken.remove(job.id());
+      }
+      boolean promised = owed.containsKey(job.id()) && !overtaken.contains(job.id());
+      growth += promised ? Math.max(0, targetOf(job) - slots) : 0;
     }
     int capacity = capacity(after);
     if (claimed + growth == capacity) {
@@ -105,6 +114,11 @@ final class KeptSlotsCheck {
         capacity,
         event);
     // A job that has lost an agent comes before the growth of another.
+    if (anyDown && claimed + growth > capacity) {
+      after.jobs().entries().values().stream()
+          .filter(KeptSlotsCheck::waits)
+          .forEach(job -> overtaken.add(job.id()));
+    }
     Violation.unless(
         anyDown || claimed + growth <= capacity,
         "an accepted change has no slots: %d are promised of %d, after %s",
@@ -123,6 +137,10 @@ final class KeptSlotsCheck {
 
   private static boolean runs(ClusterState state, JobState job) {
     return job.status() == JobStatus.RUNNING && inUse(state, job) == slotsOf(job.spec().graph());
+  }
+
+  private static boolean waits(JobState job) {
+    return job.versions().inProgress() != null && job.versions().inProgress().waiting();
   }
 
   private static boolean isChanging(JobState job) {

@@ -104,8 +104,10 @@ final class Savepoints {
       submit(job, savepoint, spec);
       return "a job goes on from the savepoint";
     }
-    if (!Jobs.isOn(heir)) {
-      jobs.restore(); // It has inherited a specification without periodic checkpoints.
+    if (!Jobs.isOn(heir) || heir.counters().restarts() > 0) {
+      // It has inherited a specification without periodic checkpoints, or a timeout that is too
+      // short for its own load.
+      jobs.restore();
     }
     return heir.newestCompleted().isNone() ? heir.id() + ": a checkpoint of its own" : "";
   }
