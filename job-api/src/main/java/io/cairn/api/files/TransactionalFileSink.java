@@ -13,12 +13,15 @@ import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -34,14 +37,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A file is made durable in {@code pending/} before its checkpoint is acknowledged. It is moved
  * to {@code committed/} under the same name when the checkpoint is complete. Files in {@code
- * committed/} never change and together contain each record once, so other programs may read that
- * directory at any time. Jobs of several clusters may write to the same directory.
+ * committed/} never change and together contain each record once, so other programs may read, move
+ * or delete them at any time. The sink keeps its own record of the commits in {@code _commits/}.
+ * Jobs of several clusters may write to the same directory.
  *
  * <p>A task writes each file to the local disk first, and uploads the file when it is complete. So
  * the task continues while the file store is slow or unavailable, until the local disk is nearly
  * full.
  *
- * <p>In a checkpoint, a transaction is stored as the names of its files, separated by newlines.
+ * <p>In a checkpoint, a transaction is stored as the paths of its files below {@code committed/},
+ * separated by newlines.
  *
  * @param <T> the record type
  */
@@ -63,6 +68,9 @@ public final class TransactionalFileSink<T>
    */
   private static final String VERSIONS = "file-sink-versions";
 
+  /** A task has files open in at most so many partitions. Their buffers then take 8 MiB or more. */
+  private static final int MAX_OPEN_FILES = 128;
+
   private final URI directory;
   private WriteFormat<? super T> format;
   private SinkFileName.Owner owner = new SinkFileName.Owner("", 0, "unopened", 0);
@@ -74,7 +82,13 @@ public final class TransactionalFileSink<T>
   private List<String> older = List.of();
   private @Nullable Spool spool;
   private Consumer<byte[]> whole = names -> {};
-  private @Nullable OpenFile<T> file;
+  private @Nullable CommitMarks marks;
+
+  /** Gives a record's subdirectory with a slash at its end, or an empty string. */
+  private Function<? super T, String> partition = record -> "";
+
+  /** The open files by their subdirectories, beginning with the least recently used one. */
+  private final Map<String, OpenFile<T>> files = new LinkedHashMap<>(16, 0.75f, true);
 
   /** The names of the complete files in the present transaction. */
   private final List<String> ended = new ArrayList<>();
@@ -100,6 +114,30 @@ public final class TransactionalFileSink<T>
   public TransactionalFileSink(URI directory, WriteFormat<? super T> format) {
     this.directory = directory;
     this.format = format;
+  }
+
+  /**
+   * Makes this sink write to subdirectories of {@code committed/}, by the time at which it gets
+   * each record.
+   *
+   * @return this sink
+   */
+  public TransactionalFileSink<T> partitionBy(TimePartitions partitions) {
+    return partitionBy(partitions, record -> Instant.now());
+  }
+
+  /**
+   * Makes this sink write to subdirectories of {@code committed/}, by a time in each record. A late
+   * record adds a file to its old partition. A task keeps files open in up to 128 partitions, so
+   * records that jump between more of them make many small files.
+   *
+   * @param time gives a record's time, or null for the partition that Hive reads as null
+   * @return this sink
+   */
+  public TransactionalFileSink<T> partitionBy(
+      TimePartitions partitions, Function<? super T, @Nullable Instant> time) {
+    partition = record -> partitions.directoryOf(time.apply(record));
+    return this;
   }
 
   @Override
@@ -143,6 +181,7 @@ public final class TransactionalFileSink<T>
     attempt = context.attempt();
     standsFor = context::standsFor;
     store = context.openBlobStore(directory);
+    marks = new CommitMarks(store, directory.toString());
     try {
       OperatorState<String> directories =
           context.operatorState(
@@ -173,17 +212,16 @@ public final class TransactionalFileSink<T>
   @Internal
   @Override
   public Optional<IdempotentWriter<T>> openIdempotentWriter(TaskContext task) throws IOException {
-    return Optional.of(new BatchFileWriter<>(task.openBlobStore(directory), format, task));
+    return Optional.of(
+        new BatchFileWriter<>(task.openBlobStore(directory), format, partition, task));
   }
 
   @Override
   public void restore(List<byte[]> prepared) throws IOException {
     Set<String> named = new HashSet<>();
     for (byte[] transaction : prepared) {
-      for (String name : names(transaction)) {
-        commitWhereItIs(name);
-        named.add(name);
-      }
+      commitWhereItIs(names(transaction));
+      names(transaction).forEach(file -> named.add(CommitMarks.nameOf(file)));
     }
     for (BlobInfo left : opened().list(PENDING)) {
       if (!named.contains(left.name()) && isOfOlderAttempt(left.name())) {
@@ -201,21 +239,26 @@ public final class TransactionalFileSink<T>
   }
 
   /**
-   * Commits a file that the restored checkpoint names, in the directory where the file was
-   * prepared. That may not be the current directory, if a new version of the job has changed it.
+   * Commits a transaction of the restored checkpoint, in the directory where it was prepared. That
+   * may not be the current directory, if a new version of the job has changed it.
    */
-  private void commitWhereItIs(String name) throws IOException {
+  private void commitWhereItIs(List<String> transaction) throws IOException {
+    boolean found = false;
     for (String before : older) {
       if (!before.equals(directory.toString()) && context != null) {
-        try (BlobStore there = context.openBlobStore(URI.create(before))) {
-          if (there.exists(PENDING + "/" + name) || there.exists(COMMITTED + "/" + name)) {
-            commit(there, before, name);
-            return;
+        try (BlobStore store = context.openBlobStore(URI.create(before))) {
+          CommitMarks there = new CommitMarks(store, before);
+          if (there.knows(transaction.get(0))) {
+            there.commit(transaction);
+            found = true;
           }
         }
       }
     }
-    commit(opened(), directory.toString(), name);
+
+    if (!found) {
+      marks().commit(transaction);
+    }
   }
 
   private boolean isOfOlderAttempt(String name) {
@@ -233,35 +276,46 @@ public final class TransactionalFileSink<T>
 
   @Override
   public void write(T record) throws IOException {
-    OpenFile<T> open = file;
+    String subdirectory = partition.apply(record);
+    OpenFile<T> open = files.get(subdirectory);
     if (open == null) {
-      open = begin();
-      file = open;
+      if (files.size() == MAX_OPEN_FILES) {
+        endEarly(files.keySet().iterator().next());
+      }
+      open = begin(subdirectory);
+      files.put(subdirectory, open);
     }
     open.write(record);
     if (spool != null && open.length() >= Spool.FILE_BYTES) {
-      end(open);
-      whole.accept(describe(List.of(open.name())));
+      endEarly(subdirectory);
     }
   }
 
-  private OpenFile<T> begin() throws IOException {
+  private OpenFile<T> begin(String subdirectory) throws IOException {
     String name = SinkFileName.next(owner, attempt, sequence++, format.extension()).toString();
     SpooledOutput.Direct direct = () -> opened().create(PENDING + "/" + name);
     Spool local = spool;
-    return new OpenFile<>(name, local == null ? direct.open() : local.create(name, direct), format);
+    return new OpenFile<>(
+        subdirectory + name, local == null ? direct.open() : local.create(name, direct), format);
   }
 
-  private void end(OpenFile<T> open) throws IOException {
+  /** Ends a file before its transaction, so that it can be uploaded. */
+  private void endEarly(String subdirectory) throws IOException {
+    whole.accept(describe(List.of(end(subdirectory))));
+  }
+
+  private String end(String subdirectory) throws IOException {
+    OpenFile<T> open = Objects.requireNonNull(files.get(subdirectory));
     open.end();
-    file = null;
+    files.remove(subdirectory);
     ended.add(open.name());
+    return open.name();
   }
 
   @Override
   public Optional<byte[]> prepare(long checkpointId) throws IOException {
-    if (file != null) {
-      end(file);
+    for (String subdirectory : List.copyOf(files.keySet())) {
+      end(subdirectory);
     }
     if (ended.isEmpty()) {
       return Optional.empty();
@@ -276,42 +330,21 @@ public final class TransactionalFileSink<T>
     Spool local = spool;
     if (local != null) {
       for (String name : names(transaction)) {
-        local.send(name, opened(), PENDING + "/" + name);
+        local.send(CommitMarks.nameOf(name), opened(), CommitMarks.pending(name));
       }
     }
   }
 
   @Override
   public void commit(byte[] transaction) throws IOException {
-    for (String name : names(transaction)) {
-      commit(opened(), directory.toString(), name);
-    }
+    marks().commit(names(transaction));
   }
 
-  private static void commit(BlobStore store, String directory, String name) throws IOException {
-    if (SinkFileName.parse(name).isEmpty()) {
-      throw new NoSuchFileException(
-          name, null, "this is not the name of a file sink's transaction");
+  private CommitMarks marks() {
+    if (marks == null) {
+      throw new IllegalStateException("open was not called");
     }
-    String from = PENDING + "/" + name;
-    String to = COMMITTED + "/" + name;
-    try {
-      // COMMIT POINT: from here on, readers see these records.
-      store.publishOnce(from, to);
-    } catch (NoSuchFileException e) {
-      NoSuchFileException lost =
-          new NoSuchFileException(
-              "transaction " + name,
-              null,
-              "its file is lost: it is neither in "
-                  + directory
-                  + "/pending nor committed, but a completed checkpoint names it; if the job"
-                  + " wrote to another directory before, use that directory; if it started from a"
-                  + " savepoint, start from the checkpoint before it. A start without this sink's"
-                  + " state loses these records, unless a later checkpoint has committed them");
-      lost.initCause(e);
-      throw lost;
-    }
+    return marks;
   }
 
   private BlobStore opened() {
@@ -324,10 +357,9 @@ public final class TransactionalFileSink<T>
 
   @Override
   public void close() throws IOException {
-    if (file != null) {
-      file.abort();
-      file = null;
-    }
+    files.values().forEach(OpenFile::abort);
+    files.clear();
+    marks = null;
     if (store != null) {
       store.close();
       store = null;

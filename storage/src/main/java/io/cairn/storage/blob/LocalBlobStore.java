@@ -14,6 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -86,6 +87,30 @@ final class LocalBlobStore implements BlobStore {
     // A crash before this line leaves the file under both names. A repeated call then reports that
     // the target exists.
     Files.deleteIfExists(source);
+  }
+
+  /**
+   * Moves the file in one step. After a crash between the two steps of {@link #publish}, a reader
+   * could take the target away, and the next call would publish the file again. The price is that
+   * of two files which get the same name at the same moment, the later one wins.
+   */
+  @Override
+  public void publishOnce(String from, String to) throws IOException {
+    Path source = resolve(from);
+    Path target = resolve(to);
+    if (!Files.isRegularFile(source) || exists(to)) {
+      BlobStore.super.publishOnce(from, to);
+      return;
+    }
+    createParents(target);
+    try {
+      Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+    } catch (NoSuchFileException e) {
+      if (!exists(to)) {
+        throw e;
+      }
+    }
+    syncDirectory(parentOf(target));
   }
 
   @Override
