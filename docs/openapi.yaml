@@ -1442,7 +1442,7 @@ components:
         severity: {type: string, enum: [warning, critical]}
         kind:
           type: string
-          enum: [no-leader, diverged, old-log, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, agent-sick, link, agent-lost, agent-killed, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
+          enum: [no-leader, diverged, old-log, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, agent-sick, store-degraded, link, agent-lost, agent-killed, standby-missing, standby-cannot-copy, standby-behind, standby-same-zone, move-waits, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
         count: {type: integer, minimum: 1, description: "The number of subjects"}
@@ -1573,6 +1573,13 @@ components:
             type: object
             required: [job, why]
             properties: {job: {type: string}, why: {type: string}}
+        storeWarnings:
+          type: array
+          description: Troubles of stores that can still be used. The leader adds those that agents report
+          items:
+            type: object
+            required: [subject, what, why, next]
+            properties: {subject: {type: string}, what: {type: string}, why: {type: string}, next: {type: string}}
         deletionTrouble:
           type: [object, "null"]
           description: Null unless the blob store keeps denying the leader's deletions

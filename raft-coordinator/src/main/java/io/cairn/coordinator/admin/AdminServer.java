@@ -52,6 +52,7 @@ import io.cairn.process.health.ThreadWork;
 import io.cairn.process.security.Role;
 import io.cairn.process.tls.Tls;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.BlobStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -372,6 +373,7 @@ public final class AdminServer implements AutoCloseable {
             live.deletions().trouble(),
             orphans.unreadableFiles(),
             Certificates.expired(entrance.tls()),
-            probes.results());
+            probes.results(),
+            live.storeWarnings().with(BlobStores.warnings()));
   }
 }

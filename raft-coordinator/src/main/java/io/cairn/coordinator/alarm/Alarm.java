@@ -97,6 +97,7 @@ public record Alarm(
     return switch (kind) {
       case NO_LEADER, DIVERGED, STORE, COORDINATOR, CHURN, CLOCK -> "coordinators";
       case AGENT_SICK, AGENT_LOST, AGENT_KILLED, AGENT_DRAINS, LINK -> "agents";
+      case STORE_DEGRADED -> "parts of stores";
       default -> "jobs";
     };
   }

@@ -49,6 +49,8 @@ public enum AlarmKind {
   CLOCK,
   /** An agent sends heartbeats, but cannot do its work. */
   AGENT_SICK,
+  /** A DataNode is avoided, new files have no redundancy, or a directory is filling up. */
+  STORE_DEGRADED,
   /** Two agents cannot reach each other. */
   LINK,
   /** An agent is lost. */

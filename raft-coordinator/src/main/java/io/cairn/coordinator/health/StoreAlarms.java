@@ -7,10 +7,12 @@ import io.cairn.coordinator.alarm.Severity;
 import io.cairn.coordinator.health.ReplicaComparison.Answer;
 import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -77,7 +79,21 @@ final class StoreAlarms {
         }
       }
     }
+    all.addAll(warnings(answers));
     return Stream.concat(all.stream().map(StoreAlarms::advised), ofCode.stream()).toList();
+  }
+
+  private static Collection<Alarm> warnings(List<Answer> answers) {
+    Map<String, Alarm> distinct = new TreeMap<>();
+    for (ReplicaInfo.Degradation one :
+        Answer.rows(answers, ReplicaInfo.Observations::storeWarnings)) {
+      distinct.putIfAbsent(
+          one.subject() + " " + one.what(),
+          Alarm.warning(AlarmKind.STORE_DEGRADED, one.subject(), one.what())
+              .becauseAtLength(one.why())
+              .next(one.next()));
+    }
+    return distinct.values();
   }
 
   private static Alarm about(

@@ -15,6 +15,7 @@ import io.cairn.coordinator.leader.agents.AgentKills;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
 import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.leader.agents.RefusedAgents;
+import io.cairn.coordinator.leader.agents.StoreWarnings;
 import io.cairn.coordinator.leader.files.RefusedDeletions;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.ReportedProgress;
@@ -98,6 +99,7 @@ public final class LiveProgress implements AgentTroubles {
 
   private final Map<Row, Progress> rows = new ConcurrentHashMap<>();
   private final JobLog log = new JobLog();
+  private final StoreWarnings storeWarnings = new StoreWarnings(System::nanoTime);
   private final FailedLinks links;
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
   private final AgentKills kills = new AgentKills(System::nanoTime);
@@ -172,6 +174,11 @@ public final class LiveProgress implements AgentTroubles {
   /** Returns the deletions that the blob store refuses. */
   public RefusedDeletions deletions() {
     return deletions;
+  }
+
+  /** Returns what the agents have noticed about their stores. */
+  public StoreWarnings storeWarnings() {
+    return storeWarnings;
   }
 
   /** Returns the rates and lags that tasks report. */

@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.process.PrivateText;
 import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Reading;
+import io.cairn.storage.blob.StoreTrouble;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -140,6 +141,7 @@ final class UploadStalls {
             && cause.hasTask()
             && job.isLiveAttempt(checkpoint.attempt())
             && PrivateText.plain(cause.detail()).contains(REFUSED)
+            && !StoreTrouble.isLimit(PrivateText.plain(cause.detail()))
         ? Slots.of(job).get(cause.task()).agent()
         : null;
   }

@@ -280,6 +280,9 @@ final class AgentSession {
         link -> links.add(RecordCodec.decode(FailedLinks.Link.class, link)));
     progress.links().put(agent(), incarnation(), links);
     entries.each(
+        heartbeat.getProbes().getStoreWarningsList(),
+        warning -> progress.storeWarnings().put(ProbeMessages.warning(warning)));
+    entries.each(
         heartbeat.getLinesList(),
         line -> progress.log().add(new JobId(line.getJobId()), logLine(line)));
     entries.each(

@@ -9,6 +9,8 @@ import io.cairn.process.health.Reading;
 import io.cairn.protocol.v1.OwnProbes;
 import io.cairn.protocol.v1.ProbeReading;
 import io.cairn.protocol.v1.ProbedPeer;
+import io.cairn.protocol.v1.StoreWarningReport;
+import io.cairn.storage.blob.StoreWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,11 @@ final class ProbeMessages {
         reading(probes.getStore()),
         Symptom.THREADS,
         reading(probes.getThreads()));
+  }
+
+  static StoreWarning warning(StoreWarningReport message) {
+    return new StoreWarning(
+        message.getSubject(), message.getWhat(), message.getWhy(), message.getNext());
   }
 
   private static Reading reading(ProbeReading message) {

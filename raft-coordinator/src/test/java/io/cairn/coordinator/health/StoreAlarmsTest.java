@@ -78,4 +78,21 @@ class StoreAlarmsTest {
                 .next(StoreTrouble.ARCHIVED.advice())),
         explained(row.formatted(why, "STATE", true)));
   }
+
+  @Test
+  void aDataNodeThatManyProcessesAvoidHasOneWarning() throws Exception {
+    String one =
+        "{\"subject\": \"dn3\", \"what\": \"is avoided\", \"why\": \"%s\", \"next\": \"mend\"}";
+    assertEquals(
+        List.of(
+            Alarm.warning(AlarmKind.STORE_DEGRADED, "dn3", "is avoided")
+                .because("slow")
+                .next("mend")),
+        explained(
+            "\"storeWarnings\": ["
+                + one.replace("%s", "slow")
+                + ","
+                + one.replace("%s", "dead")
+                + "]"));
+  }
 }

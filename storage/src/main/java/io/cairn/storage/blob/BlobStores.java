@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -49,6 +50,9 @@ public final class BlobStores {
   static final String KERBEROS_KEYTAB = "cairn.kerberos.keytab";
 
   private static final String UPLOADS = "uploads";
+
+  /** A process with only local stores need not load Hadoop's classes. */
+  private static volatile boolean usesHadoop;
 
   private BlobStores() {}
 
@@ -157,6 +161,11 @@ public final class BlobStores {
     return RetriedRequests.recentTrouble();
   }
 
+  /** Returns the troubles that the stores of this process are getting around. It does not block. */
+  public static List<StoreWarning> warnings() {
+    return usesHadoop ? HdfsWatch.warnings() : List.of();
+  }
+
   /**
    * Opens a store. A {@code file://} store uses the JDK's file API and syncs its files to disk.
    * Every other scheme uses Hadoop. The root directory does not have to exist.
@@ -183,6 +192,7 @@ public final class BlobStores {
     LateBlobStore.Opening opening =
         () -> {
           BlobStore store = HadoopBlobStore.open(root, hadoopSettings);
+          usesHadoop = true;
           return scheme.equals("s3a")
               ? new ExplainedBlobStore(store, new S3Troubles(store))
               : new ExplainedBlobStore(store, (failure, denied) -> Outages.explained(failure));

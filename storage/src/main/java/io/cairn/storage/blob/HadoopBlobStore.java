@@ -1,6 +1,7 @@
 package io.cairn.storage.blob;
 
 import java.io.FileNotFoundException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -10,10 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.CommonConfigurationKeysPublic;
 import org.apache.hadoop.fs.FSDataInputStream;
-import org.apache.hadoop.fs.FileContext;
+import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.FutureDataInputStreamBuilder;
@@ -30,6 +32,7 @@ import org.apache.hadoop.util.functional.FutureIO;
  *
  * <p>{@link #DEFAULT_SETTINGS} shortens the timeouts of Hadoop's client. With Hadoop's defaults,
  * the client stalls for a minute when a DataNode dies, and it stalls forever when a NameNode hangs.
+ * {@link HdfsWatch} deals with DataNodes that are frozen or slow.
  *
  * <p>When a NameNode dies, all writes in progress fail. The callers then have to write those files
  * again under new paths.
@@ -44,15 +47,6 @@ final class HadoopBlobStore implements BlobStore {
 
   /** The maximum number of unacknowledged packets. They use 8 MiB of memory per open file. */
   private static final int MAX_PACKETS = 32;
-
-  /**
-   * The number of bytes that each HDFS checksum covers. With Hadoop's default of 512, checksums
-   * take half the processor time of a transfer. The drawback of this larger size is that a read may
-   * transfer more than it needs, because HDFS has to start it at a multiple of the size.
-   */
-  private static final int CHECKSUM_BYTES = 16 << 10;
-
-  private static final String CHECKSUM_KEY = "dfs.bytes-per-checksum";
 
   /**
    * The client's timeouts and limits. The write timeout must stay far above the socket timeout. If
@@ -88,8 +82,6 @@ final class HadoopBlobStore implements BlobStore {
           Map.entry("fs.s3a.retry.limit", "4"),
           Map.entry("fs.s3a.retry.throttle.limit", "4"));
 
-  private static final String PROVIDER = "dfs.client.failover.proxy.provider.";
-
   private final FileSystem fileSystem;
 
   /**
@@ -102,17 +94,25 @@ final class HadoopBlobStore implements BlobStore {
   private final FileWriting writing;
   private final Path root;
 
-  /** Whether reads may go to an observer NameNode, which can lag behind the active one. */
-  private final boolean readsFromObserver;
+  private final HdfsWatch watch;
 
-  private HadoopBlobStore(
-      FileSystem fileSystem, FileSystem unverified, FileWriting writing, Path root) {
-    this.fileSystem = fileSystem;
-    this.unverified = unverified;
-    this.writing = writing;
-    this.root = root;
-    String provider = fileSystem.getConf().get(PROVIDER + root.toUri().getHost(), "");
-    this.readsFromObserver = provider.contains("ObserverRead");
+  private HadoopBlobStore(URI root, Configuration configuration) throws IOException {
+    Map<Long, PipelineListener> files = new ConcurrentHashMap<>();
+    WatchedHdfs.Settings clients = new WatchedHdfs.Settings(root, configuration, files);
+    this.root = new Path(root);
+    this.fileSystem = clients.open(root);
+    try {
+      this.watch = new HdfsWatch(fileSystem, this.root, files);
+      this.writing =
+          fileSystem.getScheme().equals("s3a")
+              ? new ConditionalObjects(fileSystem)
+              : new RenamedFiles(fileSystem, watch.directories());
+      this.unverified = clients.open(root);
+    } catch (IOException | RuntimeException e) {
+      fileSystem.close();
+      throw e;
+    }
+    unverified.setVerifyChecksum(false);
   }
 
   /**
@@ -125,12 +125,9 @@ final class HadoopBlobStore implements BlobStore {
     Thread.currentThread().setContextClassLoader(HadoopBlobStore.class.getClassLoader());
     try {
       Configuration configuration = HadoopSettings.of(settings, DEFAULT_SETTINGS);
-      if (configuration.getLongBytes("dfs.blocksize", CHECKSUM_BYTES) % CHECKSUM_BYTES == 0
-          && !settings.containsKey(CHECKSUM_KEY)) {
-        // The check above is needed because HDFS requires its block size to be a multiple of the
-        // bytes per checksum.
-        configuration.setInt(CHECKSUM_KEY, CHECKSUM_BYTES);
-      }
+      // Without its own cache, ViewFs would share the clients of its mount points with other
+      // stores.
+      configuration.setBoolean("fs.viewfs.enable.inner.cache", true);
       configuration.set(CommonConfigurationKeysPublic.FS_DEFAULT_NAME_KEY, root.toString());
       // Hadoop's shutdown hook would close the client while Cairn's hook is still finishing
       // uploads.
@@ -138,16 +135,7 @@ final class HadoopBlobStore implements BlobStore {
       if (!root.getScheme().equals("s3a")) {
         KerberosLogin.ensure(configuration);
       }
-      // Bypass Hadoop's cache of clients, so that closing this store does not close a client that
-      // another store also uses.
-      FileSystem fileSystem = FileSystem.newInstance(root, configuration);
-      FileSystem unverified = FileSystem.newInstance(root, configuration);
-      unverified.setVerifyChecksum(false);
-      FileWriting writing =
-          fileSystem.getScheme().equals("s3a")
-              ? new ConditionalObjects(fileSystem)
-              : new RenamedFiles(fileSystem, FileContext.getFileContext(root, configuration));
-      return new HadoopBlobStore(fileSystem, unverified, writing, new Path(root));
+      return new HadoopBlobStore(root, configuration);
     } catch (UnsupportedFileSystemException e) {
       throw missingConnector(root, e);
     } catch (RuntimeException e) {
@@ -179,7 +167,13 @@ final class HadoopBlobStore implements BlobStore {
   public BlobOutput create(String path) throws IOException {
     Path file = resolve(path);
     try {
-      return new HadoopOutput(fileSystem, file, writing.create(file));
+      FSDataOutputStream out = writing.create(file);
+      try {
+        return new HadoopOutput(fileSystem, file, out, watch.watch(file, out));
+      } catch (IOException e) {
+        new HadoopOutput(fileSystem, file, out, null).abort();
+        throw e;
+      }
     } catch (IOException e) {
       throw HadoopFailures.translated(e, path, path);
     }
@@ -205,7 +199,7 @@ final class HadoopBlobStore implements BlobStore {
       if (writing instanceof ConditionalObjects) {
         return openObject(reader, file);
       }
-      FSDataInputStream in = opened(reader, file);
+      FSDataInputStream in = reader.open(file);
       try {
         return new HadoopInput(reader, file, in, lengthOf(reader, file, in));
       } catch (IOException e) {
@@ -230,17 +224,6 @@ final class HadoopBlobStore implements BlobStore {
     return new HadoopInput(reader, file, FutureIO.awaitFuture(builder.build()), status.getLen());
   }
 
-  private FSDataInputStream opened(FileSystem reader, Path file) throws IOException {
-    try {
-      return reader.open(file);
-    } catch (FileNotFoundException e) {
-      if (readsFromObserver) {
-        return caughtUp(reader).open(file);
-      }
-      throw e;
-    }
-  }
-
   /** Returns the length of an open file. On HDFS this needs no further request. */
   private static long lengthOf(FileSystem reader, Path file, FSDataInputStream in)
       throws IOException {
@@ -251,14 +234,7 @@ final class HadoopBlobStore implements BlobStore {
 
   @Override
   public boolean exists(String path) throws IOException {
-    Path file = resolve(path);
-    return fileSystem.exists(file) || (readsFromObserver && caughtUp(fileSystem).exists(file));
-  }
-
-  /** Waits until the observer NameNode has seen everything that other clients have written. */
-  private static FileSystem caughtUp(FileSystem files) throws IOException {
-    files.msync();
-    return files;
+    return fileSystem.exists(resolve(path));
   }
 
   @Override
@@ -295,7 +271,7 @@ final class HadoopBlobStore implements BlobStore {
     Path path = directory.isEmpty() ? root : resolve(directory);
     FileStatus[] statuses;
     try {
-      statuses = (readsFromObserver ? caughtUp(fileSystem) : fileSystem).listStatus(path);
+      statuses = fileSystem.listStatus(path);
     } catch (FileNotFoundException e) {
       return List.of();
     }
@@ -314,13 +290,14 @@ final class HadoopBlobStore implements BlobStore {
   public List<ForeignFile> listForeign(String directory) throws IOException {
     BlobPath.checkDirectory(directory);
     return ForeignListing.of(
-        readsFromObserver ? caughtUp(fileSystem) : fileSystem,
+        fileSystem,
         directory.isEmpty() ? root : resolve(directory),
         directory.isEmpty() ? "" : directory + "/");
   }
 
   @Override
   public void close() throws IOException {
+    watch.close();
     try (unverified) {
       fileSystem.close();
     }
@@ -341,7 +318,14 @@ final class HadoopBlobStore implements BlobStore {
     @Override
     public void readFully(long position, byte[] bytes, int offset, int length) throws IOException {
       try {
-        in.readFully(position, bytes, offset, length);
+        HdfsReads.steered(
+            in,
+            position,
+            length,
+            () -> {
+              in.readFully(position, bytes, offset, length);
+              return length;
+            });
       } finally {
         if (!(in instanceof HdfsDataInputStream) && in.hasCapability(StreamCapabilities.UNBUFFER)) {
           in.unbuffer();
@@ -352,7 +336,14 @@ final class HadoopBlobStore implements BlobStore {
     @Override
     public void readFully(long position, ByteBuffer target) throws IOException {
       if (in.hasCapability(StreamCapabilities.PREADBYTEBUFFER)) {
-        in.readFully(position, target);
+        HdfsReads.steered(
+            in,
+            position,
+            target.remaining(),
+            () -> {
+              in.readFully(position, target);
+              return 0;
+            });
       } else {
         BlobInput.super.readFully(position, target);
       }
@@ -363,7 +354,18 @@ final class HadoopBlobStore implements BlobStore {
       FSDataInputStream own = fileSystem.open(file);
       try {
         own.seek(from);
-        return own;
+        return new FilterInputStream(own) {
+          @Override
+          public int read() throws IOException {
+            return HdfsReads.steered(own, own.getPos(), 1, own::read);
+          }
+
+          @Override
+          public int read(byte[] bytes, int offset, int count) throws IOException {
+            return HdfsReads.steered(
+                own, own.getPos(), count, () -> own.read(bytes, offset, count));
+          }
+        };
       } catch (IOException e) {
         own.close();
         throw e;

@@ -48,6 +48,7 @@ final class HadoopFailures {
     } else if (cause instanceof AccessControlException
         || cause instanceof AccessDeniedException
         || isOf(cause, S3_NO_BUCKET)
+        || StoreTrouble.behindHdfsMessage(String.valueOf(cause.getMessage())).isPresent()
         || cause instanceof ClusterStorageCapacityExceededException) {
       return new BlobRefusedException(to, cause);
     }

@@ -6,15 +6,22 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.StreamCapabilities;
 import org.apache.hadoop.hdfs.client.HdfsDataOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes one file through Hadoop. Only one thread at a time may use it. */
 final class HadoopOutput extends BlobOutput {
   private final FileSystem fileSystem;
   private final Path file;
   private final FSDataOutputStream out;
+  private final HdfsWatch.@Nullable Watched watched;
   private boolean closed;
 
-  HadoopOutput(FileSystem fileSystem, Path file, FSDataOutputStream out) {
+  HadoopOutput(
+      FileSystem fileSystem,
+      Path file,
+      FSDataOutputStream out,
+      HdfsWatch.@Nullable Watched watched) {
+    this.watched = watched;
     this.fileSystem = fileSystem;
     this.file = file;
     this.out = out;
@@ -22,10 +29,38 @@ final class HadoopOutput extends BlobOutput {
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
+    waits(true);
     try {
       out.write(bytes, offset, length);
     } catch (IOException e) {
       throw failed(e);
+    } finally {
+      waits(false);
+    }
+  }
+
+  private void waits(boolean inside) {
+    if (watched != null) {
+      watched.write().waits(inside);
+    }
+  }
+
+  private void closeStream() throws IOException {
+    waits(true);
+    try {
+      out.close();
+    } finally {
+      if (watched != null) {
+        watched.end().run();
+      }
+    }
+  }
+
+  private void delete() {
+    try {
+      fileSystem.delete(file, false);
+    } catch (IOException e) {
+      FailedCleanups.log("remove", file.toString(), e);
     }
   }
 
@@ -51,7 +86,10 @@ final class HadoopOutput extends BlobOutput {
         throw failed(e);
       }
       try {
-        out.close();
+        closeStream();
+      } catch (Replication.SingleReplicaException e) {
+        delete(); // A later try must not find the right content there, and keep it.
+        throw e;
       } catch (IOException e) {
         throw failed(e);
       }
@@ -83,15 +121,11 @@ final class HadoopOutput extends BlobOutput {
       out.abort(); // Abort instead of closing, because closing would store the incomplete object.
       return;
     }
+    // Delete the file first, so that closing the stream does not wait for HDFS to complete the
+    // file's blocks.
+    delete();
     try {
-      // Delete the file first, so that closing the stream does not wait for HDFS to complete the
-      // file's blocks.
-      fileSystem.delete(file, false);
-    } catch (IOException e) {
-      FailedCleanups.log("remove", file.toString(), e);
-    }
-    try {
-      out.close();
+      closeStream();
     } catch (IOException e) {
       // This is expected, because the file is gone. Closing only frees the client's resources.
       return;

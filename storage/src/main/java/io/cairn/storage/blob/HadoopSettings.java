@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.hdfs.HdfsConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +27,18 @@ final class HadoopSettings {
 
   private static final String S3_BUFFERS = "fs.s3a.buffer.dir";
 
+  /**
+   * The number of bytes that each HDFS checksum covers. With Hadoop's default of 512, checksums
+   * take half the processor time of a transfer. The drawback of this larger size is that a read may
+   * transfer more than it needs, because HDFS has to start it at a multiple of the size.
+   */
+  private static final int CHECKSUM_BYTES = 16 << 10;
+
   private HadoopSettings() {}
 
   static Configuration of(Map<String, String> settings, Map<String, String> defaults)
       throws IOException {
+    HdfsConfiguration.init(); // A site may use the former names of properties.
     Map<String, String> named = new LinkedHashMap<>(settings);
     String directory = named.remove(BlobStores.HADOOP_CONF_DIR);
     String scratch = named.remove(BlobStores.SCRATCH_DIR);
@@ -40,16 +49,20 @@ final class HadoopSettings {
     named.forEach(given::set);
     Map<String, String> fallbacks = new LinkedHashMap<>(defaults);
     fallbacks.putAll(S3CredentialSources.defaults(given, System.getenv()));
+    named.forEach(all::set);
+    // HDFS requires its block size to be a multiple of the bytes per checksum.
+    if (all.getLongBytes("dfs.blocksize", CHECKSUM_BYTES) % CHECKSUM_BYTES == 0) {
+      fallbacks.put("dfs.bytes-per-checksum", Integer.toString(CHECKSUM_BYTES));
+    }
+    if (scratch != null) {
+      fallbacks.put(S3_BUFFERS, scratch);
+    }
     fallbacks.forEach(
         (key, value) -> {
-          if (site.get(key) == null) {
+          if (given.get(key) == null) {
             all.set(key, value);
           }
         });
-    if (scratch != null && site.get(S3_BUFFERS) == null) {
-      all.set(S3_BUFFERS, scratch);
-    }
-    named.forEach(all::set);
     return all;
   }
 

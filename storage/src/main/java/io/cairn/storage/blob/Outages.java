@@ -5,6 +5,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.hadoop.ipc.RemoteException;
 
@@ -20,6 +21,7 @@ final class Outages {
           "StandbyException",
           "RetriableException",
           "BlockMissingException",
+          "Replication$SingleReplicaException",
           "NoHttpResponseException",
           "ConnectionClosedException",
           "ConnectTimeoutException",
@@ -28,12 +30,21 @@ final class Outages {
 
   /** HDFS has no classes for a NameNode that ends during a call, or for absent DataNodes. */
   private static final List<String> MESSAGES =
-      List.of("End of File Exception between local host", "could only be written to 0 of");
+      List.of(
+          "End of File Exception between local host",
+          "could only be written to 0 of",
+          "are bad. Aborting",
+          "Unable to create new block");
 
   private Outages() {}
 
   /** Returns a failure that names the outage, or the failure itself if it has another cause. */
   static IOException explained(IOException failure) {
+    Optional<StoreTrouble> limit =
+        StoreTrouble.behindHdfsMessage(String.valueOf(failure.getMessage()));
+    if (limit.isPresent() && failure instanceof BlobRefusedException refusal) {
+      return new BlobRefusedException(refusal, limit.get().cause());
+    }
     return failure instanceof BlobRefusedException || !isOutage(failure)
         ? failure
         : new IOException(trouble(failure).cause() + ": " + failure.getMessage(), failure);

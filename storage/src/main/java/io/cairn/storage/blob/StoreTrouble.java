@@ -38,6 +38,11 @@ public enum StoreTrouble {
   ACCESS_DENIED(
       "the store denies access",
       "check the policies of the bucket, of the role and of the encryption key"),
+  QUOTA(
+      "a quota of the store is used up", "raise the quota, or delete files that count against it"),
+  DIRECTORY_FULL(
+      "a directory of the store is full",
+      "move files out of it; a file sink can write to partitions instead"),
   UNKNOWN_HOST(
       "the store is unavailable, because its name does not resolve",
       "check the DNS and the store's address"),
@@ -57,6 +62,11 @@ public enum StoreTrouble {
   /** Matches how versions 1 and 2 of the AWS SDK describe an answer of S3. */
   private static final Pattern S3_ANSWER =
       Pattern.compile("Service: (?:Amazon )?S3[;,] Status Code: ([0-9]{3})");
+
+  /** Matches how HDFS describes its quotas of names, of space and of a storage type. */
+  private static final Pattern HDFS_QUOTA =
+      Pattern.compile(
+          "(The NameSpace quota|The DiskSpace quota|Quota by storage type) .{0,2000}is exceeded");
 
   private final String cause;
   private final String advice;
@@ -96,6 +106,22 @@ public enum StoreTrouble {
     }
     String code = BY_S3_CODE.keySet().stream().filter(message::contains).findAny().orElse("");
     return ofAnswer(Integer.parseInt(answer.group(1)), code);
+  }
+
+  /** Returns the limit that a message of any client of HDFS reports as exceeded. */
+  public static Optional<StoreTrouble> behindHdfsMessage(String message) {
+    if (HDFS_QUOTA.matcher(message).find()) {
+      return Optional.of(QUOTA);
+    }
+    return Optional.of(DIRECTORY_FULL)
+        .filter(full -> message.contains("The directory item limit of "));
+  }
+
+  /**
+   * Returns whether a text names a limit, which neither a restart nor another agent gets around.
+   */
+  public static boolean isLimit(String text) {
+    return text.contains(QUOTA.cause) || text.contains(DIRECTORY_FULL.cause);
   }
 
   /** Returns the trouble that an HTTP status and an error code of S3 stand for. */

@@ -80,6 +80,11 @@ public final class MiniHdfs implements AutoCloseable {
     };
   }
 
+  /** Returns the servers, for a test that looks into them. */
+  MiniDFSCluster servers() {
+    return cluster;
+  }
+
   /** Limits the names and the bytes below a directory, which is made. */
   public void setQuota(String path, long names, long bytes) throws IOException {
     org.apache.hadoop.fs.Path directory = new org.apache.hadoop.fs.Path(path);

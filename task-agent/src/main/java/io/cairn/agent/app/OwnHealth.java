@@ -8,9 +8,12 @@ import io.cairn.process.health.ProbeHistory;
 import io.cairn.process.health.Prober;
 import io.cairn.process.health.Reading;
 import io.cairn.protocol.v1.OwnProbes;
+import io.cairn.protocol.v1.StoreWarningReport;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.blob.OwnerProbe;
+import io.cairn.storage.blob.StoreWarning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +42,7 @@ final class OwnHealth {
   private final Overload overload = new Overload();
   private final EssentialThreads threads;
   private volatile long uploadedBytes;
+  private volatile List<StoreWarningReport> warnings = List.of();
 
   // Only the thread that looks uses these fields.
   private long writtenBefore;
@@ -64,9 +68,21 @@ final class OwnHealth {
 
   OwnProbes report() {
     return ProbeReports.of(
-        overload.discounted(disk.reading()),
-        overload.discounted(store.reading()),
-        overload.discounted(Reading.of(threads)));
+            overload.discounted(disk.reading()),
+            overload.discounted(store.reading()),
+            overload.discounted(Reading.of(threads)))
+        .toBuilder()
+        .addAllStoreWarnings(warnings)
+        .build();
+  }
+
+  private static StoreWarningReport report(StoreWarning warning) {
+    return StoreWarningReport.newBuilder()
+        .setSubject(warning.subject())
+        .setWhat(warning.what())
+        .setWhy(warning.why())
+        .setNext(warning.next())
+        .build();
   }
 
   private void look() {
@@ -81,6 +97,7 @@ final class OwnHealth {
     }
     writtenBefore = written;
     uploadedBefore = uploaded;
+    warnings = BlobStores.warnings().stream().map(OwnHealth::report).toList();
     // The histories count only time in which they are read.
     overload.look(List.of(disk.reading(), store.reading(), Reading.of(threads)));
   }

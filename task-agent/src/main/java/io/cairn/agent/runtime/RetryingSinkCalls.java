@@ -6,6 +6,7 @@ import io.cairn.agent.task.SinkCalls;
 import io.cairn.api.DeliveryProgress;
 import io.cairn.process.Daemons;
 import io.cairn.storage.blob.BlobRefusedException;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -39,7 +40,8 @@ final class RetryingSinkCalls implements SinkCalls {
 
   /**
    * The task fails after the store has refused a call this many times in a row. More retries would
-   * not help, because only a person can fix a missing permission or an exhausted quota.
+   * not help, because only a person can fix a missing permission. A quota or a full directory is
+   * waited for like an outage.
    */
   private static final int MOST_REFUSALS = 5;
 
@@ -158,7 +160,10 @@ final class RetryingSinkCalls implements SinkCalls {
       } catch (NoSuchFileException e) {
         end(e);
       } catch (IOException e) {
-        refusals = e instanceof BlobRefusedException ? refusals + 1 : 0;
+        boolean denied =
+            e instanceof BlobRefusedException
+                && !StoreTrouble.isLimit(String.valueOf(e.getMessage()));
+        refusals = denied ? refusals + 1 : 0;
         if (refusals >= MOST_REFUSALS) {
           end(e);
         } else if (!thread.isShutdown()) {

@@ -23,7 +23,9 @@ final class StoreCause {
     for (Throwable cause = copy; cause != null; cause = cause.getCause()) {
       String message = String.valueOf(cause.getMessage());
       Optional<StoreTrouble> trouble =
-          StoreTrouble.namedIn(message).or(() -> StoreTrouble.behindS3Message(message));
+          StoreTrouble.namedIn(message)
+              .or(() -> StoreTrouble.behindS3Message(message))
+              .or(() -> StoreTrouble.behindHdfsMessage(message));
       if (trouble.isPresent()) {
         return trouble.get().cause() + ": " + reason;
       }

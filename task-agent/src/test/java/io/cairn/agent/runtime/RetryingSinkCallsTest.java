@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.process.PrivateText;
 import io.cairn.storage.blob.BlobRefusedException;
+import io.cairn.storage.blob.StoreTrouble;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -56,9 +57,24 @@ class RetryingSinkCallsTest {
   }
 
   @Test
+  void aQuotaIsWaitedFor() throws Exception {
+    AtomicInteger tries = new AtomicInteger();
+    sinkCalls.add(
+        () -> {
+          if (tries.incrementAndGet() <= 5) {
+            throw new BlobRefusedException(
+                "pending/a", new IOException(StoreTrouble.QUOTA.cause()));
+          }
+        });
+    CompletableFuture.anyOf(sinkCalls.done(), failure).get();
+    assertFalse(failure.isDone());
+  }
+
+  @Test
   void whatIsNotThereOrNotAllowedEndsTheTask() throws Exception {
     AtomicInteger tries = new AtomicInteger();
-    IOException refusal = new BlobRefusedException("pending/a", new IOException("over quota"));
+    IOException refusal =
+        new BlobRefusedException("pending/a", new IOException("permission denied"));
     sinkCalls.add(
         () -> {
           tries.incrementAndGet();

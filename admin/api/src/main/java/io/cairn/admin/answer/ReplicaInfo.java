@@ -64,7 +64,16 @@ public record ReplicaInfo(
       @Nullable Trouble deletionTrouble,
       List<UnreadableFile> unreadableFiles,
       List<ExpiredPeer> expiredPeers,
-      List<ProbeResult> probes) {}
+      List<ProbeResult> probes,
+      List<Degradation> storeWarnings) {}
+
+  /**
+   * A trouble of a store that can still be used, such as a DataNode that is avoided.
+   *
+   * @param subject the server or the directory
+   * @param next the remedy
+   */
+  public record Degradation(String subject, String what, String why, String next) {}
 
   /**
    * What the coordinator's probes of one resource have shown. Releases before 0.6.0 report none.

@@ -1,0 +1,237 @@
+package io.cairn.storage.blob;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.hadoop.fs.FSDataOutputStream;
+import org.apache.hadoop.fs.FileStatus;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.StorageType;
+import org.apache.hadoop.hdfs.protocol.DatanodeInfo;
+import org.apache.hadoop.hdfs.protocol.LocatedBlock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the DataNode that holds a pipeline up. The pipeline itself cannot tell: its DataNodes wait
+ * a minute for each other, and they report no delay at all. So each DataNode gets a test write of
+ * its own, and is judged beside its peers. What slows all of them down blames none.
+ *
+ * <p>A test is an ordinary file that is synced and then deleted without being closed, so it needs
+ * no other permission than the store has. The methods of this class block for seconds.
+ */
+final class DataNodeProbes {
+  /** The directory of the tests, below the store's root. */
+  static final String DIRECTORY = "_probes";
+
+  /** This is enough to notice a throttled link. */
+  private static final int BYTES = 1 << 20;
+
+  /** A quota is charged with a whole block for each open file. */
+  private static final long BLOCK_BYTES = 16 << 20;
+
+  private static final long SLOW_MILLIS = 1_000;
+
+  /** Avoiding a DataNode that has only one healthy peer costs the second replica. */
+  private static final long SLOW_BESIDE_ONE_MILLIS = 4_000;
+
+  private static final int TIMES_SLOWER = 8;
+  private static final long ROUND_MILLIS = 15_000;
+  private static final long LOOK_MILLIS = 20;
+
+  /** An older test was left by a process that has died. */
+  private static final long LEFTOVER_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(DataNodeProbes.class);
+
+  private final FileSystem fileSystem;
+  private final Path directory;
+  private final Map<Long, PipelineListener> files;
+  private final BadDataNodes bad;
+  private final Executor threads;
+
+  DataNodeProbes(
+      FileSystem fileSystem,
+      Path root,
+      Map<Long, PipelineListener> files,
+      BadDataNodes bad,
+      Executor threads) {
+    this.fileSystem = fileSystem;
+    this.directory = new Path(root, DIRECTORY);
+    this.files = files;
+    this.bad = bad;
+    this.threads = threads;
+  }
+
+  /** Marks the DataNodes as bad that fail twice in a row, and returns whether there was one. */
+  boolean compare(List<DatanodeInfo> nodes) throws IOException {
+    List<DatanodeInfo> once =
+        failures(nodes).stream()
+            .map(BadDataNodes.Failure::node)
+            .filter(one -> !bad.contains(one))
+            .toList();
+    List<BadDataNodes.Failure> twice =
+        once.isEmpty()
+            ? List.of()
+            : failures(nodes).stream().filter(one -> once.contains(one.node())).toList();
+    twice.forEach(bad::failed);
+    for (FileStatus left : fileSystem.listStatus(directory)) {
+      if (System.currentTimeMillis() - left.getModificationTime() > LEFTOVER_MILLIS) {
+        fileSystem.delete(left.getPath(), false);
+      }
+    }
+    return !twice.isEmpty();
+  }
+
+  /** Tests whether a bad DataNode has recovered. */
+  void retest(BadDataNodes.Failure last) throws IOException {
+    Probe probe = start(last.node());
+    await(() -> probe.isDecided(last.limitMillis()));
+    if (probe.exceeds(last.limitMillis())) {
+      bad.failed(last);
+    } else if (probe.passed) {
+      bad.passed(last.node());
+    }
+  }
+
+  private List<BadDataNodes.Failure> failures(List<DatanodeInfo> nodes) throws IOException {
+    List<Probe> probes = nodes.stream().map(this::start).toList();
+    await(() -> probes.stream().allMatch(one -> one.isDecided(limitMillis(probes))));
+    long limit = limitMillis(probes);
+    return probes.stream()
+        .filter(one -> limit != Long.MAX_VALUE && one.exceeds(limit))
+        .map(
+            one ->
+                new BadDataNodes.Failure(
+                    fileSystem.getUri(),
+                    one.node,
+                    (one.failed
+                            ? "a test write to it fails"
+                            : "a test write to it takes over " + limit + " ms")
+                        + ", unlike one to its peers",
+                    limit))
+        .toList();
+  }
+
+  /** Returns the time that the tests which have passed allow the others. */
+  private static long limitMillis(List<Probe> probes) {
+    long[] passed =
+        probes.stream().filter(one -> one.passed).mapToLong(Probe::millis).sorted().toArray();
+    return switch (passed.length) {
+      case 0 -> Long.MAX_VALUE;
+      case 1 -> Math.max(SLOW_BESIDE_ONE_MILLIS, TIMES_SLOWER * passed[0]);
+      default -> Math.max(SLOW_MILLIS, TIMES_SLOWER * passed[1]);
+    };
+  }
+
+  private static void await(BooleanSupplier decided) throws IOException {
+    for (long waited = 0; waited < ROUND_MILLIS && !decided.getAsBoolean(); waited += LOOK_MILLIS) {
+      pause(LOOK_MILLIS);
+    }
+  }
+
+  static void pause(long millis) throws InterruptedIOException {
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for DataNodes");
+    }
+  }
+
+  private Probe start(DatanodeInfo node) {
+    Probe probe = new Probe(node);
+    threads.execute(probe::run);
+    return probe;
+  }
+
+  /** One test. Its time does not include the calls to the NameNode. */
+  private final class Probe implements PipelineListener {
+    private final DatanodeInfo node;
+    private volatile long begunNanos;
+    private volatile long syncedNanos;
+    private volatile boolean begun;
+    private volatile boolean passed;
+    private volatile boolean failed;
+    private volatile boolean ended;
+
+    Probe(DatanodeInfo node) {
+      this.node = node;
+    }
+
+    void run() {
+      Path file = new Path(directory, UUID.randomUUID().toString());
+      HadoopOutput cleanup = null;
+      try {
+        FSDataOutputStream out = RenamedFiles.create(fileSystem, file, BLOCK_BYTES);
+        cleanup = new HadoopOutput(fileSystem, file, out, null);
+        PipelineListener.streamIn(out).ifPresent(stream -> files.put(stream.getFileId(), this));
+        out.write(new byte[BYTES]);
+        out.hsync();
+      } catch (IOException e) {
+        failed = begun && !passed;
+        LOG.debug("the test of the DataNode {} has ended", node, e);
+      } finally {
+        ended = true;
+        if (cleanup != null) {
+          cleanup.abort();
+        }
+        files.values().remove(this);
+      }
+    }
+
+    @Override
+    public LocatedBlock nextBlock(NextBlock nameNode, List<DatanodeInfo> blamed)
+        throws IOException {
+      if (begun) {
+        throw new IOException("the DataNode " + node + " has failed its test");
+      }
+      LocatedBlock offered = nameNode.allocate(List.of(), List.of(node));
+      int at =
+          Stream.of(offered.getLocations())
+              .map(DatanodeInfo::getXferAddr)
+              .toList()
+              .indexOf(node.getXferAddr());
+      if (at < 0) {
+        throw new IOException("the NameNode does not offer the DataNode " + node + " for a test");
+      }
+      LocatedBlock alone =
+          new LocatedBlock(
+              offered.getBlock(),
+              new DatanodeInfo[] {offered.getLocations()[at]},
+              new String[] {offered.getStorageIDs()[at]},
+              new StorageType[] {offered.getStorageTypes()[at]});
+      alone.setBlockToken(offered.getBlockToken());
+      begunNanos = System.nanoTime();
+      begun = true;
+      return alone;
+    }
+
+    @Override
+    public void synced() {
+      syncedNanos = System.nanoTime();
+      passed = true;
+    }
+
+    long millis() {
+      return begun
+          ? TimeUnit.NANOSECONDS.toMillis((passed ? syncedNanos : System.nanoTime()) - begunNanos)
+          : 0;
+    }
+
+    boolean exceeds(long limitMillis) {
+      return failed || millis() > limitMillis;
+    }
+
+    boolean isDecided(long limitMillis) {
+      return passed || ended || exceeds(limitMillis);
+    }
+  }
+}
