@@ -25,8 +25,10 @@ class ChaosContainersIT {
             keep,
             "--backend",
             "containers",
+            "--store",
+            "hdfs",
             "--nemesis",
-            "kill-leader@acks,isolate-leader@acks,kill-agent@acks",
+            "kill-leader@acks,isolate-leader@acks,kill-agent@acks,kill-datanode,kill-namenode",
             "--workload",
             "bank,registers");
     assertTrue(result.options().inContainers());

@@ -49,6 +49,7 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
   private final Map<String, ChildProcess> children = new LinkedHashMap<>();
   private ClusterSecurity guard = ClusterSecurity.NONE;
   private String store = "";
+  private volatile Map<String, String> hadoop = NodeConfigs.HADOOP;
   private boolean closed;
   private volatile boolean interrupted;
   private volatile @Nullable AdminClient admin;
@@ -160,7 +161,7 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
     if (!plan.storeAt().isEmpty()) {
       store = plan.storeAt();
       try {
-        StoreCheck.run(store);
+        StoreCheck.run(store, hadoop);
       } catch (IOException e) {
         throw new ChildFailedException(String.valueOf(e.getMessage()), List.of());
       }
@@ -207,6 +208,7 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
         plan.coordinators().contains(id)
             ? NodeConfigs.coordinator(self, all, dataDir(id), store)
             : NodeConfigs.addedCoordinator(self, all, dataDir(id), store);
+    yaml += NodeConfigs.hadoop(store, hadoop);
     startNode(
         "coordinator", id, Jvm.quickStart(COORDINATOR_HEAP_MIB), yaml + surroundings.patience());
   }
@@ -214,6 +216,7 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
   private void startAgent(String id) {
     NodeConfigs.Worker self = Objects.requireNonNull(workers.get(id), () -> "no agent " + id);
     String yaml = NodeConfigs.agent(self, List.copyOf(members.values()), dataDir(id), store);
+    yaml += NodeConfigs.hadoop(store, hadoop);
     List<String> own = new ArrayList<>(plan.agentOptions());
     own.replaceAll(option -> option.replace("{agent}", id));
     own.add("-XX:-ExitOnOutOfMemoryError"); // bin/cairn also sets this option for agents.
@@ -325,7 +328,12 @@ public final class LocalCluster implements JobHandle.Cluster, Closeable {
 
   /** Returns the settings for reading the store with Hadoop's client. */
   public Map<String, String> hadoopSettings() {
-    return NodeConfigs.HADOOP;
+    return hadoop;
+  }
+
+  /** Replaces those settings, for the processes that start from now on. */
+  public void useHadoopSettings(Map<String, String> settings) {
+    hadoop = settings;
   }
 
   /** Returns the directory that contains all files of the cluster. */

@@ -2,17 +2,13 @@ package io.cairn.localcluster;
 
 import io.cairn.localcluster.Surroundings.Address;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Generates the YAML configuration of a local cluster's coordinators and agents. */
 final class NodeConfigs {
-  /**
-   * The settings of Hadoop's client. They assume a single DataNode, and keep timeouts short so that
-   * a killed server does not block a client for long.
-   */
-  static final Map<String, String> HADOOP = hadoop();
+  /** The settings of Hadoop's client. They assume a single DataNode. */
+  static final Map<String, String> HADOOP = Map.of("dfs.replication", "1");
 
   /** A coordinator's id and addresses. */
   record Member(String id, Address raft, Address session, Address admin) {
@@ -56,7 +52,7 @@ final class NodeConfigs {
       line(yaml, "  admin: " + quoted(self.admin().bind().toString()));
     }
     line(yaml, "blobStore: " + quoted(store));
-    settings(yaml, store);
+
     return yaml.toString();
   }
 
@@ -77,29 +73,18 @@ final class NodeConfigs {
     line(yaml, "slots: " + self.slots());
     line(yaml, "blobStore: " + quoted(store));
     line(yaml, "uploadBytesPerSecond: " + self.uploadBytesPerSecond());
-    settings(yaml, store);
+
     return yaml.toString();
   }
 
-  private static void settings(StringBuilder yaml, String store) {
+  /** Returns the lines with which a process reaches its store. */
+  static String hadoop(String store, Map<String, String> settings) {
+    StringBuilder yaml = new StringBuilder();
     if (store.startsWith("hdfs:")) {
       line(yaml, "hadoop:");
-      HADOOP.forEach((key, value) -> line(yaml, "  " + key + ": " + quoted(value)));
+      settings.forEach((key, value) -> line(yaml, "  " + key + ": " + quoted(value)));
     }
-  }
-
-  private static Map<String, String> hadoop() {
-    Map<String, String> settings = new LinkedHashMap<>();
-    settings.put("dfs.replication", "1");
-    settings.put("dfs.client.socket-timeout", "4000");
-    settings.put("dfs.datanode.socket.write.timeout", "60000");
-    settings.put("ipc.client.connect.timeout", "2000");
-    settings.put("ipc.client.connect.max.retries", "2");
-    settings.put("ipc.client.connect.max.retries.on.timeouts", "1");
-    settings.put("dfs.client.block.write.locateFollowingBlock.initial.delay.ms", "10");
-    settings.put("dfs.client.block.write.locateFollowingBlock.retries", "10");
-    settings.put("dfs.client.block.write.replace-datanode-on-failure.best-effort", "true");
-    return settings;
+    return yaml.toString();
   }
 
   private static void line(StringBuilder yaml, String line) {

@@ -27,8 +27,9 @@ final class StoreCheck {
    *
    * @throws IOException if that fails, or takes longer than a minute
    */
-  static void run(String root) throws IOException, InterruptedException {
-    CompletableFuture<Void> trial = CompletableFuture.runAsync(() -> write(root));
+  static void run(String root, Map<String, String> settings)
+      throws IOException, InterruptedException {
+    CompletableFuture<Void> trial = CompletableFuture.runAsync(() -> write(root, settings));
     try {
       trial.get(SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
@@ -43,9 +44,9 @@ final class StoreCheck {
     }
   }
 
-  private static void write(String root) {
+  private static void write(String root, Map<String, String> settings) {
     String file = "trial-" + UUID.randomUUID();
-    try (BlobStore store = BlobStores.open(URI.create(root), Map.of())) {
+    try (BlobStore store = BlobStores.open(URI.create(root), settings)) {
       store.create(file).close();
       store.delete(file);
     } catch (IOException e) {

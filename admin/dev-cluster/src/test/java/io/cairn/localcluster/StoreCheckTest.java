@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +18,7 @@ class StoreCheckTest {
   void aStoreThatCannotBeWrittenIsNamedAtOnce() throws Exception {
     Path file = Files.writeString(directory.resolve("a file"), "no directory");
     String root = file.resolve("below").toUri().toString();
-    IOException refused = assertThrows(IOException.class, () -> StoreCheck.run(root));
+    IOException refused = assertThrows(IOException.class, () -> StoreCheck.run(root, Map.of()));
     String output = String.valueOf(refused.getMessage());
     assertTrue(output.startsWith(root + " cannot be written: "), output);
   }
@@ -25,7 +26,7 @@ class StoreCheckTest {
   @Test
   void nothingIsLeftInOneThatCan() throws Exception {
     Path root = directory.resolve("store");
-    StoreCheck.run(root.toUri().toString());
+    StoreCheck.run(root.toUri().toString(), Map.of());
     String[] left = root.toFile().list();
     assertArrayEquals(new String[0], left);
   }

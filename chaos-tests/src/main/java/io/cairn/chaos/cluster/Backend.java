@@ -3,8 +3,11 @@ package io.cairn.chaos.cluster;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
+import io.cairn.cli.hdfs.HdfsProcesses;
+import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.localcluster.Surroundings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
@@ -41,6 +44,11 @@ public interface Backend extends Surroundings, AutoCloseable {
   /** Returns Hadoop properties that override the defaults of the HDFS servers. */
   default Map<String, String> hdfsSettings() {
     return Map.of();
+  }
+
+  /** Starts an HDFS with one DataNode, in a new directory. */
+  default HdfsProcesses startHdfs(Path directory) throws IOException, InterruptedException {
+    return HdfsServers.start(directory, hdfsSettings());
   }
 
   /** Returns whether the processes run with the failpoints that the {@link Gates} need. */

@@ -11,7 +11,8 @@ import io.cairn.chaos.faults.servers.Servers;
 import io.cairn.chaos.nemesis.Cluster;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.cli.client.AdminClients;
-import io.cairn.cli.hdfs.HdfsServers;
+import io.cairn.cli.hdfs.HdfsPair;
+import io.cairn.cli.hdfs.HdfsProcesses;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.JobHandle;
@@ -29,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -55,7 +55,7 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
   private final LocalCluster processes;
   private final Backend backend;
   private final Gates gates;
-  private final @Nullable HdfsServers hdfs;
+  private final @Nullable HdfsProcesses hdfs;
   private final Map<String, List<HostPort>> members = new LinkedHashMap<>();
   private final List<String> everStarted = new ArrayList<>();
   private final Set<String> damagedFiles = ConcurrentHashMap.newKeySet();
@@ -64,7 +64,7 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
   private int addedCount;
 
   private ChaosCluster(
-      LocalCluster processes, Backend backend, Gates gates, @Nullable HdfsServers hdfs) {
+      LocalCluster processes, Backend backend, Gates gates, @Nullable HdfsProcesses hdfs) {
     this.processes = processes;
     this.backend = backend;
     this.gates = gates;
@@ -93,12 +93,15 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
       Path directory, ChaosClusterPlan chaosPlan, Backend backend, Consumer<String> progress)
       throws Exception {
     List<String> names = chaosPlan.agentNames();
-    HdfsServers hdfs = null;
+    HdfsProcesses hdfs = null;
     LocalCluster processes = null;
     try {
       if (chaosPlan.onHdfs()) {
         progress.accept("starting HDFS");
-        hdfs = HdfsServers.start(directory.resolve("hdfs"), backend.hdfsSettings());
+        hdfs =
+            chaosPlan.needs().contains(Need.HDFS_PAIR)
+                ? HdfsPair.launch(directory.resolve("hdfs"), Map.of())
+                : backend.startHdfs(directory.resolve("hdfs"));
       }
       Gates gates = new Gates(directory.resolve("gates"), Gates.OF_AGENTS);
       ClusterPlan plan =
@@ -111,6 +114,9 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
         plan = gates.addTo(plan);
       }
       processes = LocalCluster.create(plan, backend, progress);
+      if (hdfs != null) {
+        processes.useHadoopSettings(hdfs.clientSettings());
+      }
       gates.watch(processes);
       processes.start();
       ChaosCluster cluster = new ChaosCluster(processes, backend, gates, hdfs);
@@ -210,7 +216,7 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
 
   @Override
   public List<String> stores() {
-    return hdfs == null ? List.of() : List.of(NAMENODE, DATANODE);
+    return hdfs == null ? List.of() : hdfs.servers();
   }
 
   @Override
@@ -221,7 +227,7 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
   @Override
   public long pid(String name) {
     if (hdfs != null && stores().contains(name)) {
-      return hdfs.pid(role(name));
+      return hdfs.pid(name);
     }
     return backend.pid(name, processes.pids().getOrDefault(name, 0L));
   }
@@ -239,7 +245,7 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
   @Override
   public void kill(String name) throws Exception {
     if (hdfs != null && stores().contains(name)) {
-      hdfs.kill(role(name));
+      hdfs.kill(name);
       return;
     }
     if (backend.pid(name, processes.child(name).pid()) != processes.child(name).pid()) {
@@ -269,7 +275,7 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
   @Override
   public void start(String name) throws Exception {
     if (hdfs != null && stores().contains(name)) {
-      hdfs.start(role(name));
+      hdfs.start(name);
     } else {
       processes.restart(name);
     }
@@ -356,8 +362,9 @@ public final class ChaosCluster implements Cluster, JobHandle.Cluster, AutoClose
     gates.openAll();
   }
 
-  private static HdfsServers.Role role(String name) {
-    return HdfsServers.Role.valueOf(name.toUpperCase(Locale.ROOT));
+  @Override
+  public Optional<HdfsPair> hdfsPair() {
+    return hdfs instanceof HdfsPair pair ? Optional.of(pair) : Optional.empty();
   }
 
   @Override

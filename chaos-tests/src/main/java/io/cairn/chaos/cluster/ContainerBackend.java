@@ -2,6 +2,7 @@ package io.cairn.chaos.cluster;
 
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.nemesis.Need;
+import io.cairn.cli.hdfs.HdfsProcesses;
 import io.cairn.process.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,6 +73,11 @@ final class ContainerBackend implements Backend {
     return backend;
   }
 
+  @Override
+  public HdfsProcesses startHdfs(Path directory) throws IOException, InterruptedException {
+    return ContainerHdfs.launch(name, directory, SUBNET + "2", SUBNET + "3");
+  }
+
   private static int number(String id) {
     return Integer.parseInt(id.substring(1)) + (id.startsWith("a") ? FIRST_AGENT : 0);
   }
@@ -130,7 +136,8 @@ final class ContainerBackend implements Backend {
     List<String> all = new ArrayList<>(List.of("docker", "run", "--rm", "--interactive"));
     all.addAll(List.of("--name", container, "--label", name, "--hostname", id));
     all.addAll(List.of("--network", name, "--ip", host(id), "--no-healthcheck"));
-    all.addAll(List.of("--user", Docker.run("id", "-u"), "--volume", cluster + ":" + cluster));
+    all.addAll(Docker.asThisUser());
+    all.addAll(List.of("--volume", cluster + ":" + cluster));
     for (Path path : seen) {
       all.addAll(List.of("--volume", path + ":" + path));
     }

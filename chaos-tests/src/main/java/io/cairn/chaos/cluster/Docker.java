@@ -3,6 +3,7 @@ package io.cairn.chaos.cluster;
 import io.cairn.chaos.faults.Shell;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Controls this machine's Docker engine through the {@code docker} command. */
@@ -34,6 +35,13 @@ final class Docker {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted: " + String.join(" ", command));
     }
+  }
+
+  /**
+   * Returns the options that run a container as this user, whose name Hadoop must be able to find.
+   */
+  static List<String> asThisUser() throws IOException {
+    return List.of("--user", run("id", "-u"), "--volume", "/etc/passwd:/etc/passwd:ro");
   }
 
   /** Removes all containers with this label and the network with this name, if they exist. */

@@ -20,14 +20,15 @@ public record Prerequisites(boolean inContainers, boolean onHdfs) {
 
   /** Returns why a feature is unavailable, or empty if it is available. */
   public Optional<String> reason(Need need) {
-    if (inContainers && Set.of(Need.CLOCKS, Need.DISKS, Need.SERVERS).contains(need)) {
+    if (inContainers
+        && Set.of(Need.CLOCKS, Need.DISKS, Need.SERVERS, Need.HDFS_PAIR).contains(need)) {
       return Optional.of("containers have no " + need.description());
     }
     try {
       return switch (need) {
         case NETWORK -> Optional.empty();
         case SERVERS -> Servers.missing();
-        case HDFS ->
+        case HDFS, HDFS_PAIR ->
             onHdfs ? Optional.empty() : Optional.of("the store is a directory; use --store hdfs");
         case CLOCKS ->
             FakeClock.missing().map(why -> "there are no " + need.description() + ": " + why);
@@ -59,9 +60,7 @@ public record Prerequisites(boolean inContainers, boolean onHdfs) {
     if (!plan.inContainers()) {
       return;
     }
-    if (plan.onHdfs()) {
-      throw new IllegalArgumentException("containers cannot reach HDFS; use --store file");
-    }
+
     containers()
         .ifPresent(
             why -> {

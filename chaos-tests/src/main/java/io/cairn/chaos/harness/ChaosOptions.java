@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /**
  * The options of a chaos run, as parsed from the command line. A run consists of rounds, each of
@@ -54,11 +55,12 @@ public record ChaosOptions(
       """
       Usage: bin/chaos [options]
 
-        --suite short|full|servers|operations|gray
+        --suite short|full|servers|hdfs|operations|gray
                              short (the default) injects six faults and takes a minute or two.
                              full injects every fault of the cluster, with HDFS as the store.
                              servers injects kills and faults of Kafka and PostgreSQL, and runs
                              the workload kafka-windows.
+                             hdfs injects faults of an HDFS with two NameNodes and three DataNodes.
                              operations sends random commands and signals to a cluster with too
                              few slots. It takes only --minutes, --rounds, --seed and --keep.
                              gray makes members sick, and heals them only after new output. It
@@ -81,7 +83,7 @@ public record ChaosOptions(
         --interval MILLIS    each job's checkpoint interval; default 1000
         --standby-copies 0|1 whether other agents keep copies of each job's state; default 0
         --store hdfs|file    the blob store; the default is hdfs for --suite full without
-                             containers, and file otherwise
+                             containers and for the faults of --suite hdfs, and file otherwise
         --json FILE          writes a summary as JSON
         --report FILE.html   writes a report with a timeline
         --keep DIR           the directory for logs and histories;
@@ -108,6 +110,12 @@ public record ChaosOptions(
           "kill-all-agents",
           "postgres-down+kill-agent",
           "kafka-unreachable+kill-leader");
+  private static final List<String> KILLS_BESIDE_HDFS =
+      List.of(
+          "datanode-freezes+kill-all-agents",
+          "datanode-slow+kill-leader",
+          "local-state-truncation",
+          "namenode-failover+kill-agent");
   private static final int SEEDS = 1_000_000;
 
   /** Makes immutable copies of the lists. */
@@ -125,15 +133,15 @@ public record ChaosOptions(
   public static ChaosOptions parse(List<String> arguments) {
     Arguments given = new Arguments(arguments);
     String suite = given.text("--suite", "short");
-    if (!Set.of("short", "full", "servers").contains(suite)) {
+    if (!Set.of("short", "full", "servers", "hdfs").contains(suite)) {
       throw new IllegalArgumentException(
-          "--suite is short, full, servers, operations or gray, not '" + suite + "'");
+          "--suite is short, full, servers, hdfs, operations or gray, not '" + suite + "'");
     }
     boolean full = suite.equals("full");
     boolean inContainers = given.isSecond("--backend", "processes", "containers");
-    boolean onHdfs =
-        given.isSecond("--store", "file", "hdfs", full && !inContainers ? "hdfs" : "file");
     List<String> nemeses = given.list("--nemesis", nemesesOf(suite));
+    boolean wantsHdfs = (full && !inContainers) || needsOf(nemeses).contains(Need.HDFS_PAIR);
+    boolean onHdfs = given.isSecond("--store", "file", "hdfs", wantsHdfs ? "hdfs" : "file");
     List<String> leftOut = new ArrayList<>();
     if (nemeses.isEmpty()) {
       nemeses = everything(new Prerequisites(inContainers, onHdfs), leftOut);
@@ -234,6 +242,15 @@ public record ChaosOptions(
    * faults of that suite depend on what the machine supports.
    */
   private static List<String> nemesesOf(String suite) {
+    if (suite.equals("hdfs")) {
+      Stream<String> failovers = Moments.names().stream().map(at -> "namenode-failover@" + at);
+      return Stream.of(
+              failovers,
+              Prerequisites.faultsOf(Need.HDFS_PAIR).stream(),
+              KILLS_BESIDE_HDFS.stream())
+          .flatMap(each -> each)
+          .toList();
+    }
     if (!suite.equals("servers")) {
       return suite.equals("full") ? List.of() : SHORT_NEMESES;
     }
@@ -271,14 +288,15 @@ public record ChaosOptions(
   }
 
   /**
-   * Returns every fault that this machine supports, except those of Kafka and PostgreSQL. The
-   * result also has some combinations of two faults. Adds the skipped faults to {@code leftOut}.
+   * Returns every fault that this machine supports, except those that have a suite of their own.
+   * The result also has some combinations of two faults. Adds the skipped faults to {@code
+   * leftOut}.
    */
   private static List<String> everything(Prerequisites prerequisites, List<String> leftOut) {
     List<String> all = new ArrayList<>(Nemeses.all().names());
     for (Need need : Need.values()) {
-      (need == Need.SERVERS
-              ? Optional.of("they are in --suite servers")
+      (need == Need.SERVERS || need == Need.HDFS_PAIR
+              ? Optional.of("they are in --suite " + (need == Need.SERVERS ? "servers" : "hdfs"))
               : prerequisites.reason(need))
           .ifPresent(
               why -> {

@@ -30,6 +30,12 @@ final class Rounds {
   private static final int LONGEST_EXTRA_MILLIS = 2_000;
   private static final int PROLONG_ONE_IN = 4;
 
+  /** A job has its usual pace when so many new checkpoints in a row have been quick. */
+  private static final int QUICK_CHECKPOINTS = 4;
+
+  /** This is less than a slow or frozen server adds to a checkpoint. */
+  private static final long QUICK_MILLIS = 3_000;
+
   private final ChaosCluster cluster;
   private final RunHistory runHistory;
   private final Moments moments;
@@ -63,7 +69,7 @@ final class Rounds {
       current.checkpoints = checkpoints(jobs);
       current.jobs = jobs.stream().map(JobHandle::name).toList();
       current.before = jobCounts(jobs);
-      inject(current, random);
+      inject(current, jobs, random);
     } catch (InjectionFailed missed) {
       current.missed = String.valueOf(missed.getMessage());
       current.injected = runHistory.now();
@@ -96,7 +102,7 @@ final class Rounds {
         : OutputChecker.Excuse.COMMITS;
   }
 
-  private void inject(CurrentRound current, Random random) throws Exception {
+  private void inject(CurrentRound current, List<JobHandle> jobs, Random random) throws Exception {
     current.injected = runHistory.now();
     Fault fault = current.nemesis.inject(cluster, random);
     try {
@@ -111,7 +117,13 @@ final class Rounds {
           awaitDecided(pending);
         }
       }
-      if (!fault.minDuration().isZero()) {
+      if (fault.lastsUntilProgress()) {
+        endure(fault, jobs);
+        current.evidence +=
+            ", and the jobs were at their pace after "
+                + (runHistory.now() - current.injected)
+                + " ms";
+      } else if (!fault.minDuration().isZero()) {
         // Keep the fault for its minimum duration.
         LockSupport.parkNanos(fault.minDuration().toNanos());
       } else if (!fault.keepsClusterAvailable() && random.nextInt(PROLONG_ONE_IN) == 0) {
@@ -122,6 +134,37 @@ final class Rounds {
       fault.heal();
       current.healed = runHistory.add("healed", Map.of("name", current.nemesis.name()));
     }
+  }
+
+  private static void endure(Fault fault, List<JobHandle> jobs) throws Exception {
+    long since = System.currentTimeMillis();
+    while (true) {
+      boolean reported = fault.inspect();
+      List<String> slow =
+          jobs.stream().filter(job -> !hasUsualPace(job, since)).map(JobHandle::name).toList();
+      if (reported && slow.isEmpty()) {
+        return;
+      }
+      if (System.currentTimeMillis() - since > ChaosJobs.BOUND.toMillis()) {
+        throw new AssertionError(
+            slow.isEmpty() ? "no alarm names the fault" : "the fault still holds up " + slow);
+      }
+      TimeUnit.SECONDS.sleep(1); // Each look lists the whole store.
+    }
+  }
+
+  private static boolean hasUsualPace(JobHandle job, long sinceMillis) {
+    return Await.answer(ChaosJobs.BOUND, job::checkpoints, "the checkpoints of " + job.name())
+            .stream()
+            .filter(CheckpointInfo::hasEnded)
+            .limit(QUICK_CHECKPOINTS)
+            .filter(
+                one ->
+                    one.cause() == null
+                        && one.requestedAt() > sinceMillis
+                        && one.durationMillis() < QUICK_MILLIS)
+            .count()
+        == QUICK_CHECKPOINTS;
   }
 
   /**

@@ -5,6 +5,7 @@ import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.servers.Servers;
+import io.cairn.cli.hdfs.HdfsPair;
 import io.cairn.process.HostPort;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
@@ -114,6 +115,11 @@ public interface Cluster {
 
   /** Returns the data disk of a coordinator or agent, or empty if no disk fault was requested. */
   default Optional<SmallDisk> disk(String name) {
+    return Optional.empty();
+  }
+
+  /** Returns the highly available HDFS, or empty if no fault needs it. */
+  default Optional<HdfsPair> hdfsPair() {
     return Optional.empty();
   }
 

@@ -62,6 +62,26 @@ record CombinedNemesis(List<Nemesis> parts) implements Nemesis {
     }
 
     @Override
+    public boolean lastsUntilProgress() {
+      return parts.stream().anyMatch(Fault::lastsUntilProgress);
+    }
+
+    /** The jobs cannot make progress without the processes that the other faults have killed. */
+    @Override
+    public boolean inspect() throws Exception {
+      boolean reported = true;
+      for (Fault part : parts) {
+        if (!part.lastsUntilProgress()) {
+          part.heal();
+        }
+      }
+      for (Fault part : parts) {
+        reported &= part.inspect();
+      }
+      return reported;
+    }
+
+    @Override
     public void heal() throws Exception {
       for (Fault part : parts) {
         part.heal();

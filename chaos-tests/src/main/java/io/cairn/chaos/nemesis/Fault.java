@@ -30,6 +30,21 @@ public interface Fault {
     return Duration.ZERO;
   }
 
+  /** Returns whether the fault stays until the jobs complete checkpoints at their usual pace. */
+  default boolean lastsUntilProgress() {
+    return false;
+  }
+
+  /**
+   * Is called again and again while such a fault lasts.
+   *
+   * @return whether the cluster has reported the fault, if it must
+   * @throws AssertionError if the cluster has done something wrong
+   */
+  default boolean inspect() throws Exception {
+    return true;
+  }
+
   /**
    * Ends the fault and restarts the processes that it stopped. Does not wait until they are ready.
    * A second call does nothing.

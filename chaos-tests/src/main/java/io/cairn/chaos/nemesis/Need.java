@@ -14,6 +14,8 @@ public enum Need {
   /** The blob store is HDFS, whose servers can be killed. */
   HDFS("servers of a store"),
 
+  /** The blob store is an HDFS with two NameNodes and three DataNodes. */
+  HDFS_PAIR("highly available HDFS"),
   /** Jobs use a Kafka broker and a PostgreSQL server that can be made to fail. */
   SERVERS("Kafka and PostgreSQL");
 

@@ -59,6 +59,9 @@ public final class Nemeses {
     for (StoreFiles files : StoreFiles.values()) {
       all.add(new NamedNemesis(kebab(files), files));
     }
+    for (HdfsFaults fault : HdfsFaults.values()) {
+      all.add(new NamedNemesis(kebab(fault), fault));
+    }
     for (ServerFault.Kind kind : ServerFault.Kind.values()) {
       all.add(new ServerFault("kafka-" + kebab(kind), Servers::kafka, kind));
       all.add(new ServerFault("postgres-" + kebab(kind), Servers::postgres, kind));

@@ -121,10 +121,10 @@ enum Victims {
   }
 
   private static List<String> store(Cluster cluster, String server) throws InjectionFailed {
-    if (!cluster.stores().contains(server)) {
+    if (cluster.stores().isEmpty()) {
       throw new InjectionFailed(
           "the store is a directory and has no " + server + "; use --store hdfs");
     }
-    return List.of(server);
+    return cluster.stores().stream().filter(name -> name.startsWith(server)).limit(1).toList();
   }
 }

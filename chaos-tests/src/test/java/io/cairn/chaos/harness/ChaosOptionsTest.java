@@ -72,6 +72,8 @@ class ChaosOptionsTest {
     Set<Need> possible = EnumSet.allOf(Need.class);
     possible.removeIf(need -> new Prerequisites(false, true).reason(need).isPresent());
     possible.remove(Need.SERVERS);
+    possible.remove(Need.HDFS_PAIR);
+    assertEquals(Set.of(Need.HDFS_PAIR), parse("--suite hdfs").clusterPlan().needs());
     assertEquals(possible, parse("--suite full").clusterPlan().needs());
     assertEquals(
         Set.of(Need.NETWORK), parse("--suite full --backend containers").clusterPlan().needs());

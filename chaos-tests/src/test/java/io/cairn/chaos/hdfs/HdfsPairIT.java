@@ -2,10 +2,13 @@ package io.cairn.chaos.hdfs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.cli.hdfs.HdfsPair;
+import io.cairn.cli.hdfs.HdfsProcesses;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import io.cairn.storage.snapshot.SegmentUploader;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
@@ -48,6 +51,7 @@ class HdfsPairIT {
     @Override
     public void inject() throws Exception {
       if (half.await(60, TimeUnit.SECONDS)) {
+        pair.kill(pair.active());
         pair.failOver();
         reached = true;
       }
@@ -70,28 +74,27 @@ class HdfsPairIT {
   @Test
   void aCheckpointOutlivesTheActiveNameNode() throws Exception {
     Random random = new Random(1);
-    try (HdfsPair pair = HdfsPair.start(dir.resolve("hdfs"));
+    try (HdfsPair pair = HdfsPair.launch(dir.resolve("hdfs"), Map.of());
         BlobStore store =
             BlobStores.open(
                 URI.create(pair.uri() + "/cairn"),
-                Map.of(
-                    BlobStores.HADOOP_CONF_DIR,
-                    pair.context().toString(),
-                    "dfs.replication",
-                    "1",
-                    "dfs.blocksize",
-                    "1048576"));
+                Map.of(BlobStores.HADOOP_CONF_DIR, siteOf(pair), "dfs.blocksize", "1048576"));
         SegmentUploader uploader = new SegmentUploader(store, HdfsFaultsIT.RETRYING)) {
       uploader.start();
       UploadsUnderFault uploads = new UploadsUnderFault(dir, store, uploader);
       for (int round = 0; round < ROUNDS; round++) {
         CheckpointId id = uploads.checkpoint(random, new FailOver(pair));
-        pair.restartStandby();
+        pair.start(pair.standby());
         uploads.restore(id);
       }
       assertEquals(ROUNDS, uploads.reached(), "each kill met an upload");
       assertEquals(ROUNDS, uploads.completed(), "each checkpoint outlived it");
       uploads.cleanUp();
     }
+  }
+
+  private String siteOf(HdfsPair pair) throws IOException {
+    HdfsProcesses.write(pair.clientSettings(), dir.resolve("hdfs-site.xml"));
+    return dir.toString();
   }
 }

@@ -4,7 +4,6 @@ import io.cairn.process.FreePorts;
 import io.cairn.process.launch.ChildProcess;
 import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Signal;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -16,9 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
-import org.apache.hadoop.fs.FileSystem;
-import org.apache.hadoop.hdfs.DistributedFileSystem;
-import org.apache.hadoop.hdfs.protocol.HdfsConstants;
 
 /**
  * Runs Hadoop's NameNode and one DataNode in separate processes on fixed loopback ports, so that
@@ -27,13 +23,17 @@ import org.apache.hadoop.hdfs.protocol.HdfsConstants;
  *
  * <p>Only one thread may use an instance. The servers end when this process ends.
  */
-public final class HdfsServers implements Closeable {
+public final class HdfsServers implements HdfsProcesses {
   private static final Duration START_BOUND = Duration.ofSeconds(90);
 
   /** Identifies one of the two servers. */
   public enum Role {
     NAMENODE,
     DATANODE;
+
+    static Role of(String word) {
+      return valueOf(word.toUpperCase(Locale.ROOT));
+    }
 
     String word() {
       return name().toLowerCase(Locale.ROOT);
@@ -85,18 +85,21 @@ public final class HdfsServers implements Closeable {
   /**
    * Starts a process that runs {@link HdfsServerMain}, and returns without waiting for it.
    *
-   * @param what the action: {@code format}, {@code namenode} or {@code datanode}
+   * @param what the action of {@link HdfsServerMain}
    * @param conf the Hadoop configuration file
    * @param directory the directory for the process's log
    */
-  public static ChildProcess launch(String what, Path conf, Path directory) throws IOException {
+  static ChildProcess launch(String what, Path conf, Path directory, String... options)
+      throws IOException {
     return Jvm.ofCairn()
         .with("-Xmx512m", "-XX:+UseSerialGC", "-Dcairn.log.others=WARN")
+        .with(options)
         .launch(HdfsServerMain.class, what, conf.toString())
         .start(what, directory.resolve(what + ".log"));
   }
 
   /** Returns the root of the file system, {@code hdfs://127.0.0.1:PORT}. */
+  @Override
   public URI uri() {
     return uri;
   }
@@ -106,6 +109,16 @@ public final class HdfsServers implements Closeable {
     ChildProcess process = launch(role.word(), conf, directory);
     processes.put(role, process);
     process.awaitReady(START_BOUND);
+  }
+
+  @Override
+  public void start(String server) throws IOException, InterruptedException {
+    start(Role.of(server));
+  }
+
+  @Override
+  public void kill(String server) throws InterruptedException {
+    kill(Role.of(server));
   }
 
   /** Kills a server with SIGKILL, and waits until its process has ended. */
@@ -126,38 +139,15 @@ public final class HdfsServers implements Closeable {
     signal(role, Signal.CONT);
   }
 
-  /**
-   * Waits until a DataNode has reported its disks and the NameNode has left safe mode.
-   *
-   * @throws IOException if that takes more than 90 seconds
-   */
-  public void awaitWritable() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + START_BOUND.toNanos();
-    Configuration client = new Configuration();
-    client.set("ipc.client.connect.max.retries", "1");
-    client.set("ipc.client.rpc-timeout.ms", "5000");
-    String trouble = "";
-    while (System.nanoTime() < deadline) {
-      try (FileSystem files = FileSystem.newInstance(uri, client)) {
-        DistributedFileSystem hdfs = (DistributedFileSystem) files;
-        boolean safe = hdfs.setSafeMode(org.apache.hadoop.fs.SafeModeAction.GET);
-        int live = hdfs.getDataNodeStats(HdfsConstants.DatanodeReportType.LIVE).length;
-        if (!safe && live > 0 && hdfs.getStatus().getCapacity() > 0) {
-          return;
-        }
-        trouble = live + " DataNodes, safe mode " + safe;
-      } catch (IOException e) {
-        trouble = e.toString();
-      }
-      Thread.sleep(50);
-    }
-    throw new IOException("HDFS at " + uri + " cannot be written: " + trouble);
-  }
-
   /** Returns the process id of a server, or 0 if the server is not running. */
   public long pid(Role role) {
     ChildProcess process = processes.get(role);
     return process == null ? 0 : process.pid();
+  }
+
+  @Override
+  public long pid(String server) {
+    return pid(Role.of(server));
   }
 
   private void signal(Role role, Signal signal) throws IOException, InterruptedException {

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * The shipped image in containers: three coordinators, two agents and HDFS on a network of their
  * own. Its leader is killed, cut off and paused in the middle of a checkpoint, which completes
- * under its id; no task restarts, nothing is aborted, and in the end the output on HDFS is exact.
+ * under its id; no task restarts, and nothing is aborted. Then the leader and an agent are killed
+ * together. In the end the output on HDFS is exact.
  */
 @Tag("containers")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class ContainersIT {
   private static final Duration BOUND = ContainerCluster.BOUND;
   private static final Duration FINISH_BOUND = Duration.ofMinutes(5);
-  private static final long REPEAT = 24;
+  private static final long REPEAT = 36;
   private static final long FLIGHTS_PER_SECOND = 2_500;
 
   private @Nullable ContainerCluster cluster;
@@ -135,6 +136,22 @@ class ContainersIT {
 
   @Test
   @Order(4)
+  void theJobOutlivesTheKillOfItsLeaderAndAnAgentInOneCheckpoint() throws Exception {
+    String agent = job.info().placement().get(0).agent();
+    InFlight inFlight = awaitSomeAcks();
+    running().kill(inFlight.leader());
+    running().kill(agent);
+    running().restart(agent);
+    JobHandle seen = jobAt(others(inFlight.leader()));
+    seen.await("its tasks have restarted", now -> now.attempt() > 1);
+    seen.awaitDecided(inFlight.checkpoint());
+    awaitProgress(others(inFlight.leader()));
+    running().restart(inFlight.leader());
+    Leaders.awaitEqualStates(BOUND, admin(ContainerCluster.coordinators()));
+  }
+
+  @Test
+  @Order(5)
   void theOutputOnHdfsIsExact() throws Exception {
     goOnAtFullSpeed();
     job.within(FINISH_BOUND).awaitFinished();
