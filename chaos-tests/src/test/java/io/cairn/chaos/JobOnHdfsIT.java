@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.agent.snapshot.Directories;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.cli.hdfs.HadoopFiles;
 import io.cairn.cli.hdfs.HdfsServers;
@@ -25,6 +26,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.crypto.key.KeyProvider;
+import org.apache.hadoop.crypto.key.KeyProviderFactory;
+import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
@@ -36,13 +40,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A job whose checkpoints and output are in an HDFS with small limits. */
+/**
+ * A job whose checkpoints and output are in an HDFS with small limits. The checkpoints are in an
+ * encryption zone.
+ */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JobOnHdfsIT {
   private static final Map<String, String> SITE =
       Map.of("dfs.replication", "1", "dfs.namenode.fs-limits.max-directory-items", "24");
   private static final int MEASURED = 10;
+  private static final String KEYS = "hadoop.security.key.provider.path";
 
   private HdfsServers hdfs;
   private DistributedFileSystem files;
@@ -55,8 +63,11 @@ class JobOnHdfsIT {
     http = "127.0.0.1:" + FreePorts.find(1).get(0);
     Map<String, String> servers = new HashMap<>(SITE);
     servers.put("dfs.namenode.http-address", http);
+    servers.put(KEYS, createKey(directory));
     hdfs = HdfsServers.start(directory.resolve("hdfs"), servers);
     files = (DistributedFileSystem) FileSystem.newInstance(hdfs.uri(), new Configuration());
+    files.mkdirs(new Path("/cairn"));
+    files.createEncryptionZone(new Path("/cairn"), "cairn");
     jar = JobJar.of(PaddedNumbers.class, directory);
     ClusterPlan plan =
         ClusterPlan.small("on-hdfs", ClusterPlan.Store.FILE, false)
@@ -65,6 +76,20 @@ class JobOnHdfsIT {
     cluster = LocalCluster.create(plan, new Unhurried() {}, System.out::println);
     cluster.useHadoopSettings(SITE);
     cluster.startOn(hdfs.uri() + "/cairn");
+  }
+
+  /**
+   * Returns the address of a new key store. Each use of its key derives a password, here cheaply.
+   */
+  private static String createKey(java.nio.file.Path directory) throws Exception {
+    System.setProperty("jdk.jceks.iterationCount", "10000");
+    Configuration conf = new Configuration();
+    conf.set(KEYS, "jceks://file" + directory.resolve("keys.jceks"));
+    try (KeyProvider keys = KeyProviderFactory.getProviders(conf).get(0)) {
+      keys.createKey("cairn", new KeyProvider.Options(conf));
+      keys.flush();
+    }
+    return conf.get(KEYS);
   }
 
   @AfterAll
@@ -105,22 +130,51 @@ class JobOnHdfsIT {
     job.set("timeoutMillis", 600_000);
     files.setQuota(new Path("/cairn"), HdfsConstants.QUOTA_RESET, HdfsConstants.QUOTA_DONT_SET);
     job.awaitCompletedCount(job.info().counts().completed() + 1);
+    assertExact(job, "/archive", "/out/committed");
+  }
+
+  @Test
+  void anAgentWithoutItsDiskRestoresFromTheZoneAfterAReaderHasTakenTheOutput() throws Exception {
+    JobHandle job = run("restored");
+    job.set("maxRestarts", 10);
+    job.await(
+        "it has output",
+        () -> job.takeCheckpoint() > 2 && files.exists(new Path("/restored/committed")));
+    job.await(
+        "its output is committed",
+        () -> files.listStatus(new Path("/restored/pending")).length == 0);
+    FileStatus[] segments = files.listStatus(new Path("/cairn/jobs/" + job.id() + "/segments"));
+    assertTrue(segments[0].isEncrypted());
+
+    cluster.kill("a1");
+    Directories.delete(cluster.dataDir("a1"));
+    assertTrue(files.rename(new Path("/restored/committed"), new Path("/taken")));
+    cluster.restart("a1");
+
+    job.await("it runs again", now -> now.attempt() > 1 && now.state().equals("RUNNING"));
+    job.await(
+        "it has new output",
+        () -> job.takeCheckpoint() > 0 && files.exists(new Path("/restored/committed")));
+    assertExact(job, "/taken", "/restored/committed");
+  }
+
+  private void assertExact(JobHandle job, String... directories) throws IOException {
     job.drain();
     job.awaitFinished();
 
-    List<Long> numbers = new ArrayList<>();
-    for (String directory : List.of("/archive", "/out/committed")) {
+    List<String> lines = new ArrayList<>();
+    for (String directory : directories) {
       HadoopFiles.forEach(
           hdfs.uri().resolve(directory),
           Map.of(),
-          (name, in) ->
-              new String(in.readAllBytes(), UTF_8)
-                  .lines()
-                  .forEach(line -> numbers.add(Long.parseLong(line.split(",", -1)[0]))));
+          (name, in) -> new String(in.readAllBytes(), UTF_8).lines().forEach(lines::add));
     }
     assertEquals(
-        LongStream.range(0, Math.max(1, numbers.size())).boxed().toList(),
-        numbers.stream().sorted().toList());
+        LongStream.range(0, Math.max(1, lines.size()))
+            .mapToObj(number -> number + "," + (number - PaddedNumbers.KEYS))
+            .sorted()
+            .toList(),
+        lines.stream().sorted().toList());
   }
 
   private void awaitAlarm(String kind, String cause) {

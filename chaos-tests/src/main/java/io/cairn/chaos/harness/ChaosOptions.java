@@ -263,6 +263,9 @@ public record ChaosOptions(
     if (ofServers || suite.equals("servers")) {
       return List.of(Workloads.KAFKA_WINDOWS);
     }
+    if (suite.equals("hdfs")) {
+      return List.of("bank", "sequence"); // The registers do not use the store.
+    }
     return suite.equals("full")
         ? Workloads.NAMES.stream().filter(name -> !name.equals(Workloads.KAFKA_WINDOWS)).toList()
         : SHORT_WORKLOADS;

@@ -165,9 +165,9 @@ class SickDataNodesIT {
     hanging.addAll(hdfs.servers().getDataNodes().subList(0, 2));
     assertThrows(IOException.class, () -> write("first"));
 
-    write("first");
+    write("again");
 
-    assertEquals(List.of(hdfs.servers().getDataNodes().get(2)), holders("first"));
+    assertEquals(List.of(hdfs.servers().getDataNodes().get(2)), holders("again"));
     assertEquals(
         List.of("keeps new files without redundancy", "is avoided", "is avoided"),
         BlobStores.warnings().stream().map(StoreWarning::what).toList());

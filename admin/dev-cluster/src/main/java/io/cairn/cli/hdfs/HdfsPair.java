@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,8 +20,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
-import org.apache.hadoop.crypto.key.KeyProvider;
-import org.apache.hadoop.crypto.key.KeyProviderFactory;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.LocatedFileStatus;
 import org.apache.hadoop.fs.RemoteIterator;
@@ -37,17 +34,15 @@ import org.apache.hadoop.ipc.RPC;
 
 /**
  * Runs HDFS as companies do, with a process for each server: two NameNodes, three JournalNodes and
- * three DataNodes. The directory {@code /cairn} is an encryption zone. Timeouts, heartbeats and the
- * placement of blocks keep Hadoop's defaults. This class chooses the active NameNode, as a failover
- * controller would.
+ * three DataNodes. Timeouts, heartbeats and the placement of blocks keep Hadoop's defaults. This
+ * class chooses the active NameNode, as a failover controller would.
  */
 public final class HdfsPair implements HdfsProcesses {
   public static final List<String> DATANODES = List.of("datanode1", "datanode2", "datanode3");
   private static final List<String> NAMENODES = List.of("namenode1", "namenode2");
   private static final List<String> JOURNALS =
       List.of("journalnode1", "journalnode2", "journalnode3");
-  private static final String ZONE = "/cairn";
-  private static final String KEYS = "hadoop.security.key.provider.path";
+
   private static final int PORTS = 2 * 2 + 3 * 2 + 3 * 3;
   private static final Duration BOUND = Duration.ofMinutes(3);
 
@@ -90,7 +85,7 @@ public final class HdfsPair implements HdfsProcesses {
     client.put("dfs.ha.namenodes.pair", String.join(",", NAMENODES));
     client.put(
         "dfs.client.failover.proxy.provider.pair", ConfiguredFailoverProxyProvider.class.getName());
-    client.put(KEYS, "jceks://file" + directory.resolve("keys.jceks"));
+
     for (String server : NAMENODES) {
       client.put("dfs.namenode.rpc-address.pair." + server, address(server));
       client.put("dfs.namenode.http-address.pair." + server, freeAddress());
@@ -125,11 +120,7 @@ public final class HdfsPair implements HdfsProcesses {
   }
 
   private void startAll() throws IOException, InterruptedException {
-    try (KeyProvider keys = KeyProviderFactory.getProviders(clientConf()).get(0)) {
-      keys.createKey(
-          "cairn", new SecureRandom().generateSeed(16), new KeyProvider.Options(clientConf()));
-      keys.flush();
-    }
+
     startTogether(JOURNALS);
     run("format", active).awaitSuccess(BOUND);
     Path formatted = directory.resolve(active).resolve("dfs");
@@ -142,10 +133,6 @@ public final class HdfsPair implements HdfsProcesses {
     startTogether(servers());
     nameNode(active, HAServiceProtocol::transitionToActive);
     awaitWritable();
-    try (DistributedFileSystem files = connect()) {
-      files.mkdirs(new org.apache.hadoop.fs.Path(ZONE));
-      files.createEncryptionZone(new org.apache.hadoop.fs.Path(ZONE), "cairn");
-    }
   }
 
   private void startTogether(List<String> servers) throws IOException {
@@ -226,11 +213,11 @@ public final class HdfsPair implements HdfsProcesses {
     }
   }
 
-  /** Returns the closed files of the zone that have a block on fewer than two disks. */
+  /** Returns the closed files that have a block on fewer than two disks. */
   public List<String> singleReplicas() throws IOException {
     List<String> single = new ArrayList<>();
     try (DistributedFileSystem files = connect()) {
-      search(files, new org.apache.hadoop.fs.Path(ZONE), single);
+      search(files, new org.apache.hadoop.fs.Path("/"), single);
     }
     return single;
   }
