@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class MonitoringIT {
   private static final String SOURCE = "source-numbers-\\w+/0";
+  private static final String SOURCE_NAME = "\"Source: numbers[^\"]*\"/0";
 
   @Test
   void aFlinkJobShowsItsBottleneckLagWatermarkAlarmsAndMetrics() throws Exception {
@@ -39,10 +40,11 @@ class MonitoringIT {
           });
 
       String shown = cluster.cairn("job", "show", job.name()).replaceAll("\\s+", " ");
-      assertHas("slow-\\w+/\\d is busy \\d+ % at .* and backpressures " + SOURCE, shown);
+      assertHas(
+          "\"slow -> [^\"]+\"/\\d is busy \\d+ % at .* and backpressures " + SOURCE_NAME, shown);
       assertHas("which has read 0 % of its input", shown);
-      assertHas("2023-11-14 22:\\S+ UTC, .* behind; held by " + SOURCE, shown);
-      assertHas("windows-\\w+ drops late records", shown);
+      assertHas("2023-11-14 22:\\S+ UTC, .* behind; held by " + SOURCE_NAME, shown);
+      assertHas("\"windows -> [^\"]+\" drops late records", shown);
       job.await(
           "the cluster has the alarm, and no other",
           () ->

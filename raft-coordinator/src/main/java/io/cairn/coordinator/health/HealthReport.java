@@ -81,6 +81,7 @@ final class HealthReport {
     explained = AgentAlarms.explained(answers, explained, now);
     explained = RegistrationAlarms.explained(answers, explained, now);
     explained = StoreAlarms.explained(answers, explained, now);
+    explained = NamedAlarms.of(state, explained);
     this.verdict = RankedAlarms.of(SupervisorAdvice.fitted(explained, SUPERVISOR));
   }
 

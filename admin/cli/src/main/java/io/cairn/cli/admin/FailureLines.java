@@ -5,9 +5,12 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.cli.terminal.Colours;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Words;
+import io.cairn.process.OperatorNames;
 import io.cairn.process.VisibleText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Renders a job's failures for {@code cairn job show}. This class has no side effects. */
@@ -28,7 +31,7 @@ final class FailureLines {
     if (failing == null || !failing.restartLoop()) {
       return List.of();
     }
-    String who = failing.operator().isEmpty() ? "the job" : failing.operator();
+    String who = who(job, failing.operator());
     return List.of(
         look.paint(Colours.RED, "!! restart loop")
             + ": %s keeps failing; %s so far"
@@ -47,7 +50,7 @@ final class FailureLines {
     for (FailureInfo failure : job.failures()) {
       boolean newest = lines.isEmpty();
       lines.add("");
-      lines.add(heading(failure, look));
+      lines.add(heading(job, failure, look));
       int times = look.wide() ? Integer.MAX_VALUE : newest ? 3 : 1;
       failure.occurrences().stream().limit(times).forEach(one -> lines.add(occurrence(one, look)));
       if (failure.stackTrace().isEmpty()) {
@@ -63,8 +66,14 @@ final class FailureLines {
     return lines;
   }
 
-  private static String heading(FailureInfo failure, Look look) {
-    String who = failure.operator().isEmpty() ? "the job" : failure.operator();
+  private static String who(JobInfo job, String operator) {
+    Map<String, String> descriptions = new HashMap<>();
+    job.operators().forEach(one -> descriptions.put(one.id(), one.description()));
+    return operator.isEmpty() ? "the job" : OperatorNames.of(descriptions).in(operator);
+  }
+
+  private static String heading(JobInfo job, FailureInfo failure, Look look) {
+    String who = who(job, failure.operator());
     return failure.count() == 1
         ? who + " failed once:"
         : "%s failed %s, first %s:"

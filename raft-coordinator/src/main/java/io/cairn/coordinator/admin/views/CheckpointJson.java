@@ -17,6 +17,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.progress.ShownNames;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ final class CheckpointJson {
     boolean named = cause.hasTask() && graph.hasTask(cause.task());
     return new CheckpointInfo.Cause(
         cause.reason().name(),
-        cause.detail(),
+        ShownNames.in(graph, cause.detail()),
         named ? cause.task() : null,
         named ? graph.operatorOf(cause.task()).id() : null,
         named ? graph.instanceOf(cause.task()) : null,
@@ -135,22 +136,25 @@ final class CheckpointJson {
         slowest.localMillis(),
         slowest.uploadMillis(),
         slowest.overtakenBytes(),
-        reason(checkpoint),
+        reason(inputs),
         checkpoint.cause() == null ? null : cause(inputs.graph(), checkpoint.cause()),
         checkpoint.savepoint() == null ? null : checkpoint.savepoint().name(),
         checkpoint.salvage().isEmpty() ? null : checkpoint.salvage(),
         SlowestJson.of(inputs),
-        FlinkNames.of(checkpoint, durationMillis, uploadedBytes, reason(checkpoint)),
+        FlinkNames.of(checkpoint, durationMillis, uploadedBytes, reason(inputs)),
         // In a list of checkpoints, the field has the number of tasks instead of the tasks.
         inputs.detailed() ? rows(inputs, live) : new EmbeddedList<>(checkpoint.taskCount()));
   }
 
-  private static String reason(CheckpointState checkpoint) {
+  private static String reason(Inputs inputs) {
+    CheckpointState checkpoint = inputs.checkpoint();
     if (checkpoint.abort() == null) {
       return "";
     }
     String name = checkpoint.abort().name();
-    return checkpoint.detail().isEmpty() ? name : name + ": " + checkpoint.detail();
+    return checkpoint.detail().isEmpty()
+        ? name
+        : name + ": " + ShownNames.in(inputs.graph(), checkpoint.detail());
   }
 
   private static long underWay(JobId job, CheckpointState checkpoint, LiveProgress live) {

@@ -4,6 +4,7 @@ import io.cairn.admin.answer.FailureInfo;
 import io.cairn.coordinator.checkpoint.failure.Failure;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.progress.FailingJob;
+import io.cairn.coordinator.progress.ShownNames;
 import io.cairn.process.PrivateText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +20,15 @@ final class FailureJson {
   }
 
   static List<FailureInfo> history(JobState job) {
-    return job.counters().history().groups().stream().map(FailureJson::group).toList();
+    return job.counters().history().groups().stream().map(group -> group(job, group)).toList();
   }
 
-  private static FailureInfo group(Failure group) {
+  private static FailureInfo group(JobState job, Failure group) {
     boolean unmarked = !group.operator().isEmpty() && !PrivateText.isMarked(group.reason());
     return new FailureInfo(
         group.operator(),
         // A report may be proposed just before the cluster reaches the level that has marks.
-        unmarked ? PrivateText.ofError(group.reason()) : group.reason(),
+        unmarked ? PrivateText.ofError(group.reason()) : ShownNames.in(job, group.reason()),
         group.trace(),
         group.count(),
         group.firstWallMillis(),

@@ -28,6 +28,7 @@ import io.cairn.coordinator.http.EmbeddedList;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.progress.FailingJob;
+import io.cairn.coordinator.progress.ShownNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -97,7 +98,7 @@ final class JobJson {
     String reason =
         failing == FailingJob.RESTART_LOOP
             ? "waits until the restart loop is over"
-            : job.scaling().reason();
+            : ShownNames.in(job, job.scaling().reason());
     return new JobInfo.Scaling(
         policy.get(Setting.MIN_PARALLELISM),
         policy.get(Setting.MAX_PARALLELISM),
@@ -182,7 +183,7 @@ final class JobJson {
         OperatorChains.of(job.spec().graph(), inputs.formatLevel()).count(),
         Slots.running(job),
         job.counters().restarts(),
-        job.reason(),
+        ShownNames.in(job, job.reason()),
         job.counters().reasonWallMillis(),
         FailureJson.failing(job, inputs.failing()),
         inputs.placement() == null ? List.of() : FailureJson.history(job),

@@ -14,6 +14,7 @@ import io.cairn.coordinator.progress.FailingJob;
 import io.cairn.coordinator.progress.JobProgress;
 import io.cairn.coordinator.progress.ProgressText;
 import io.cairn.coordinator.progress.RecentPaces;
+import io.cairn.coordinator.progress.ShownNames;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskPace;
 import io.cairn.coordinator.progress.Trouble;
@@ -203,7 +204,7 @@ public final class JobPaces {
     long ahead = Watermarks.aheadMillis(job, System.currentTimeMillis());
     return new JobPace(
         state.id().value(),
-        steady ? ProgressText.of(job, troubles) : failing.text(state),
+        ShownNames.in(state, steady ? ProgressText.of(job, troubles) : failing.text(state)),
         rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
         pace == null ? null : job.graph().taskName(busiest),
         pace == null ? null : busyPercent(pace),

@@ -12,6 +12,7 @@ import io.cairn.coordinator.progress.FlowRates;
 import io.cairn.coordinator.progress.HealthFigures;
 import io.cairn.coordinator.progress.JobProgress;
 import io.cairn.coordinator.progress.ProgressText;
+import io.cairn.coordinator.progress.ShownNames;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskPace;
 import io.cairn.coordinator.progress.Trouble;
@@ -32,7 +33,19 @@ final class ProgressJson {
       List<JobTrouble> all = new ArrayList<>();
       ofOutput.forEach(trouble -> all.add(JobTroubles.describe(job, trouble)));
       all.addAll(ofCopies);
-      return all;
+      return all.stream().map(trouble -> named(job, trouble)).toList();
+    }
+
+    private static JobTrouble named(JobState job, JobTrouble trouble) {
+      return new JobTrouble(
+          trouble.job(),
+          trouble.kind(),
+          trouble.operator(),
+          trouble.severity(),
+          ShownNames.in(job, trouble.what()),
+          ShownNames.in(job, trouble.why()),
+          trouble.forMillis(),
+          ShownNames.in(job, trouble.next()));
     }
   }
 
@@ -66,7 +79,7 @@ final class ProgressJson {
     FailingJob failing = FailingJob.of(state, nowMillis);
     // What a failing job has read is read again after the restart, so its lag would mislead.
     boolean steady = failing == FailingJob.NO;
-    String time = WatermarkText.of(job, nowMillis);
+    String time = ShownNames.in(state, WatermarkText.of(job, nowMillis));
     List<ProgressInfo.Task> tasks = new ArrayList<>();
     int first = 0;
     for (OperatorNode node : job.graph().operators()) {
@@ -80,7 +93,8 @@ final class ProgressJson {
     }
     OptionalDouble rate = job.recordsPerSecond();
     return new ProgressInfo(
-        steady ? ProgressText.of(job, troubles.ofOutput()) : failing.text(state),
+        ShownNames.in(
+            state, steady ? ProgressText.of(job, troubles.ofOutput()) : failing.text(state)),
         job.slowest().map(slowest -> job.graph().taskName(slowest.task())).orElse(null),
         steady ? input(job.input()) : null,
         steady && job.caughtUpInMillis().isPresent() ? job.caughtUpInMillis().getAsLong() : null,

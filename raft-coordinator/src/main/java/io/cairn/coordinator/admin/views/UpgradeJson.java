@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
+import io.cairn.coordinator.progress.ShownNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ final class UpgradeJson {
         : new JobInfo.Upgrade(
             upgrade.id(),
             upgrade.status().name(),
-            upgrade.reason(),
+            ShownNames.in(job, upgrade.reason()),
             upgrade.cut().value(),
             upgrade.before().jarSha256(),
             upgrade.request().spec().jarSha256(),
