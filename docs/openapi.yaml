@@ -50,6 +50,24 @@ paths:
       responses:
         "200": {description: "The caller. Without authentication, `name` is empty and every caller is an admin", content: {application/json: {schema: {$ref: "#/components/schemas/WhoAmI"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /timeline:
+    get:
+      operationId: timeline
+      x-role: viewer
+      tags: [cluster]
+      summary: List the rare events of the cluster, oldest first
+      parameters:
+        - {$ref: "#/components/parameters/consistency"}
+        - {name: job, in: query, description: "A job's name or id", schema: {type: string}}
+        - {name: member, in: query, description: "The id of a coordinator or an agent", schema: {type: string}}
+        - {name: kind, in: query, description: "Kinds, separated by commas", schema: {type: string}}
+        - {name: since, in: query, schema: {$ref: "#/components/schemas/Timestamp"}}
+        - {name: until, in: query, schema: {$ref: "#/components/schemas/Timestamp"}}
+        - {name: after, in: query, description: "The `sequence` of an earlier answer", schema: {$ref: "#/components/schemas/Count"}}
+        - {name: limit, in: query, description: "How many of the newest events to give, up to 5,000", schema: {type: integer, default: 200}}
+      responses:
+        "200": {description: "The events that match", content: {application/json: {schema: {$ref: "#/components/schemas/Timeline"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /leaders:
     get:
       operationId: leaders
@@ -1405,7 +1423,32 @@ components:
               term: {$ref: "#/components/schemas/Id"}
               id: {type: string}
               startedAt: {$ref: "#/components/schemas/Timestamp"}
-              endedAt: {type: [integer, "null"], description: "When the next leader took over"}
+              endedAt: {type: [integer, "null"], description: "When its term ended"}
+              cause: {type: string, description: "What ended the former term; empty if that is unknown"}
+              gapMillis: {type: integer, description: "How long there was no leader before this one"}
+    Timeline:
+      type: object
+      required: [events, sequence, omitted]
+      properties:
+        sequence: {$ref: "#/components/schemas/Count"}
+        omitted: {type: integer, description: "How many older events match too"}
+        events:
+          type: array
+          items:
+            type: object
+            required: [sequence, at, lastAt, count, kind, jobId, job, member, who, checkpoint, text]
+            properties:
+              sequence: {$ref: "#/components/schemas/Id"}
+              at: {$ref: "#/components/schemas/Timestamp"}
+              lastAt: {$ref: "#/components/schemas/Timestamp"}
+              count: {type: integer, description: "How many alike events are folded into this one"}
+              kind: {type: string, enum: [leader, member, agent, exclusion, job, restart, upgrade, rescale, command, alarm, checkpoint]}
+              jobId: {type: integer, description: "0 if the event concerns no job"}
+              job: {type: string}
+              member: {type: string}
+              who: {type: string}
+              checkpoint: {type: integer, description: "The id of an aborted or slow checkpoint, or 0"}
+              text: {type: string}
     FormatLevel:
       type: integer
       minimum: 1

@@ -19,6 +19,7 @@ import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.admin.answer.OrphanInfo;
 import io.cairn.admin.answer.PlanInfo;
 import io.cairn.admin.answer.ReplicaInfo;
+import io.cairn.admin.answer.TimelineInfo;
 import java.io.FileNotFoundException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -232,6 +233,11 @@ public final class AdminClient {
   /** Returns at most this many past leaders, newest first. */
   public LeaderHistory leaders(int limit) throws InterruptedException {
     return calls.get("leaders?limit=" + limit, LeaderHistory.class);
+  }
+
+  /** Returns the rare events of the cluster that match a filter. */
+  public TimelineInfo timeline(TimelineFilter filter) throws InterruptedException {
+    return calls.get("timeline" + filter.query(), TimelineInfo.class);
   }
 
   /** Returns the agents, including the lost ones. */

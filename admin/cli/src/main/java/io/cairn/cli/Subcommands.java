@@ -1,5 +1,6 @@
 package io.cairn.cli;
 
+import io.cairn.cli.admin.EventsCommand;
 import io.cairn.cli.admin.GcCommand;
 import io.cairn.cli.admin.HealthCommand;
 import io.cairn.cli.admin.JobCommand;
@@ -46,6 +47,7 @@ final class Subcommands {
           "chaos",
           "status",
           "health",
+          "events",
           "member",
           "leader",
           "job",
@@ -134,6 +136,7 @@ final class Subcommands {
       case "status" -> StatusCommand.class;
       case "health" -> HealthCommand.class;
       case "member" -> MemberCommand.class;
+      case "events" -> EventsCommand.class;
       case "leader" -> LeaderCommand.class;
       case "job" -> JobCommand.class;
       case "flink" -> FlinkCommand.class;

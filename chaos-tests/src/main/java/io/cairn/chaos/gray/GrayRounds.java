@@ -5,6 +5,7 @@ import io.cairn.admin.JobClient;
 import io.cairn.admin.answer.AgentInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.chaos.check.OutputChecker;
+import io.cairn.chaos.check.TimelineChecker;
 import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.cluster.ChaosCluster;
 import io.cairn.chaos.gray.GrayChecks.Invariant;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the rounds of the suite. A round makes the leader or an agent sick, and waits without
@@ -60,6 +62,8 @@ public final class GrayRounds {
   private final List<String> turns;
 
   private final Map<String, Long> sparedUntilMillis = new HashMap<>();
+  private final TimelineChecker timeline = new TimelineChecker();
+  private final Set<String> excluded = new TreeSet<>();
   private String round = "";
   private int rounds;
   private int exclusions;
@@ -86,9 +90,9 @@ public final class GrayRounds {
     return rounds;
   }
 
-  /** Returns the verdicts on the output of the jobs that rounds have added. */
+  /** Returns the verdicts on the timeline, and on the output of the jobs that rounds have added. */
   public List<Verdict> verdicts() {
-    return injector.verdicts();
+    return Stream.concat(Stream.of(timeline.verdict()), injector.verdicts().stream()).toList();
   }
 
   /** Runs all rounds, and returns false if the cluster did not recover even after a healing. */
@@ -126,6 +130,7 @@ public final class GrayRounds {
     output.excuse(
         kinds.contains(Victim.AGENT) ? OutputChecker.Excuse.ALL : OutputChecker.Excuse.COMMITS);
     List<Long> before = attempts();
+    timeline.begin(cluster.admin());
     long begun = System.currentTimeMillis();
     Map<GrayFault, Injection> injections = new EnumMap<>(GrayFault.class);
     try {
@@ -155,6 +160,8 @@ public final class GrayRounds {
     }
     boolean unused = holds(Invariant.READMISSION, this::endExclusions);
     NewOutput.await(workloads, System.currentTimeMillis(), false);
+    timeline.end(
+        cluster.admin(), new TimelineChecker.Facts(name, Set.copyOf(victims.values()), excluded));
     if (kinds.equals(Set.of(Victim.LEADER))) {
       List<Long> after = attempts();
       check(
@@ -249,6 +256,7 @@ public final class GrayRounds {
   }
 
   private void endExclusions() {
+    excluded.clear();
     long healed = System.currentTimeMillis();
     List<AgentInfo> agents =
         Await.value(
@@ -263,6 +271,7 @@ public final class GrayRounds {
       String id = agent.id();
       String seen = id + " is excluded: " + agent.exclusions();
       say(seen);
+      excluded.add(id);
       agent
           .exclusions()
           .forEach(one -> checks.requireSick(Invariant.EXCLUSIONS, id, one.since(), seen));

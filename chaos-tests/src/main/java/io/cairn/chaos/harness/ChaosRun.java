@@ -125,6 +125,7 @@ public final class ChaosRun {
     verdicts.addAll(new EndState(cluster, reader).verdicts(recovered));
     Map<String, List<HistoryEvent>> coordinators = coordinators(cluster);
     List<Verdict> all = new ArrayList<>(judge(rounds.done(), coordinators));
+    all.add(rounds.timeline());
     all.add(output.verdict());
     all.add(outputAlarms.verdict());
     all.add(checkpointAlarms.verdict());

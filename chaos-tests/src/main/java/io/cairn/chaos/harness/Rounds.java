@@ -4,6 +4,8 @@ import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.chaos.check.OutputChecker;
 import io.cairn.chaos.check.Round;
+import io.cairn.chaos.check.TimelineChecker;
+import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.cluster.ChaosCluster;
 import io.cairn.chaos.cluster.Gates;
 import io.cairn.chaos.cluster.RunHistory;
@@ -18,8 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +35,7 @@ import java.util.stream.Stream;
 final class Rounds {
   private static final int LONGEST_EXTRA_MILLIS = 2_000;
   private static final int PROLONG_ONE_IN = 4;
+  private static final Pattern MEMBER = Pattern.compile("\\b[ac][0-9]+\\b");
 
   /** A job has its usual pace when so many new checkpoints in a row have been quick. */
   private static final int QUICK_CHECKPOINTS = 4;
@@ -41,12 +48,17 @@ final class Rounds {
   private final Moments moments;
   private final OutputChecker output;
   private final List<Round> done = new ArrayList<>();
+  private final TimelineChecker timeline = new TimelineChecker();
 
   Rounds(ChaosCluster cluster, RunHistory runHistory, OutputChecker output) {
     this.output = output;
     this.cluster = cluster;
     this.runHistory = runHistory;
     this.moments = new Moments(cluster);
+  }
+
+  Verdict timeline() {
+    return timeline.verdict();
   }
 
   List<Round> done() {
@@ -65,6 +77,7 @@ final class Rounds {
     current.moment = moment;
     output.excuse(excuse(nemesis.blastRadius(), moment));
     try {
+      timeline.begin(cluster.admin());
       current.moment = moment + ": " + moments.reach(moment, jobs, random);
       current.checkpoints = checkpoints(jobs);
       current.jobs = jobs.stream().map(JobHandle::name).toList();
@@ -192,6 +205,14 @@ final class Rounds {
       current.checkpoints = decided;
       current.after = jobCounts(jobs);
       awaitOutput();
+      Set<String> victims =
+          MEMBER
+              .matcher(current.evidence)
+              .results()
+              .map(MatchResult::group)
+              .collect(Collectors.toSet());
+      timeline.end(
+          cluster.admin(), new TimelineChecker.Facts(current.nemesis.name(), victims, Set.of()));
       return true;
     } catch (AssertionError | RuntimeException e) {
       current.trouble = String.valueOf(e.getMessage());

@@ -177,7 +177,7 @@ public final class AdminServer implements AutoCloseable {
         new ReplicaRoute(
             cluster, observations(entrance, live, progressQueries, orphans), routeThreads);
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
-    this.alarms = new AlarmWatch(health, cluster.replica()::leadership);
+    this.alarms = new AlarmWatch(health, cluster.replica());
     LibraryCommands libraries =
         new LibraryCommands(cluster.replica(), stores.own(), libraryThreads);
     this.routes =

@@ -127,6 +127,7 @@ final class Routes {
     add(VIEWER, "GET whoami", Routes::whoAmI);
     add(VIEWER, "GET cluster", of.reads::cluster);
     add(VIEWER, "GET leaders", of.reads::leaders);
+    add(VIEWER, "GET timeline", of.reads::timeline);
     add(VIEWER, "GET agents", of.reads::agents);
     add(VIEWER, "GET jobs", of.reads::jobs);
     add(VIEWER, "GET jobs/*", call -> of.reads.job(call, leader));

@@ -93,7 +93,8 @@ public record Alarm(
     return count == 1 ? subjects.get(0) : count + " " + plural();
   }
 
-  private String plural() {
+  /** Returns what the subjects are, such as "jobs" or "agents". */
+  public String plural() {
     return switch (kind) {
       case NO_LEADER, DIVERGED, STORE, COORDINATOR, CHURN, CLOCK -> "coordinators";
       case AGENT_SICK, AGENT_LOST, AGENT_KILLED, AGENT_DRAINS, LINK -> "agents";

@@ -5,12 +5,12 @@ import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.rules.Change;
+import io.cairn.coordinator.checkpoint.rules.Transitions;
 import io.cairn.coordinator.checkpoint.setting.SettingsChange;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.process.PrivateText;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * history file. There is one line for each status change of a checkpoint, job or agent. Checkpoint
  * acks get lines too. This class has no side effects.
  */
-final class AppliedEvents {
+final class AppliedEvents implements Transitions {
   private final Applied applied;
   private final List<HistoryLine> lines = new ArrayList<>();
 
@@ -63,77 +63,17 @@ final class AppliedEvents {
     add("acks", fields);
   }
 
-  private void compare(Change change) {
-    ClusterState before = change.before();
-    ClusterState after = change.after();
-    if (before.agents().sum() != after.agents().sum()) {
-      for (AgentState agent : candidates(change)) {
-        AgentState old = before.agent(agent.id());
-        exclusions(old == null ? List.of() : old.activeExclusions(), agent);
-        if (old == null
-            || old.shownStatus() != agent.shownStatus()
-            || !old.incarnation().equals(agent.incarnation())) {
-          agent(agent, agent.shownStatus().name());
-        }
-      }
-    }
-    for (AgentState gone :
-        before.agents().size() > after.agents().size()
-            ? before.agents().values()
-            : List.<AgentState>of()) {
-      if (after.agent(gone.id()) == null) {
-        agent(gone, "REMOVED");
-      }
-    }
-    if (!before.members().equals(after.members())) {
-      members(before.members(), after.members());
-    }
-    if (after.settings().last() > before.settings().last()) {
-      settings(after.settings().changes().get(after.settings().last()));
-    }
-    JobState of = change.event() instanceof Event.OfJob event ? after.job(event.job()) : null;
-    if (of != null) {
-      compare(before.job(of.id()), of);
-    } else if (before.jobs().sum() != after.jobs().sum()) {
-      for (JobState job : after.jobs().values()) {
-        compare(before.job(job.id()), job);
-      }
-    }
+  @Override
+  public void agent(@Nullable AgentState old, AgentState now) {
+    addAgent(now, now.shownStatus().name());
   }
 
-  /** Returns the agents that may have changed. Agents register or are lost by the hundred. */
-  private static Iterable<AgentState> candidates(Change change) {
-    AgentState one = null;
-    if (change.event() instanceof Event.RegisterAgent registered) {
-      one = change.after().agent(registered.agent());
-    } else if (change.event() instanceof Event.AgentLost lost) {
-      one = change.after().agent(lost.agent());
-    }
-    return one == null ? change.after().agents().values() : List.of(one);
+  @Override
+  public void agentRemoved(AgentState agent) {
+    addAgent(agent, "REMOVED");
   }
 
-  private void compare(@Nullable JobState before, JobState after) {
-    if (before == null) {
-      after.checkpoints().values().forEach(checkpoint -> checkpoint(after, checkpoint));
-    } else if (before.checkpoints().sum(true) != after.checkpoints().sum(true)) {
-      for (CheckpointState old : before.checkpoints().live().values()) {
-        CheckpointState now = after.checkpoint(old.id());
-        if (now != null && now.status() != old.status()) {
-          checkpoint(after, now);
-        }
-      }
-      for (CheckpointState fresh : after.checkpoints().since(before.counters().lastCheckpoint())) {
-        checkpoint(after, fresh);
-      }
-    }
-    if (before == null
-        || before.status() != after.status()
-        || !before.attemptNumber().equals(after.attemptNumber())) {
-      job(after);
-    }
-  }
-
-  private void agent(AgentState agent, String status) {
+  private void addAgent(AgentState agent, String status) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("agent", agent.id().value());
     fields.put("incarnation", agent.incarnation().value());
@@ -144,17 +84,8 @@ final class AppliedEvents {
     add("agent", fields);
   }
 
-  private void exclusions(List<Exclusion> before, AgentState agent) {
-    List<Exclusion> after = agent.activeExclusions();
-    before.stream()
-        .filter(one -> !after.contains(one))
-        .forEach(one -> exclusion("agent-readmitted", agent, one));
-    after.stream()
-        .filter(one -> !before.contains(one))
-        .forEach(one -> exclusion("agent-excluded", agent, one));
-  }
-
-  private void exclusion(String kind, AgentState agent, Exclusion exclusion) {
+  @Override
+  public void exclusion(AgentState agent, Exclusion exclusion, boolean begun) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("agent", agent.id().value());
     fields.put("symptom", exclusion.symptom().word());
@@ -162,10 +93,11 @@ final class AppliedEvents {
     if (exclusion.job() != Exclusion.ALL_JOBS) {
       fields.put("job", exclusion.job());
     }
-    add(kind, fields);
+    add(begun ? "agent-excluded" : "agent-readmitted", fields);
   }
 
-  private void members(MemberDirectory before, MemberDirectory after) {
+  @Override
+  public void members(MemberDirectory before, MemberDirectory after) {
     for (MemberState member : after.present().values()) {
       if (!member.equals(before.present().get(member.id()))) {
         member(member, "DESCRIBED");
@@ -186,10 +118,8 @@ final class AppliedEvents {
     add("member", fields);
   }
 
-  private void settings(@Nullable SettingsChange change) {
-    if (change == null) {
-      return;
-    }
+  @Override
+  public void settings(SettingsChange change) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("job", change.job().value());
     fields.put("who", change.who());
@@ -199,7 +129,13 @@ final class AppliedEvents {
     add("settings", fields);
   }
 
-  private void job(JobState job) {
+  @Override
+  public void job(@Nullable JobState old, JobState job) {
+    if (old != null
+        && old.status() == job.status()
+        && old.attemptNumber().equals(job.attemptNumber())) {
+      return;
+    }
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("job", job.id().value());
     fields.put("name", job.spec().name());
@@ -209,7 +145,8 @@ final class AppliedEvents {
     add("job", fields);
   }
 
-  private void checkpoint(JobState job, CheckpointState checkpoint) {
+  @Override
+  public void checkpoint(JobState job, CheckpointState checkpoint) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("job", job.id().value());
     fields.put("checkpoint", checkpoint.id().value());

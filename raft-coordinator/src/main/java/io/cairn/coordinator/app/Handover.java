@@ -35,6 +35,7 @@ final class Handover {
     if (!replica.leadership().isReady() || cluster.group().status().voters().size() < 2) {
       return;
     }
+    replica.explainHandover("because it was told to stop");
     long begun = System.nanoTime();
     long ledUntil = begun;
     boolean requested = false;

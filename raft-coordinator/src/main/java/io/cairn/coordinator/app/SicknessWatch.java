@@ -129,6 +129,7 @@ final class SicknessWatch {
               .filter(member -> member.id().equals(step.successor()))
               .map(ClusterMember::raft)
               .findFirst();
+      cluster.replica().explainHandover("because it is sick: " + evidence);
       // The transfer needs a lock of jraft, whose holder may be waiting for the disk.
       transfer =
           CompletableFuture.completedFuture(to)

@@ -89,6 +89,7 @@ final class StoreWatch {
     if (successor.isEmpty()) {
       noSuccessorNanos = System.nanoTime();
     } else if (!wasRight || System.nanoTime() - noSuccessorNanos > DIFFERENCE_NANOS) {
+      replica.explainHandover("because its blob store is the wrong one");
       // If the transfer fails, this replica still leads at the next run.
       var unused = replica.group().transferLeadership(successor.map(ClusterMember::raft));
     }

@@ -5,6 +5,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.rules.Change;
 import io.cairn.coordinator.checkpoint.rules.Clocks;
 import io.cairn.coordinator.checkpoint.rules.Dispatch;
+import io.cairn.coordinator.checkpoint.rules.TimelineRules;
 import io.cairn.coordinator.checkpoint.rules.Verdict;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import java.util.ArrayList;
@@ -28,8 +29,11 @@ public final class StateMachine {
     List<Change> changes = new ArrayList<>(batch.events().size());
     for (Event event : batch.events()) {
       Verdict verdict = apply(current, event);
-      changes.add(new Change(event, verdict.outcome(), current, verdict.next()));
-      current = verdict.next();
+      Change change =
+          TimelineRules.record(
+              new Change(event, verdict.outcome(), current, verdict.next()), batch, changes.size());
+      changes.add(change);
+      current = change.after();
     }
     return new Step(current, changes.stream().map(Change::outcome).toList(), changes);
   }

@@ -14,6 +14,8 @@ import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
+import io.cairn.coordinator.checkpoint.state.Timeline;
+import io.cairn.coordinator.checkpoint.state.TimelineEntry;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -47,6 +49,7 @@ final class SnapshotReader {
   private MemberDirectory members = MemberDirectory.EMPTY;
   private HashedMap<String, ForgottenName> names = HashedMap.empty();
   private ClusterLimits limits = ClusterLimits.USUAL;
+  private Timeline timeline = Timeline.EMPTY;
 
   void accept(Object record) throws NewerFormatException {
     if (record instanceof SnapshotRecords.Header first) {
@@ -80,6 +83,8 @@ final class SnapshotReader {
       names = names.plus(name.name(), name);
     } else if (record instanceof ClusterLimits lowered) {
       limits = lowered;
+    } else if (record instanceof TimelineEntry entry) {
+      timeline = timeline.plus(entry);
     } else {
       acceptOfJob(record);
     }
@@ -114,7 +119,8 @@ final class SnapshotReader {
         members.withFormat(FormatLevel.told(start.formatLevel())),
         names,
         limits,
-        start.oldLog());
+        start.oldLog(),
+        timeline);
   }
 
   private void begin(SnapshotRecords.Header first) throws NewerFormatException {

@@ -16,6 +16,7 @@ import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.OldLog;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
+import io.cairn.coordinator.checkpoint.state.TimelineEntry;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Reserved;
@@ -65,7 +66,8 @@ final class SnapshotRecords {
           MemberChange.class,
           LeaderChange.class,
           ForgottenName.class,
-          ClusterLimits.class);
+          ClusterLimits.class,
+          TimelineEntry.class);
 
   private SnapshotRecords() {}
 

@@ -55,6 +55,7 @@ final class SnapshotWriter {
     putAll(members.leaders().values());
     putAll(members.changes().values());
     putAll(state.names().values());
+    putAll(state.timeline().entries().values());
     if (!state.limits().equals(ClusterLimits.USUAL)) {
       put(state.limits());
     }

@@ -4,14 +4,19 @@ import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.RankedAlarms;
 import io.cairn.coordinator.alarm.Severity;
-import io.cairn.coordinator.replication.Leadership;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.process.PrivateText;
 import io.cairn.process.Repeated;
 import io.cairn.process.metrics.Metrics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,13 +37,14 @@ public final class AlarmWatch {
                   .next("start the other coordinators")));
 
   private final HealthCheck health;
-  private final Supplier<Leadership> leadership;
+  private final ReplicatedState replica;
+  private final AlarmChanges changes = new AlarmChanges();
   private volatile RankedAlarms last = RankedAlarms.of(List.of());
   private Map<String, Alarm> logged = Map.of();
 
-  public AlarmWatch(HealthCheck health, Supplier<Leadership> leadership) {
+  public AlarmWatch(HealthCheck health, ReplicatedState replica) {
     this.health = health;
-    this.leadership = leadership;
+    this.replica = replica;
   }
 
   public Repeated.Running start() {
@@ -67,6 +73,22 @@ public final class AlarmWatch {
             .handle((found, none) -> found == null ? NO_MAJORITY : found.verdict())
             .join();
     logChanges(last);
+    record(last);
+  }
+
+  /** Puts changes into the timeline. If the proposal fails, the next look finds them again. */
+  private void record(RankedAlarms verdict) {
+    Optional<Term> term = replica.leadership().readyTerm();
+    ClusterState state = replica.state();
+    if (term.isEmpty() || verdict.equals(NO_MAJORITY) || !state.hasLevel(RuleLevel.TIMELINE)) {
+      changes.forget();
+      return;
+    }
+    List<Event> events =
+        changes.of(state, verdict.alarms(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    if (!events.isEmpty()) {
+      var unused = replica.propose(term.get(), events);
+    }
   }
 
   /**
@@ -80,7 +102,7 @@ public final class AlarmWatch {
 
   private void logChanges(RankedAlarms verdict) {
     Map<String, Alarm> now = new LinkedHashMap<>();
-    if (leadership.get().isReady()) {
+    if (replica.leadership().isReady()) {
       for (Alarm alarm : verdict.alarms()) {
         if (alarm.severity() == Severity.CRITICAL) {
           now.put(alarm.kind() + " " + alarm.subjects().get(0) + store(alarm), alarm);

@@ -127,6 +127,11 @@ public final class Body {
     return principal.isKnown() || !sender.who().isEmpty() ? who() : unknown;
   }
 
+  /** Works like {@link #whoOr}, but accepts any name, for a command that does not require one. */
+  public String sender(String unknown) {
+    return principal.isKnown() ? principal.name() : sender.who().isEmpty() ? unknown : sender.who();
+  }
+
   private static String name(String field, String name) {
     if (name.isEmpty() || name.length() > Text.MAX_NAME_LENGTH) {
       String what = name.isEmpty() ? "is missing; it should be a text of" : "should have";

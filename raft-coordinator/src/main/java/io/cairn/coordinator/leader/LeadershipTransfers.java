@@ -33,6 +33,7 @@ final class LeadershipTransfers {
 
   /** Requests a transfer. Returns whether another coordinator was asked to take over. */
   boolean handOver() {
+    replicated.explainHandover("because it reached fewer than half of the agents");
     tried = true;
     lastNanos = nanoClock.getAsLong();
     return replicated.transferLeadership();

@@ -106,6 +106,11 @@ public final class TimedProposals implements ReplicatedState {
   }
 
   @Override
+  public void explainHandover(String reason) {
+    replica.explainHandover(reason);
+  }
+
+  @Override
   public boolean transferLeadership() {
     return replica.transferLeadership();
   }

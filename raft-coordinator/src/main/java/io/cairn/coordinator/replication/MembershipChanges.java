@@ -189,6 +189,7 @@ public final class MembershipChanges {
     if (group.status().voters().size() == 1) {
       return failed(Reason.QUORUM, id + " is the only replica and cannot be removed");
     }
+    replica.explainHandover("because it is to be removed");
     return group
         .transferLeadership(Optional.empty())
         .thenCompose(

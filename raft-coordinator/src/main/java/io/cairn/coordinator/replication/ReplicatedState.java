@@ -61,6 +61,11 @@ public interface ReplicatedState extends AutoCloseable {
    */
   boolean transferLeadership();
 
+  /**
+   * Gives the timeline the reason for the next transfer, as words that continue "c1 handed over".
+   */
+  default void explainHandover(String reason) {}
+
   /** Returns how much the messages of the other replicas are currently delayed. */
   default Lateness lateness() {
     return Lateness.NONE;

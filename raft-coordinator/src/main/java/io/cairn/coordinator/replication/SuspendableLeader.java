@@ -126,6 +126,11 @@ public final class SuspendableLeader implements ReplicatedState {
   }
 
   @Override
+  public void explainHandover(String reason) {
+    replica.explainHandover(reason);
+  }
+
+  @Override
   public boolean transferLeadership() {
     return replica.transferLeadership();
   }

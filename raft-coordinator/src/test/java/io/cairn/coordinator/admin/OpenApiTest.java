@@ -168,6 +168,7 @@ class OpenApiTest {
     valid("post", "/agents/{agent}/undrain", byPerson("agents/a1/undrain"));
 
     valid("get", "/leaders", admin.get("leaders"));
+    valid("get", "/timeline", admin.get("timeline"));
     valid("get", "/health", admin.get("health"));
     valid("get", "/members", admin.get("members"));
     valid("get", "/replica", admin.get("replica?index=1"));

@@ -21,6 +21,7 @@ import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.member.LeaderChange;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
@@ -99,6 +100,9 @@ class SchemaDecodingTest {
       read(event);
     }
     decoder.snapshot(snapshot(ExclusionFormatTest.state()));
+    for (Event event : TimelineFormatTest.events()) {
+      read(event);
+    }
     GatedWalk ofLevel13 = new GatedWalk(0, FormatLevel.NEWEST);
     for (Event event : SeveralJobs.withAllOfLevel13().applied()) {
       read(event);
@@ -185,6 +189,8 @@ class SchemaDecodingTest {
     JobSavepoints.Stop postponed = new JobSavepoints.Stop("nightly", "ada", 10_000);
     return List.of(
         job.withBudget(job.budget().killingAgents()),
+        TimelineFormatTest.largest(),
+        new LeaderChange(2, 2, "c2", 7, "c1 died", 150),
         new ForgottenName(
             "ended",
             job.id(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.SeveralJobs;
+import io.cairn.coordinator.checkpoint.event.Asked;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -42,7 +43,7 @@ class ShortageDutiesTest {
   }
 
   private static List<Event> remedies(SeveralJobs cluster) {
-    return proposals(cluster).stream().filter(Event.Asked.class::isInstance).toList();
+    return proposals(cluster).stream().filter(Asked.class::isInstance).toList();
   }
 
   private static SeveralJobs scaledShopOnTwoAgents() {

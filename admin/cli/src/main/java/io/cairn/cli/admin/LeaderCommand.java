@@ -3,10 +3,15 @@ package io.cairn.cli.admin;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.answer.Accepted;
 import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.LeaderHistory;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
 import io.cairn.cli.client.Confirmation;
+import io.cairn.cli.terminal.Look;
+import io.cairn.cli.terminal.Table;
+import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
+import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn leader}, which shows the leader or transfers leadership. */
 @Command(
     name = "leader",
-    description = "Show the leader, or transfer leadership.",
+    description = "Show the present and past leaders, or transfer leadership.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class LeaderCommand implements Runnable {
@@ -41,6 +46,40 @@ public final class LeaderCommand implements Runnable {
     }
     admin.show(spec, leader, l -> List.of(l.id() + "  term " + l.term() + "  admin " + l.admin()));
     return ExitCode.OK;
+  }
+
+  @Command(
+      name = "history",
+      description = "List the past leaders, each with its cause and the gap before it.",
+      footer = {"", "Example:  cairn leader history"},
+      mixinStandardHelpOptions = true)
+  int history(
+      @Mixin AdminOptions admin,
+      @Option(
+              names = "--limit",
+              paramLabel = "N",
+              defaultValue = "20",
+              description = "The maximum number of terms (default ${DEFAULT-VALUE}).")
+          int limit)
+      throws InterruptedException {
+    admin.show(spec, admin.ask(client -> client.leaders(Math.max(1, limit))), LeaderCommand::terms);
+    return ExitCode.OK;
+  }
+
+  private static List<String> terms(LeaderHistory history, Look look) {
+    Table table = new Table("TERM", "LEADER", "SINCE", "LED FOR", "GAP BEFORE", "CAUSE");
+    for (LeaderHistory.Term term : history.leaders()) {
+      long end = term.endedAt() == null ? look.now().toEpochMilli() : term.endedAt();
+      boolean known = !term.cause().isEmpty();
+      table.row(
+          term.term(),
+          term.id(),
+          PastTime.shown(term.startedAt(), ZoneId.systemDefault()),
+          Words.span(Math.max(0, end - term.startedAt())),
+          known ? Words.millis(term.gapMillis()) : "",
+          known ? term.cause() : term.number() == 1 ? "the first leader" : "not recorded");
+    }
+    return table.lines(look);
   }
 
   @Command(

@@ -1,9 +1,13 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.admin.answer.Accepted;
+import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.TimelineEvent;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.checkpoint.value.Text;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.JobLookup;
@@ -44,8 +48,25 @@ public record Command(Call call, Body body, Term term, ReplicatedState replica) 
   /** Proposes the event, and returns its outcome. */
   CompletableFuture<Outcome> outcomeOf(Event event) {
     return FormatGate.open(replica, event)
-        .thenCompose(level -> replica.propose(term, List.of(event)))
+        .thenCompose(level -> replica.propose(term, signed(event)))
         .thenApply(outcomes -> outcomes.get(0));
+  }
+
+  /** Adds the user for the timeline, if the event itself may lack that. */
+  private List<Event> signed(Event event) {
+    boolean anonymous =
+        event instanceof Event.SubmitJob
+            || event instanceof Event.RestoreJob
+            || event instanceof Event.StopJob
+            || event instanceof CheckpointsDeleted
+            || event instanceof Event.CheckpointRequest;
+    if (!anonymous || !replica.state().hasLevel(RuleLevel.TIMELINE)) {
+      return List.of(event);
+    }
+    return List.of(
+        event,
+        new TimelineEvent.RequestedBy(
+            Text.cut(body.sender(call.caller().who()), Text.MAX_NAME_LENGTH)));
   }
 
   /** Translates the outcome of an event into a reply. */

@@ -128,10 +128,11 @@ public final class MemberCommands {
 
   public CompletableFuture<Reply> transfer(Call call) {
     Transfer wanted = Body.of(call).as(Transfer.class);
-    return route.onLeader(call, term -> transfer(term, wanted.from(), wanted.to()));
+    String who = Body.of(call).sender(call.caller().who());
+    return route.onLeader(call, term -> transfer(term, wanted.from(), wanted.to(), who));
   }
 
-  private CompletableFuture<Reply> transfer(Term term, String from, String to) {
+  private CompletableFuture<Reply> transfer(Term term, String from, String to, String who) {
     String self = cluster.members().selfId();
     if (to.equals(self) || !(from.isEmpty() || from.equals(self))) {
       return CompletableFuture.completedFuture(Reply.ok(new Accepted.Transfer(self)));
@@ -142,6 +143,7 @@ public final class MemberCommands {
     }
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
+    cluster.replica().explainHandover("at the request of " + (who.isEmpty() ? "a user" : who));
     return cluster
         .group()
         .transferLeadership(raft)

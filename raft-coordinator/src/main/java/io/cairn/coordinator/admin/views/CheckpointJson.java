@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.BarrierDelays;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;

@@ -23,8 +23,10 @@ final class LeadersJson {
               leader.term(),
               leader.leader(),
               leader.startedWallMillis(),
-              endedAt));
-      endedAt = leader.startedWallMillis();
+              endedAt == null ? null : (Long) Math.max(endedAt, leader.startedWallMillis()),
+              leader.cause(),
+              leader.gapMillis()));
+      endedAt = leader.startedWallMillis() - leader.gapMillis();
     }
     LeaderChange last = state.members().lastLeader();
     return new LeaderHistory(last == null ? 0 : last.number(), views);

@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.AgentInfo;
 import io.cairn.admin.answer.BadRecordRule;
+import io.cairn.admin.answer.CheckpointInfo;
 import io.cairn.admin.answer.Churn;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.JobCopyInfo;
@@ -9,6 +10,7 @@ import io.cairn.admin.answer.Listing;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.NameHistory;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -29,6 +31,7 @@ import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +77,11 @@ public final class Reads {
   public CompletableFuture<Reply> leaders(Call call) {
     int limit = limit(call);
     return read(call, state -> Reply.ok(LeadersJson.of(state, limit)));
+  }
+
+  /** Answers {@code GET /timeline}. */
+  public CompletableFuture<Reply> timeline(Call call) {
+    return read(call, TimelineJson.query(call.query()).andThen(Reply::ok));
   }
 
   public CompletableFuture<Reply> jobs(Call call) {
@@ -236,14 +244,34 @@ public final class Reads {
     return read(
         call,
         state -> {
-          JobState job = JobLookup.asked(state, call);
-          CheckpointState checkpoint = job.checkpoint(new CheckpointId(id));
-          if (checkpoint == null) {
-            throw ProblemException.of(
-                404, "no-such-checkpoint", job.id() + " has no checkpoint " + id + " (any more)");
+          try {
+            return checkpoint(state, call, id);
+          } catch (ProblemException refused) {
+            return Reply.ok(
+                TimelineJson.checkpoint(state.timeline(), call.segment(1), id)
+                    .filter(found -> refused.problem().status() == 404)
+                    .orElseThrow(() -> refused));
           }
-          return checkpoint(state, job, checkpoint);
         });
+  }
+
+  private Reply checkpoint(ClusterState state, Call call, long id) {
+    JobState job = JobLookup.asked(state, call);
+    CheckpointState checkpoint = job.checkpoint(new CheckpointId(id));
+    if (checkpoint == null) {
+      throw ProblemException.of(
+          404, "no-such-checkpoint", job.id() + " has no checkpoint " + id + " (any more)");
+    }
+    // The history drops the rows of the tasks before it drops the checkpoint.
+    boolean bare =
+        checkpoint.status() == CheckpointStatus.DISCARDED
+            && checkpoint.savepoint() == null
+            && checkpoint.acks() > checkpoint.tasks().size();
+    Optional<CheckpointInfo> digest =
+        bare
+            ? TimelineJson.checkpoint(state.timeline(), JobLookup.ID + job.id().value(), id)
+            : Optional.empty();
+    return digest.isPresent() ? Reply.ok(digest.get()) : checkpoint(state, job, checkpoint);
   }
 
   private Reply checkpoint(ClusterState state, JobState job, CheckpointState checkpoint) {

@@ -17,7 +17,7 @@ public record CheckpointsDeleted(
     @Field(2) JobId job,
     @Field(3) CheckpointId checkpoint,
     @Field(4) boolean force)
-    implements Event, Event.Asked {
+    implements Event, Asked {
   /** Checks the bounds. */
   public CheckpointsDeleted {
     Text.name("request id", requestId);

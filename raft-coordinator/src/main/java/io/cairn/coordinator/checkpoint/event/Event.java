@@ -49,6 +49,7 @@ public sealed interface Event
         HealthEvent,
         MemberEvent,
         OldLogEvent,
+        TimelineEvent,
         BackupEnded,
         CheckpointsDeleted,
         JobHeld,
@@ -68,12 +69,6 @@ public sealed interface Event
 
   /** The events in {@link VersionEvent}, which need this link to stand in a file of their own. */
   sealed interface OfVersions extends OfJob permits VersionEvent {}
-
-  /** An event that a user requests. The request may be repeated until it is answered. */
-  interface Asked {
-    /** Returns the request's id, which is the same for every repetition. */
-    String requestId();
-  }
 
   /** An event that carries one or more acks for one checkpoint. */
   sealed interface Acked extends OfJob {

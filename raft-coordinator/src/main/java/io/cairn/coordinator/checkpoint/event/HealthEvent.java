@@ -30,7 +30,7 @@ public sealed interface HealthEvent extends Event {
   /** A user lifts all exclusions of an agent. */
   @Field(value = 77, level = RuleLevel.EXCLUSIONS, feature = "readmitting an agent")
   record AgentReadmitted(@Field(1) String requestId, @Field(2) AgentId agent, @Field(3) String who)
-      implements HealthEvent, Event.Asked {
+      implements HealthEvent, Asked {
     public AgentReadmitted {
       Text.name("request id", requestId);
       Text.name("who", who);

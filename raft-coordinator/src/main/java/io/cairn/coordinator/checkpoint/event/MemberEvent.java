@@ -45,9 +45,20 @@ public sealed interface MemberEvent extends Event {
    * term of an entry and not its leader, and a snapshot replaces the entries.
    */
   @Field(30)
-  record LeaderStarted(@Field(1) long term, @Field(2) String leader) implements MemberEvent {
+  record LeaderStarted(
+      @Field(1) long term,
+      @Field(2) String leader,
+      @Field(value = 3, level = RuleLevel.TIMELINE) String cause,
+      @Field(value = 4, level = RuleLevel.TIMELINE) long gapMillis)
+      implements MemberEvent {
     public LeaderStarted {
       Text.name("member id", leader);
+      cause = Text.reason(cause);
+    }
+
+    /** Creates the event without what ended the former term, and without the time since then. */
+    public LeaderStarted(long term, String leader) {
+      this(term, leader, "", 0);
     }
   }
 

@@ -64,7 +64,7 @@ public sealed interface OldLogEvent extends Event {
   /** A user lets the held jobs continue. */
   @Field(value = 74, level = RuleLevel.OLD_LOGS, feature = "continuing after a restored log")
   record JobsContinued(@Field(1) String requestId, @Field(2) String who)
-      implements OldLogEvent, Event.Asked {
+      implements OldLogEvent, Asked {
     public JobsContinued {
       Text.name("request id", requestId);
       Text.name("who", who);

@@ -38,7 +38,7 @@ public sealed interface VersionEvent extends Event.OfVersions {
   @Field(value = 48, level = RuleLevel.ROLLBACK, feature = "a rollback")
   record ReturnToCut(
       @Field(1) String requestId, @Field(2) JobId job, @Field(3) long version, @Field(4) String who)
-      implements VersionEvent, Event.Asked {
+      implements VersionEvent, Asked {
     public ReturnToCut {
       Text.asked(requestId, who);
     }

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.member;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
 
 /**
@@ -12,13 +13,17 @@ import io.cairn.coordinator.checkpoint.value.Text;
  * @param term the Raft term, which only increases
  * @param leader the coordinator's configured id
  * @param startedWallMillis the wall-clock time of the start, for display
+ * @param cause what ended the former term, or an empty string if that is unknown
+ * @param gapMillis how long there was no leader before this one
  */
 @Field(30)
 public record LeaderChange(
     @Field(1) long number,
     @Field(2) long term,
     @Field(3) String leader,
-    @Field(4) long startedWallMillis)
+    @Field(4) long startedWallMillis,
+    @Field(value = 5, level = RuleLevel.TIMELINE) String cause,
+    @Field(value = 6, level = RuleLevel.TIMELINE) long gapMillis)
     implements Hashed {
   /** Checks the bounds. */
   public LeaderChange {

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.event.Asked;
 import io.cairn.coordinator.checkpoint.event.BackupEnded;
 import io.cairn.coordinator.checkpoint.event.CheckpointsDeleted;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -7,6 +8,7 @@ import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
+import io.cairn.coordinator.checkpoint.event.TimelineEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -47,6 +49,8 @@ public final class Dispatch {
         MemberEvent.LimitsChanged.class,
         (state, event) -> Verdict.accepted(state.withLimits(event.limits())));
     on(MemberEvent.EventsRefused.class, (state, event) -> Verdict.accepted(state));
+    on(TimelineEvent.RequestedBy.class, (state, event) -> Verdict.accepted(state));
+    on(TimelineEvent.AlarmChanged.class, (state, event) -> Verdict.accepted(state));
     on(BackupEnded.class, BackupRules::ended);
     on(HealthEvent.AgentExcluded.class, ExclusionRules::exclude);
     on(HealthEvent.ExclusionServed.class, ExclusionRules::served);
@@ -109,8 +113,7 @@ public final class Dispatch {
    * Registers a rule for a user's request. A repeated request gets the first outcome and has no
    * further effect.
    */
-  private static <E extends Event & Event.Asked> void once(
-      Class<E> kind, String name, Rule<E> rule) {
+  private static <E extends Event & Asked> void once(Class<E> kind, String name, Rule<E> rule) {
     on(
         kind,
         (state, event) ->

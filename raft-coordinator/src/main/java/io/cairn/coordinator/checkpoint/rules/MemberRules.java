@@ -62,7 +62,14 @@ final class MemberRules {
       return Verdict.ignored(state, "term " + last.term() + " was told already");
     }
     long number = last == null ? 1 : last.number() + 1;
-    LeaderChange now = new LeaderChange(number, event.term(), event.leader(), state.wallMillis());
+    LeaderChange now =
+        new LeaderChange(
+            number,
+            event.term(),
+            event.leader(),
+            state.wallMillis(),
+            event.cause(),
+            event.gapMillis());
     return Verdict.accepted(state.withMembers(state.members().plus(now)));
   }
 

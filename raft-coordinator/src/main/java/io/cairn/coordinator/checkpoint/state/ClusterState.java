@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param names the names whose last job has been forgotten
  * @param limits how many jobs, names, savepoints and requests the state holds
  * @param oldLog the finding that the log is an old copy, until a user lets the jobs continue
+ * @param timeline the rare events, for people
  */
 @Editable
 public record ClusterState(
@@ -51,7 +52,8 @@ public record ClusterState(
     MemberDirectory members,
     HashedMap<String, ForgottenName> names,
     ClusterLimits limits,
-    @Nullable OldLog oldLog)
+    @Nullable OldLog oldLog,
+    Timeline timeline)
     implements HashedWithTexts, ClusterStateEdit.With {
 
   /** Returns the state before the first event. */
@@ -70,7 +72,8 @@ public record ClusterState(
         MemberDirectory.EMPTY,
         HashedMap.empty(),
         ClusterLimits.USUAL,
-        null);
+        null,
+        Timeline.EMPTY);
   }
 
   /** Returns the job with this id, or null if there is none. */

@@ -50,5 +50,8 @@ public final class RuleLevel {
   /** A log that is older than the blob store holds the jobs, which adopt the stored checkpoints. */
   public static final int OLD_LOGS = 14;
 
+  /** The state keeps a timeline of rare events, and a new leader says why it leads. */
+  public static final int TIMELINE = 14;
+
   private RuleLevel() {}
 }

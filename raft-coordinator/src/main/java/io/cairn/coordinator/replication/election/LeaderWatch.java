@@ -42,6 +42,7 @@ public final class LeaderWatch {
   }
 
   private final Patience patience;
+  private final Succession succession = new Succession();
   private final long spreadNanos;
   private long term;
   private long ownTerm;
@@ -68,6 +69,15 @@ public final class LeaderWatch {
   /** Returns the adaptive election timeout. */
   public Patience patience() {
     return patience;
+  }
+
+  public Succession succession() {
+    return succession;
+  }
+
+  /** Returns whether this replica was the leader of the last term that it knows. */
+  synchronized boolean ledLast() {
+    return term == ownTerm;
   }
 
   /**

@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.entity.NodeId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -154,7 +155,8 @@ public final class JraftReplicatedState implements ReplicatedState {
     this.lookout =
         new LeaderLookout(
             settings, new NodeId(GROUP, self()), () -> raftAddresses(fsm.members().members()));
-    leadership.subscribe(new Leads());
+    leadership.subscribe(lookout);
+    fsm.explainTermsBy(started -> lookout.explained(started, state(), members().members()));
     this.unreadable =
         new UnreadableSnapshot(
             this::transferLeadership,
@@ -238,6 +240,11 @@ public final class JraftReplicatedState implements ReplicatedState {
     }
 
     @Override
+    public void askedToLead(TimeoutNowRequest request) {
+      lookout.succession().asked(request, System.nanoTime());
+    }
+
+    @Override
     public void connectionLost() {
       lookout.connectionLost();
     }
@@ -250,19 +257,6 @@ public final class JraftReplicatedState implements ReplicatedState {
     @Override
     public void snapshotUnreadable(String why) {
       answers.execute(() -> unreadable.found(why));
-    }
-  }
-
-  private final class Leads implements LeadershipListener {
-    @Override
-    public void onLeaderReady(Term term) {
-      lookout.leads(term.value());
-    }
-
-    @Override
-    public void onLeaderLost(Term term) {
-      // Nothing to do. LeaderLookout learns who leads next when that leader's first message
-      // arrives.
     }
   }
 
@@ -375,6 +369,11 @@ public final class JraftReplicatedState implements ReplicatedState {
   /** Returns the time limit for a read. It is longer than an election, even on a busy machine. */
   private Duration readLimit() {
     return LinearizableReads.LIMIT.plus(lateness().extra().multipliedBy(ELECTIONS_PER_READ));
+  }
+
+  @Override
+  public void explainHandover(String reason) {
+    lookout.succession().announce(reason, System.nanoTime());
   }
 
   @Override

@@ -2,14 +2,22 @@ package io.cairn.coordinator.replication.node;
 
 import com.alipay.sofa.jraft.entity.NodeId;
 import com.alipay.sofa.jraft.entity.PeerId;
+import io.cairn.coordinator.checkpoint.event.MemberEvent.LeaderStarted;
+import io.cairn.coordinator.checkpoint.member.LeaderChange;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Lateness;
+import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.ReplicationSettings;
+import io.cairn.coordinator.replication.Term;
 import io.cairn.coordinator.replication.election.DeathCheck;
 import io.cairn.coordinator.replication.election.ElectionTimes;
 import io.cairn.coordinator.replication.election.LeaderWatch;
 import io.cairn.coordinator.replication.election.LeaderWatch.ProbeResult;
 import io.cairn.coordinator.replication.election.PortProber;
 import io.cairn.coordinator.replication.election.RaftTimers;
+import io.cairn.coordinator.replication.election.Succession;
 import io.cairn.coordinator.replication.election.VoteRequests;
 import io.cairn.coordinator.replication.rpc.JraftAddresses;
 import io.cairn.coordinator.replication.rpc.ReplicaOptions;
@@ -20,6 +28,7 @@ import io.cairn.protocol.channel.TlsEngines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -28,7 +37,7 @@ import java.util.function.Supplier;
  * connection. It also creates jraft's timers and node options, which follow the conclusions of
  * those two classes. This class is thread-safe.
  */
-final class LeaderLookout implements AutoCloseable {
+final class LeaderLookout implements LeadershipListener, AutoCloseable {
   /**
    * The connect timeout for testing whether the leader's port is still open. A reachable machine
    * responds within milliseconds.
@@ -89,8 +98,14 @@ final class LeaderLookout implements AutoCloseable {
   }
 
   /** Records that this replica has become the leader. */
-  void leads(long term) {
-    deaths.leads(term);
+  @Override
+  public void onLeaderReady(Term term) {
+    deaths.leads(term.value());
+  }
+
+  @Override
+  public void onLeaderLost(Term term) {
+    succession().steppedDown(System.nanoTime());
   }
 
   /** Records that the connection of another coordinator has closed. */
@@ -149,6 +164,40 @@ final class LeaderLookout implements AutoCloseable {
   private static Optional<HostPort> address(String peer) {
     PeerId id = new PeerId();
     return id.parse(peer) ? Optional.of(JraftAddresses.address(id)) : Optional.empty();
+  }
+
+  Succession succession() {
+    return watch.succession();
+  }
+
+  /** Adds to the first event of this replica's term how the former term ended. */
+  LeaderStarted explained(LeaderStarted started, ClusterState state, List<ClusterMember> members) {
+    LeaderChange last = state.members().lastLeader();
+    if (last == null || !state.hasLevel(RuleLevel.TIMELINE)) {
+      return started;
+    }
+    Succession.End end = succession().end(watch, System.nanoTime());
+    String former = last.leader();
+    for (ClusterMember member : members) {
+      // A leader may have ended before the log had its first entry.
+      former = member.raft().equals(deaths.leader().orElse(null)) ? member.id() : former;
+    }
+    if (end != null) {
+      return new LeaderStarted(
+          started.term(),
+          started.leader(),
+          String.join(" ", former, end.how()),
+          TimeUnit.NANOSECONDS.toMillis(end.agoNanos()));
+    }
+    String how =
+        former.equals(started.leader())
+            ? " was started again"
+            : " no longer led when " + started.leader() + " started";
+    return new LeaderStarted(
+        started.term(),
+        started.leader(),
+        former + how + "; the gap counts from the last entry of the log",
+        Math.max(0, System.currentTimeMillis() - state.wallMillis()));
   }
 
   private static ProbeResult probe(HostPort address) {

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,7 @@ final class LogStateMachine extends StateMachineAdapter {
   private final AppliedState applied;
   private final LeadershipTracker leadership;
   private final Proposer proposer;
+  private volatile UnaryOperator<MemberEvent.LeaderStarted> explanation = started -> started;
   private final SnapshotFiles snapshots;
   private final FaultHandler faults;
   private final CurrentMembership members;
@@ -270,8 +272,14 @@ final class LogStateMachine extends StateMachineAdapter {
     if (!applied.current().state().isBootstrapped()) {
       opening.add(new Event.Bootstrap(UUID.randomUUID().toString()));
     }
-    opening.add(new MemberEvent.LeaderStarted(term, settings.membership().selfId()));
+    opening.add(
+        explanation.apply(new MemberEvent.LeaderStarted(term, settings.membership().selfId())));
     proposer.begin(new Term(term), opening);
+  }
+
+  /** Sets what adds its cause to the first event of a term. */
+  void explainTermsBy(UnaryOperator<MemberEvent.LeaderStarted> by) {
+    explanation = by;
   }
 
   /** Returns whether this leader may refuse the held events. If not, it must not act. */

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.replication.node;
 
+import io.cairn.coordinator.checkpoint.event.Asked;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -175,7 +176,7 @@ final class Rehearsal {
   }
 
   private static boolean isCommand(Event event) {
-    return event instanceof Event.Asked
+    return event instanceof Asked
         || event instanceof MemberEvent
         || (event instanceof Event.CheckpointRequest request && !request.requestId().isEmpty())
         || (event instanceof Event.AbortCheckpoint abort && !abort.requestId().isEmpty());

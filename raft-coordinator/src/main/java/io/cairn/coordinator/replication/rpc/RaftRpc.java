@@ -5,10 +5,10 @@ import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.remoting.rpc.RpcServer;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.rpc.ProtobufMsgFactory;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
-import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.alipay.sofa.jraft.util.ThreadPoolUtil;
@@ -54,6 +54,9 @@ public final class RaftRpc implements AutoCloseable {
   public interface Events {
     /** Called for each message from a leader. */
     default void heard(long term, String peer) {}
+
+    /** Called when the leader hands over to this replica. */
+    default void askedToLead(TimeoutNowRequest request) {}
 
     /** Called when the connection of another coordinator has closed. */
     default void connectionLost() {}
@@ -124,7 +127,7 @@ public final class RaftRpc implements AutoCloseable {
     server.registerProcessor(new InstallSnapshotRequestProcessor(executor));
     server.registerProcessor(new VoteRequests(executor, events.candidates()));
     server.registerProcessor(new PingRequestProcessor(executor));
-    server.registerProcessor(new TimeoutNowRequestProcessor(executor));
+    server.registerProcessor(new HandoverRequests(executor, events::askedToLead));
     server.registerProcessor(new ReadRequests(executor));
     try {
       if (!server.init(null)) {

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.cairn.process.Patience;
@@ -137,7 +138,9 @@ final class RaftRpcClient extends BoltRpcClient {
     ReplicaOptions timed = request instanceof AppendEntriesRequest ? replica : null;
     super.invokeAsync(
         endpoint,
-        request,
+        request instanceof TimeoutNowRequest handover && replica != null
+            ? replica.explained(handover)
+            : request,
         context,
         new Answer(
             request instanceof GetFileRequest ? new Copying(endpoint, callback) : callback, timed),

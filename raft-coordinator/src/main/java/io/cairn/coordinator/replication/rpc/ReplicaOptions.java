@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.core.NodeFacts;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.cairn.coordinator.replication.election.ElectionTimes;
 import io.cairn.coordinator.replication.election.LeaderWatch;
@@ -123,5 +124,10 @@ public final class ReplicaOptions extends NodeOptions {
 
   private int patienceMillis() {
     return (int) TimeUnit.NANOSECONDS.toMillis(patience().nanos(System.nanoTime()));
+  }
+
+  /** Adds the reason to the request with which this leader hands over. */
+  TimeoutNowRequest explained(TimeoutNowRequest handover) {
+    return watch.succession().explained(handover, System.nanoTime());
   }
 }

@@ -1,9 +1,8 @@
-package io.cairn.coordinator.admin.views;
+package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.Map;
  * of its inputs sent the barrier until the task began its snapshot. The task spent it on the
  * records before the barrier. A task that only waited for a late input has no delay of its own.
  */
-final class BarrierDelays {
+public final class BarrierDelays {
   private final JobGraph graph;
   private final CheckpointState checkpoint;
 
@@ -23,7 +22,8 @@ final class BarrierDelays {
 
   private final Map<String, List<Edge>> inputs = new HashMap<>();
 
-  BarrierDelays(JobGraph graph, CheckpointState checkpoint) {
+  /** Measures the delays in a checkpoint of this graph. */
+  public BarrierDelays(JobGraph graph, CheckpointState checkpoint) {
     this.graph = graph;
     this.checkpoint = checkpoint;
     for (int task = 0; task < checkpoint.taskCount(); task++) {
@@ -35,7 +35,7 @@ final class BarrierDelays {
   }
 
   /** Returns a task's delay, which is 0 until the task and its inputs have acknowledged. */
-  long millis(int task) {
+  public long millis(int task) {
     long sent = 0;
     for (Edge edge : inputs.getOrDefault(graph.operatorOf(task).id(), List.of())) {
       sent =

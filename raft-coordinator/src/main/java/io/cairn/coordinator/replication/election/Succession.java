@@ -1,0 +1,83 @@
+package io.cairn.coordinator.replication.election;
+
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers how the last term ended, so that a new leader can tell the timeline. A leader that
+ * hands over sends its reason with Raft's own request, because a sick leader may be unable to write
+ * to the log. This class is thread-safe.
+ */
+public final class Succession {
+  /** The reason is an extra field of jraft's TimeoutNow, which older releases skip. */
+  private static final int REASON_FIELD = 100;
+
+  /** A handover that has not happened within this time has failed. */
+  private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+  private record Note(long term, String reason, long nanos) {}
+
+  private volatile @Nullable Note announced;
+  private volatile @Nullable Note received;
+  private volatile long steppedDownNanos;
+
+  /**
+   * How a term ended, and how long ago.
+   *
+   * @param how continues the name of that term's leader
+   */
+  public record End(String how, long agoNanos) {}
+
+  /** Notes why this leader is about to hand over. The reason continues "c1 handed over". */
+  public void announce(String reason, long now) {
+    announced = new Note(0, reason, now);
+  }
+
+  /** Adds the reason to the request that makes the successor stand for election. */
+  public TimeoutNowRequest explained(TimeoutNowRequest request, long now) {
+    Note note = announced;
+    if (note == null || now - note.nanos() > HANDOVER_NANOS) {
+      return request;
+    }
+    UnknownFieldSet.Field reason =
+        UnknownFieldSet.Field.newBuilder()
+            .addLengthDelimited(ByteString.copyFromUtf8(note.reason()))
+            .build();
+    return request.toBuilder()
+        .setUnknownFields(UnknownFieldSet.newBuilder().addField(REASON_FIELD, reason).build())
+        .build();
+  }
+
+  /** Notes that the leader has asked this replica to take over. */
+  public void asked(TimeoutNowRequest request, long now) {
+    List<ByteString> reason =
+        request.getUnknownFields().getField(REASON_FIELD).getLengthDelimitedList();
+    received =
+        new Note(request.getTerm(), reason.isEmpty() ? "" : reason.get(0).toStringUtf8(), now);
+  }
+
+  public void steppedDown(long now) {
+    steppedDownNanos = now;
+  }
+
+  /** Returns the end of the last term that the watch has seen, or null if it has seen none. */
+  public @Nullable End end(LeaderWatch watch, long now) {
+    Note note = received;
+    if (watch.term() == 0) {
+      return null;
+    }
+    if (watch.ledLast()) {
+      return new End("lost its majority for a while", now - steppedDownNanos);
+    }
+    if (note != null
+        && note.term() == watch.term()
+        && watch.heardNanos() - note.nanos() < HANDOVER_NANOS) {
+      return new End(String.join(" ", "handed over", note.reason()).strip(), now - note.nanos());
+    }
+    return new End(watch.knowsOfDeath() ? "died" : "fell silent", now - watch.heardNanos());
+  }
+}
