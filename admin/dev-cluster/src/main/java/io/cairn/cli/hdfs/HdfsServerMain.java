@@ -64,7 +64,7 @@ public final class HdfsServerMain {
         NameNode.format(conf);
         return false;
       }
-      case "namenode" -> new NameNode(conf);
+      case "namenode" -> NameNode.createNameNode(new String[0], conf);
       case "journalnode" -> {
         JournalNode journal = new JournalNode();
         journal.setConf(conf);

@@ -95,6 +95,7 @@ public final class HdfsServers implements HdfsProcesses {
         .with("-Xmx512m", "-XX:+UseSerialGC", "-Dcairn.log.others=WARN")
         .with(options)
         .launch(HdfsServerMain.class, what, conf.toString())
+        .inOwnSession()
         .start(what, directory.resolve(what + ".log"));
   }
 
