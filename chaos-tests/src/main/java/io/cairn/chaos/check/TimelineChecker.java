@@ -31,7 +31,8 @@ public final class TimelineChecker {
    */
   private static final Pattern AIMED =
       Pattern.compile(
-          "((kill|pause|transfer|majority|leader|agent|links|bad|busy|slow|store|job|namenode|datanode)-[a-z-]+\\+?)+");
+          "((kill|pause|transfer|majority|leader|agent|links|bad|busy|slow"
+              + "|store|job|namenode|datanode)-[a-z-]+\\+?)+");
 
   private static final Duration BOUND = Duration.ofMinutes(2);
 

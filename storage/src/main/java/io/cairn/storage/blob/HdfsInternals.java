@@ -35,7 +35,8 @@ final class HdfsInternals {
               Proxy.newProxyInstance(ClientProtocol.class.getClassLoader(), types, handler));
     } catch (ReflectiveOperationException e) {
       LOG.warn(
-          "with this version of Hadoop, bad DataNodes are not avoided, replicas are not counted, and observer NameNodes must not be used",
+          "with this version of Hadoop, bad DataNodes are not avoided, replicas are not"
+              + " counted, and observer NameNodes must not be used",
           e);
     }
   }
