@@ -224,7 +224,7 @@ class JobOnHdfsIT {
     URI page = URI.create("http://" + http + "/jmx?qry=Hadoop:service=NameNode,name=RpcDetailed*");
     Map<String, Long> calls = new TreeMap<>();
     try (InputStream in = page.toURL().openStream()) {
-      Pattern.compile("\"(\\w+)NumOps\" : ([1-9]\\d*)")
+      Pattern.compile("\"(?!Overall)(\\w+)NumOps\" : ([1-9]\\d*)")
           .matcher(new String(in.readAllBytes(), UTF_8))
           .results()
           .forEach(one -> calls.put(one.group(1), Long.parseLong(one.group(2))));

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +86,8 @@ class S3RequestsIT {
     add("a segment", with("/segments/" + id + "-"));
     String output = with("PUT out/pending/").get(2);
     add("a file of a file sink", with(output.substring(output.lastIndexOf('/'))));
+    String mark = with("PUT out/_commits/").get(2).substring("PUT".length());
+    add("the proof of its commit", matching(".*" + Pattern.quote(mark)));
     String known = ".*(/checkpoints/[0-9]+(/.*)?|/segments/.+seg|out/\\w+/[^&]+|/_owner)";
     assertEquals(List.of(), requests.stream().filter(one -> !one.matches(known)).toList());
   }
