@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.progress.FailingJob;
@@ -119,9 +120,15 @@ public final class JobPaces {
     return route.onLeader(call, term -> CompletableFuture.completedFuture(kept.get()));
   }
 
-  /** Returns the recent history of one job, for its charts. */
-  public RecentProgress recent(JobId job) {
-    return RecentJson.of(recent.of(job), 1, recent.millisAgo());
+  /** Returns the history of one job for its charts, over the span that the request asks for. */
+  public RecentProgress recent(Call call, JobId job) {
+    String span = call.query().get("span");
+    if (span != null && !span.equals("day")) {
+      throw Body.wrong("span", "should be 'day' or absent, but is '" + span + "'");
+    }
+    return span == null
+        ? RecentJson.of(recent.of(job), 1, recent.millisAgo())
+        : RecentJson.of(recent.day(job));
   }
 
   /** Adds a point to each job's history. */

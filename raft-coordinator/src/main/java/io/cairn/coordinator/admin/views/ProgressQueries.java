@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -71,7 +71,8 @@ public final class ProgressQueries implements HealthMeters.Reports {
   }
 
   /** Answers {@code GET /jobs/{job}/movement}. {@code recent} supplies the job's recent history. */
-  public CompletableFuture<Reply> progress(Call call, Function<JobId, RecentProgress> recent) {
+  public CompletableFuture<Reply> progress(
+      Call call, BiFunction<Call, JobId, RecentProgress> recent) {
     return route.onLeader(
         call,
         term -> {
@@ -84,7 +85,7 @@ public final class ProgressQueries implements HealthMeters.Reports {
                       of(job),
                       new ProgressJson.Troubles(troubles(job), copyTroubles(job)),
                       shown,
-                      recent.apply(job.id()),
+                      recent.apply(call, job.id()),
                       System.currentTimeMillis())));
         });
   }

@@ -15,19 +15,23 @@ final class RecentJson {
    * group. The oldest points are dropped if they do not fill a group.
    */
   static RecentProgress of(List<RecentPaces.Point> points, int together, long newestAgoMillis) {
+    List<RecentPaces.Point> merged = new ArrayList<>();
+    for (int from = points.size() % together; from < points.size(); from += together) {
+      merged.add(RecentPaces.Point.merged(points.subList(from, from + together)));
+    }
+    return of(new RecentPaces.Series(merged, together * RecentPaces.EVERY_MILLIS, newestAgoMillis));
+  }
+
+  static RecentProgress of(RecentPaces.Series series) {
     List<@Nullable Long> rates = new ArrayList<>();
     List<@Nullable Long> left = new ArrayList<>();
     List<Integer> busy = new ArrayList<>();
-    for (int from = points.size() % together; from < points.size(); from += together) {
-      List<RecentPaces.Point> some = points.subList(from, from + together);
-      double rate =
-          some.stream().mapToDouble(RecentPaces.Point::recordsPerSecond).average().orElse(-1);
-      rates.add(known(Math.round(rate)));
-      left.add(known(some.get(together - 1).left()));
-      busy.add(some.stream().mapToInt(RecentPaces.Point::busyPercent).max().orElse(0));
+    for (RecentPaces.Point point : series.points()) {
+      rates.add(known(Math.round(point.recordsPerSecond())));
+      left.add(known(point.left()));
+      busy.add(point.busyPercent());
     }
-    return new RecentProgress(
-        together * RecentPaces.EVERY_MILLIS, newestAgoMillis, rates, left, busy);
+    return new RecentProgress(series.everyMillis(), series.newestAgoMillis(), rates, left, busy);
   }
 
   private static @Nullable Long known(long value) {

@@ -11,8 +11,11 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.progress.RecentPaces;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,5 +116,36 @@ class JobPacesTest {
     assertEquals(2 * RecentPaces.EVERY_MILLIS, half.everyMillis());
     recent.add(Map.of());
     assertEquals(List.of(), recent.of(JOB), "who has ended is forgotten");
+  }
+
+  @Test
+  void theLastDayIsSentOnRequest() throws Exception {
+    for (int i = 0; i < 2 * RecentPaces.DAY_POINTS * RecentPaces.MERGED; i++) {
+      admin.progress.paces().add(Map.of(JOB, new RecentPaces.Point(7, 0, 0)));
+    }
+
+    JsonNode day = ask("jobs/1/movement?span=day").path("recent");
+
+    assertEquals(
+        Duration.ofDays(1).toMillis(),
+        day.path("everyMillis").asLong() * day.path("recordsPerSecond").size());
+    assertEquals(7, day.at("/recordsPerSecond/0").asInt());
+    assertEquals(RecentPaces.POINTS, ask("jobs/1/movement").at("/recent/left").size());
+    assertEquals(400, admin.get("jobs/1/movement?span=year").status());
+  }
+
+  @Test
+  void aTimeWithoutALeaderIsAGapThatMovesNoOlderPoint() {
+    AtomicLong nanos = new AtomicLong();
+    RecentPaces recent = new RecentPaces(nanos::get);
+    recent.add(Map.of(JOB, new RecentPaces.Point(100, 0, 0)));
+    nanos.set(Duration.ofMinutes(16).toNanos());
+    recent.add(Map.of(JOB, new RecentPaces.Point(200, 0, 0)));
+
+    RecentProgress day = RecentJson.of(recent.day(JOB));
+
+    assertEquals(Arrays.asList(100L, null, null), day.recordsPerSecond());
+    assertEquals(70_000, day.newestAgoMillis());
+    assertEquals(1, recent.of(JOB).stream().filter(one -> one.recordsPerSecond() >= 0).count());
   }
 }
