@@ -1,6 +1,7 @@
 // Defines the dialog of each action that the pages offer, with the equivalent command line. The coordinator checks the
 // user's permissions. docs/cli.md describes the commands.
 import { ask, person, warn } from './dialogs.js';
+import { nameOf } from './names.js';
 
 const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
 
@@ -36,7 +37,7 @@ export const pause = (one) => {
 
 /** Rescales the given operator, or all operators if none is given. */
 export const rescale = (one, operator) => ask({
-  title: operator ? `Rescale ${operator.id}` : `Rescale ${one.name}`,
+  title: operator ? `Rescale ${nameOf(one, operator.id)}` : `Rescale ${one.name}`,
   text: `Large state is copied first, while the job keeps running. Then a checkpoint is taken, and the job goes on from it with this many tasks for ${operator ? 'this operator' : 'each operator'}.`,
   button: 'Rescale it',
   fields: [{ name: 'parallelism', label: 'Parallelism', type: 'number', value: operator ? operator.parallelism : Math.max(...one.operators.map((o) => o.parallelism)), required: true }, person.field()],

@@ -2,11 +2,12 @@
 import { html } from '../vendor/lit-html.js';
 import { table } from './parts.js';
 import { bytes, compact, count, duration } from './format.js';
+import { nameOf } from './names.js';
 
 const known = (value, show) => (value === undefined ? '–' : show(value));
 
-const SINK_COLUMNS = [
-  ['sink', (sink) => sink.operator],
+const sinkColumns = (job) => [
+  ['sink', (sink) => nameOf(job, sink.operator)],
   ['store', (sink) => sink.store || '–', 'reason'],
   ['delivered', (sink) => known(sink.deliveredRecords, count), 'number'],
   ['records/s', (sink) => known(sink.deliveredPerSecond, compact), 'number'],
@@ -21,8 +22,8 @@ const LEFT_OUT = [
   ['badRecords', 'Bad records left out'],
 ];
 
-const counts = (health) => LEFT_OUT.flatMap(([field, name]) =>
-  health[field].map((of) => html`<p><strong>${name}:</strong> ${count(of.total)} at ${of.operator}, now ${compact(of.perSecond)}/s</p>`));
+const counts = (job, health) => LEFT_OUT.flatMap(([field, name]) =>
+  health[field].map((of) => html`<p><strong>${name}:</strong> ${count(of.total)} at ${nameOf(job, of.operator)}, now ${compact(of.perSecond)}/s</p>`));
 
 /** Draws the job's alarms about its output and its standbys, each with its remedy. Coordinators of older releases report no such alarms. */
 export const troubles = (progress) => (progress?.troubles?.length
@@ -30,9 +31,9 @@ export const troubles = (progress) => (progress?.troubles?.length
   : '');
 
 /** Draws a card with a row for each sink, and the counts of records that were left out. */
-export const delivery = (progress) => {
+export const delivery = (job, progress) => {
   const health = progress?.health;
-  const lines = health ? counts(health) : [];
+  const lines = health ? counts(job, health) : [];
   if (!health?.sinks.length && lines.length === 0) return '';
-  return html`<section class="card">${health.sinks.length ? table('Delivery since the tasks began', SINK_COLUMNS, health.sinks, '') : ''}${lines}</section>`;
+  return html`<section class="card">${health.sinks.length ? table('Delivery since the tasks began', sinkColumns(job), health.sinks, '') : ''}${lines}</section>`;
 };

@@ -3,6 +3,7 @@ import { html } from '../vendor/lit-html.js';
 import { table, when } from './parts.js';
 import { may } from './session.js';
 import { count, dateTime, visible } from './format.js';
+import { nameOf } from './names.js';
 
 /** Matches the frames of Cairn, of Flink and of the JDK. They are faint, so that those of the job's own code stand out. */
 const RUNTIME = /^\tat (io\.cairn\.(?!examples\.)|org\.apache\.flink\.|java\.|jdk\.|sun\.)|^\t\.\.\./;
@@ -19,8 +20,8 @@ const occurrences = (failure) => table('', [
   ['attempt', (one) => one.attempt, 'number'],
 ], failure.occurrences, '');
 
-const group = (failure, open) => html`<details class="failure" ?open=${open}>
-  <summary><span class="badge bad">${count(failure.count)} ×</span> <strong>${failure.operator}</strong>
+const group = (job, failure, open) => html`<details class="failure" ?open=${open}>
+  <summary><span class="badge bad">${count(failure.count)} ×</span> <strong>${nameOf(job, failure.operator)}</strong>
     <span class="what">${visible(failure.reason)}</span> <span class="quiet">${when(failure.occurrences[0].at)}</span></summary>
   <div class="parts">
     ${failure.stackTrace ? html`<div class="trace mono" tabindex="0" role="group" aria-label="Stack trace">${failure.stackTrace.split('\n').map(traceLine)}</div>` : ''}
@@ -30,8 +31,8 @@ const group = (failure, open) => html`<details class="failure" ?open=${open}>
 </details>`;
 
 /** Draws the card of failures, or nothing if the job has had none. The newest is unfolded while the job is failing. */
-export const failures = ({ failures: all = [], failing }) => (all.length === 0 ? '' : html`<section class="card" id="failures">
+export const failures = (job) => (!job.failures?.length ? '' : html`<section class="card" id="failures">
   <div class="heading"><h2>Failures</h2><span class="spacer"></span>
     ${may('operator') ? '' : html`<span class="quiet">Messages may quote records, so a viewer sees “…” in their place.</span>`}</div>
-  ${all.map((failure, i) => group(failure, i === 0 && Boolean(failing)))}
+  ${job.failures.map((failure, i) => group(job, failure, i === 0 && Boolean(job.failing)))}
 </section>`);

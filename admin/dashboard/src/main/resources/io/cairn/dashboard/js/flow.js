@@ -2,6 +2,7 @@
 import { html, svg } from '../vendor/lit-html.js';
 import { MIN_ZOOM, carriesDeadLetters, geometryOf, sideName } from './geometry.js';
 import { AHEAD_MILLIS, compact, duration } from './format.js';
+import { nameOf, titleOf } from './names.js';
 
 const THICKEST = 9;
 const BACKPRESSURE_PERCENT = 20;
@@ -29,11 +30,11 @@ const thickness = (rate, maxRate) => (rate ? 1.5 + ((THICKEST - 1.5) * Math.log1
 const isQueued = (from, to, bottleneck) =>
   (to?.queuePercent ?? 0) >= QUEUED_PERCENT || ((from?.blockedPercent ?? 0) >= BACKPRESSURE_PERCENT && (to?.id === bottleneck || (to?.blockedPercent ?? 0) >= BACKPRESSURE_PERCENT));
 
-const edgeView = ({ edge, shape, from, to, rate }, maxRate, bottleneck) => {
+const edgeView = (job, { edge, shape, from, to, rate }, maxRate, bottleneck) => {
   const speed = rate ? Math.ceil((3 * Math.log10(1 + rate)) / Math.log10(1 + maxRate)) : 0;
   const width = thickness(rate, maxRate).toFixed(1);
   return svg`<g class="edge ${isQueued(from, to, bottleneck) ? 'queued' : ''} ${carriesDeadLetters(edge) ? 'dead-letters' : ''}">
-    <title>${edge.from} → ${edge.to}${edge.side ? ` (${sideName(edge)})` : ''}${rate === undefined ? '' : `: ${compact(rate)} records/s`}${to ? `; ${to.queuePercent} % of the buffers before ${edge.to} are full` : ''}</title>
+    <title>${nameOf(job, edge.from)} → ${nameOf(job, edge.to)}${edge.side ? ` (${sideName(edge)})` : ''}${rate === undefined ? '' : `: ${compact(rate)} records/s`}${to ? `; ${to.queuePercent} % of the buffers before ${nameOf(job, edge.to)} are full` : ''}</title>
     <path class="pipe" d=${shape.d} stroke-width=${width}></path>
     ${speed ? svg`<path class="dots speed-${speed}" d=${shape.d} stroke-width=${Math.max(2, width * 0.45).toFixed(1)}></path>` : ''}
   </g>`;
@@ -51,9 +52,6 @@ const labelView = ({ edge, shape, to, rate }, small) => {
 };
 
 const bars = (pace) => html`<span class="bars" aria-hidden="true">${pace.busy.length > 1 ? pace.busy.map((percent) => html`<i .style=${`height:${Math.max(6, percent)}%`}></i>`) : ''}</span>`;
-
-/** A Flink job's operators have the names of their chains in Flink. */
-export const titleOf = ({ id, description }) => description?.split('\n')[0] || id;
 
 const nodeView = (job, operator, box, { pace, sink, trouble, isBottleneck, selected, small }) => {
   // A sink shows the rate at which its store accepts records. The edge before it shows the rate at which it receives them.
@@ -112,7 +110,7 @@ export const graph = (job, progress, selected) => {
   const sheet = `width:${width}px;height:${height}px;transform:scale(${zoom});margin-left:${Math.max(0, (available - width * zoom) / 2)}px;margin-right:${width * (zoom - 1)}px`;
   return html`<div class="graph" role="group" aria-label="The operators of ${job.name}; the table below has the same numbers" .style=${`height:${Math.ceil(height * zoom) + 24}px`}>
     <div class="sheet" .style=${sheet}>
-      <svg width=${width} height=${height}>${edges.map((edge) => edgeView(edge, maxRate, bottleneck))}</svg>
+      <svg width=${width} height=${height}>${edges.map((edge) => edgeView(job, edge, maxRate, bottleneck))}</svg>
       ${edges.map((edge) => labelView(edge, small))}
       ${operators.map((operator) => nodeView(job, operator, geometry.nodes.get(operator.id), { pace: paces.get(operator.id), sink: sinks.get(operator.id), trouble: troubles.get(operator.id), isBottleneck: operator.id === bottleneck, selected: operator.id === selected, small }))}
     </div>

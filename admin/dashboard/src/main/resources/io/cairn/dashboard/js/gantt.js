@@ -1,6 +1,7 @@
 // Draws a bar for each task of a checkpoint. A bar shows how long each stage of the task's snapshot took.
 import { html } from '../vendor/lit-html.js';
 import { bytes, duration } from './format.js';
+import { nameOf } from './names.js';
 
 const STAGES = [['waiting', 'waits for the barrier'], ['align', 'alignment'], ['local', 'snapshot'], ['upload', 'upload']];
 
@@ -17,7 +18,7 @@ const total = (row) => STAGES.reduce((sum, [stage]) => sum + spent(row, stage), 
 
 const line = (job, row, most) => html`
   <a class="task ${row.phase === 'ACKED' ? '' : 'open'}" href="#/jobs/${job.id}/operators/${row.operator}" title="${row.phase}, ${bytes(row.uploadedBytes)} uploaded">
-    <span class="name">${row.operator}/${row.instance} <span class="quiet">${row.agent}</span></span>
+    <span class="name">${nameOf(job, row.operator)}/${row.instance} <span class="quiet">${row.agent}</span></span>
     <span class="parts">${STAGES.map(([stage, name]) => (spent(row, stage) ? html`<i class=${stage} title="${name} ${duration(spent(row, stage))}" .style=${`width:${((100 * spent(row, stage)) / most).toFixed(2)}%`}></i>` : ''))}</span>
     <span class="number">${duration(total(row))}</span>
   </a>`;

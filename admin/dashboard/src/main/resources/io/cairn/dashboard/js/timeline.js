@@ -3,6 +3,7 @@
 import { html } from '../vendor/lit-html.js';
 import { clock, duration } from './format.js';
 import { inProgress } from './parts.js';
+import { nameOf } from './names.js';
 
 const LEAST_SPAN_MILLIS = 60_000;
 const TICKS = 4;
@@ -25,7 +26,7 @@ const point = (id) => () => {
   document.dispatchEvent(new Event('cairn-draw'));
 };
 
-const taskLink = (job, { operator, instance }) => html`<a href="#/jobs/${job.id}/operators/${operator}">${operator}/${instance}</a>`;
+const taskLink = (job, { operator, instance }) => html`<a href="#/jobs/${job.id}/operators/${operator}">${nameOf(job, operator)}/${instance}</a>`;
 
 const waited = (job, checkpoint) => {
   const { slowest, cause, reason } = checkpoint;

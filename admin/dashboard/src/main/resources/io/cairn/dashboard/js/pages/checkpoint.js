@@ -6,6 +6,7 @@ import { offered } from '../session.js';
 import { waitingFor } from '../alarms.js';
 import { acks, announce, badge, crumbs, facts, inProgress, table, when } from '../parts.js';
 import { bytes, count, dateTime, duration } from '../format.js';
+import { nameOf, taskName } from '../names.js';
 
 const DRAWN = 30;
 const LISTED = 200;
@@ -42,17 +43,17 @@ const slowestFirst = (checkpoint) => {
   return [...waiting, ...done].map(soFar(checkpoint));
 };
 
-const cause = (checkpoint) => {
+const cause = (job, checkpoint) => {
   if (!checkpoint.cause) return '';
   const { reason, detail, operator, instance, who } = checkpoint.cause;
-  return html`<p class="trouble"><strong>${reason}</strong>${operator ? html` at task <strong>${operator}/${instance}</strong>` : ''}${who ? html` by <strong>${who}</strong>` : ''}${detail ? html`: ${detail}` : ''}</p>`;
+  return html`<p class="trouble"><strong>${reason}</strong>${operator ? html` at task <strong>${nameOf(job, operator)}/${instance}</strong>` : ''}${who ? html` by <strong>${who}</strong>` : ''}${detail ? html`: ${detail}` : ''}</p>`;
 };
 
 const phase = (task) => (task.aligning ? 'ALIGNING' : task.phase);
 
-const awaits = ({ aligning }) => (aligning ? html`, which awaits the barrier of <strong>${aligning.awaited}</strong>: ${aligning.blockedChannels} of ${aligning.inputChannels} channels are blocked` : '');
+const awaits = (job, { aligning }) => (aligning ? html`, which awaits the barrier of <strong>${taskName(job, aligning.awaited)}</strong>: ${aligning.blockedChannels} of ${aligning.inputChannels} channels are blocked` : '');
 
-const taskLink = (job, { operator, instance }) => html`<a href="#/jobs/${job.id}/operators/${operator}">${operator}/${instance}</a>`;
+const taskLink = (job, { operator, instance }) => html`<a href="#/jobs/${job.id}/operators/${operator}">${nameOf(job, operator)}/${instance}</a>`;
 
 export const view = ({ job, checkpoint }) => {
   const rows = slowestFirst(checkpoint);
@@ -64,9 +65,9 @@ export const view = ({ job, checkpoint }) => {
     <section class="card">
       ${announce(`Checkpoint ${checkpoint.id}: ${checkpoint.state}`)}
       ${inProgress(checkpoint) && waiting.length > 0
-        ? html`<p class="lead">Waits for ${waiting.length === 1 ? '' : `${count(waiting.length)} tasks, first `}<strong>${taskLink(job, waiting[0])}</strong> on <strong>${waiting[0].agent || 'no agent'}</strong> (${phase(waiting[0])})${awaits(waiting[0])}.</p>`
+        ? html`<p class="lead">Waits for ${waiting.length === 1 ? '' : `${count(waiting.length)} tasks, first `}<strong>${taskLink(job, waiting[0])}</strong> on <strong>${waiting[0].agent || 'no agent'}</strong> (${phase(waiting[0])})${awaits(job, waiting[0])}.</p>`
         : ''}
-      ${cause(checkpoint)}
+      ${cause(job, checkpoint)}
       ${facts([
         ['acks', acks(checkpoint)],
         ['requested', html`${when(checkpoint.requestedAt)}<br><span class="quiet mono">${dateTime(checkpoint.requestedAt)}</span>`],
@@ -84,7 +85,7 @@ export const view = ({ job, checkpoint }) => {
       ${table(`Tasks, ${rows.length > LISTED ? `the slowest ${LISTED} of ${count(rows.length)}` : 'slowest first'}`, [
         ['task', (t) => taskLink(job, t)],
         ['agent', (t) => t.agent],
-        ['phase', (t) => html`${badge(phase(t))}${t.aligning ? html` <span class="quiet">${t.aligning.blockedChannels}/${t.aligning.inputChannels} channels blocked, awaits ${t.aligning.awaited}</span>` : ''}${t.trouble ? html` <span class="quiet">${t.trouble}</span>` : ''}`],
+        ['phase', (t) => html`${badge(phase(t))}${t.aligning ? html` <span class="quiet">${t.aligning.blockedChannels}/${t.aligning.inputChannels} channels blocked, awaits ${taskName(job, t.aligning.awaited)}</span>` : ''}${t.trouble ? html` <span class="quiet">${t.trouble}</span>` : ''}`],
         ['since', (t) => (t.soFar === undefined ? '' : duration(t.soFar)), 'number'],
         ['barrier delay', (t) => duration(t.barrierDelayMillis ?? 0), 'number'],
         ['alignment', (t) => duration(t.alignMillis), 'number'],

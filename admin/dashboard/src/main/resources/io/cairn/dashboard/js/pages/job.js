@@ -4,13 +4,14 @@ import * as commands from '../commands.js';
 import * as curves from '../curves.js';
 import { delivery, troubles } from '../delivery.js';
 import { failures } from '../failures.js';
-import { graph, titleOf } from '../flow.js';
+import { graph } from '../flow.js';
 import { plot } from '../plots.js';
 import { offered } from '../session.js';
 import { moving, standbys } from '../standbys.js';
 import { timeline } from '../timeline.js';
 import { badge, checkpointColumns, crumbs, inProgress, recentEvents, table } from '../parts.js';
 import { ago, compact, count, duration } from '../format.js';
+import { nameOf, titleOf } from '../names.js';
 
 const SHOWN = 60;
 const LISTED = 15;
@@ -76,9 +77,9 @@ const tasksView = (job, progress, operator) => {
   const paces = new Map((progress?.tasks ?? []).map((pace) => [pace.task, pace]));
   const rows = (job.placement ?? []).filter((task) => task.operator === operator.id);
   return html`<section class="card chosen">
-    <div class="heading"><h2>${operator.id} <span class="quiet">${operator.kind.toLowerCase()}, ×${operator.parallelism}</span></h2><span class="spacer"></span>
-      ${offered('operator', html`<button ?disabled=${ENDED.includes(job.state) || operator.fixed} @click=${() => commands.rescale(job, operator)}>Rescale ${operator.id}</button>`)}
-      ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect/${operator.id}">Inspect ${operator.id}</a>`)}
+    <div class="heading"><h2>${titleOf(operator)} <span class="quiet">${operator.kind.toLowerCase()}, ×${operator.parallelism}</span></h2><span class="spacer"></span>
+      ${offered('operator', html`<button ?disabled=${ENDED.includes(job.state) || operator.fixed} @click=${() => commands.rescale(job, operator)}>Rescale ${nameOf(job, operator.id)}</button>`)}
+      ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect/${operator.id}">Inspect ${nameOf(job, operator.id)}</a>`)}
       <a class="button" href="#/jobs/${job.id}">Close</a></div>
     ${table('', [
       ['task', (t) => `${t.operator}/${t.instance}`],
@@ -120,8 +121,9 @@ const upgrade = ({ upgrade: one }) => (UPGRADE_STEPS[one?.status]
   : '');
 
 /** Sums the job up in one line. The answer about its progress may be older than the one about the job. */
-const lead = ({ failing }, progress) => {
-  if (failing?.restartLoop) return html`<p class="lead trouble" role="status">It is in a restart loop${failing.operator ? html`: <strong>${failing.operator}</strong> keeps failing` : ''}.</p>`;
+const lead = (job, progress) => {
+  const { failing } = job;
+  if (failing?.restartLoop) return html`<p class="lead trouble" role="status">It is in a restart loop${failing.operator ? html`: <strong>${nameOf(job, failing.operator)}</strong> keeps failing` : ''}.</p>`;
   return progress?.told && !failing ? html`<p class="lead">${progress.told}</p>` : '';
 };
 
@@ -178,7 +180,7 @@ export const view = ({ job, list, progress }, { operator }) => {
     ${chosen ? tasksView(job, progress, chosen) : ''}
     ${plan(chosen ? [chosen] : job.operators, progress)}
     ${job.failing ? failures(job) : ''}
-    ${delivery(progress)}
+    ${delivery(job, progress)}
     ${standbys(job)}
     <section class="card">
       <div class="heading"><h2>Checkpoints</h2> ${badge(job.checkpointing)} <span class="quiet">${job.pace?.reason ?? ''}</span><span class="spacer"></span>

@@ -8,6 +8,7 @@ import { ASK } from '../live.js';
 import { offered } from '../session.js';
 import { announce, badge, recentEvents, table, when } from '../parts.js';
 import { AHEAD_MILLIS, ago, compact, count, duration } from '../format.js';
+import { taskName } from '../names.js';
 
 const POINT_MILLIS = 20_000;
 const PACE_MILLIS = 2000;
@@ -89,10 +90,10 @@ const behind = (pace) => {
   return pace.fallsBehind ? ['falls behind', 'bad'] : [`${compact(pace.left)} left`, ''];
 };
 
-const busiest = (pace) => {
+const busiest = (job, pace) => {
   if (pace?.busyPercent === undefined) return '';
   const tone = pace.busyPercent >= FULL_PERCENT ? 'full' : '';
-  return html`<div class="busy ${tone}"><span class="meter"><i .style=${`width:${pace.busyPercent}%`}></i></span><span class="percent">${pace.busyPercent} %</span><span class="task">${pace.busiest}</span></div>`;
+  return html`<div class="busy ${tone}"><span class="meter"><i .style=${`width:${pace.busyPercent}%`}></i></span><span class="percent">${pace.busyPercent} %</span><span class="task">${taskName(job, pace.busiest)}</span></div>`;
 };
 
 const lastCheckpoint = (job) => {
@@ -110,7 +111,7 @@ const row = (job, pace, troubled) => {
     <td data-label="records/s"><div class="pace"><span class="figure">${pace?.recordsPerSecond === undefined ? '' : compact(pace.recordsPerSecond)}</span>${curves.spark(points, 'rate', 110, 26)}</div></td>
     <td data-label="behind" class=${tone}>${text}</td>
     <td data-label="checkpoint">${lastCheckpoint(job)}</td>
-    <td data-label="busiest">${busiest(pace)}</td>
+    <td data-label="busiest">${busiest(job, pace)}</td>
   </tr>`;
 };
 
