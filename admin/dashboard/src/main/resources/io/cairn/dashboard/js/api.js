@@ -39,11 +39,12 @@ const PLAIN = /^[\x20-\x5b\x5d-\x7e]*\n?$/;
 /**
  * Parses a response, and makes invisible characters in all its strings visible. Names never contain such characters, so they
  * can be sent back in commands. A stack trace keeps its lines, so the page must pass each of them through `visible`.
- * The description of an operator keeps its lines too.
+ * The description of an operator and the text of a log line keep their lines too.
  */
-const parse = (text) => (PLAIN.test(text) ? JSON.parse(text) : JSON.parse(text, (key, value) => {
+const parse = (text) => (PLAIN.test(text) ? JSON.parse(text) : JSON.parse(text, function shown(key, value) {
   if (typeof value !== 'string' || key === 'stackTrace') return value;
-  return key === 'description' ? value.split('\n').map((line) => visible(line)).join('\n') : visible(value);
+  const hasLines = key === 'description' || (key === 'text' && 'leftOut' in this);
+  return hasLines ? value.split('\n').map((line) => visible(line.replace(/^\t+/, '  '))).join('\n') : visible(value);
 }));
 
 /**

@@ -79,6 +79,15 @@ export const clock = (wallMillis) => {
   return [time.getHours(), time.getMinutes(), time.getSeconds()].map((part) => String(part).padStart(2, '0')).join(':');
 };
 
+/** Formats a local date as 2026-03-09. */
+export const day = (wallMillis) => {
+  const time = new Date(wallMillis);
+  return [time.getFullYear(), time.getMonth() + 1, time.getDate()].map((part) => String(part).padStart(2, '0')).join('-');
+};
+
+/** Formats a local time, with its date unless that is today. */
+export const moment = (wallMillis) => (day(wallMillis) === day(Date.now()) ? clock(wallMillis) : `${day(wallMillis)} ${clock(wallMillis)}`);
+
 export const dateTime = (wallMillis) => new Date(wallMillis).toISOString().replace('T', ' ').slice(0, 19) + ' UTC';
 
 const TONES = {

@@ -15,20 +15,24 @@ import * as inspect from './pages/inspect.js';
 import * as members from './pages/members.js';
 import * as gc from './pages/gc.js';
 import * as submit from './pages/submit.js';
+import * as timeline from './pages/events.js';
+import * as logs from './pages/logs.js';
 
 const ROUTES = [
   [/^#?\/?$/, overview, () => ({})],
+  [/^#\/timeline(\?.*)?$/, timeline, (found) => Object.fromEntries(new URLSearchParams(found[1]))],
   [/^#\/members$/, members, () => ({})],
   [/^#\/storage$/, gc, () => ({})],
   [/^#\/submit$/, submit, () => ({})],
   [/^#\/jobs\/(\d+)$/, job, (found) => ({ job: found[1], operator: '' })],
   [/^#\/jobs\/(\d+)\/operators\/([a-z0-9_-]+)$/, job, (found) => ({ job: found[1], operator: found[2] })],
+  [/^#\/jobs\/(\d+)\/logs$/, logs, (found) => ({ job: found[1] })],
   [/^#\/jobs\/(\d+)\/settings$/, settings, (found) => ({ job: found[1] })],
   [/^#\/jobs\/(\d+)\/savepoints$/, savepoints, (found) => ({ job: found[1] })],
   [/^#\/jobs\/(\d+)\/inspect(?:\/([a-z0-9_-]+))?$/, inspect, (found) => ({ job: found[1], operator: found[2] ?? '' })],
   [/^#\/jobs\/(\d+)\/checkpoints\/(\d+)$/, checkpoint, (found) => ({ job: found[1], checkpoint: found[2] })],
 ];
-const NAV = [['#/', 'Jobs', overview], ['#/members', 'Members', members], ['#/storage', 'Storage', gc]];
+const NAV = [['#/', 'Jobs', overview], ['#/timeline', 'Timeline', timeline], ['#/members', 'Members', members], ['#/storage', 'Storage', gc]];
 const RETRY_MILLIS = 700;
 const TICK_MILLIS = 1000;
 

@@ -1,7 +1,6 @@
 // Components that several pages use.
 import { html } from '../vendor/lit-html.js';
-import * as story from './story.js';
-import { ago, bytes, clock, dateTime, duration, tone } from './format.js';
+import { ago, bytes, clock, dateTime, day, duration, tone } from './format.js';
 
 /** Makes a screen reader announce the text whenever it changes. Do not pass a text that changes every second, such as an age. */
 export const announce = (text) => html`<p class="hidden" role="status">${text}</p>`;
@@ -38,12 +37,10 @@ export const acks = (checkpoint) => html`
   <progress max=${checkpoint.taskCount} .value=${checkpoint.acks} aria-label="acks of checkpoint ${checkpoint.id}"></progress>
   ${checkpoint.acks}/${checkpoint.taskCount}`;
 
-/** Draws the events since this page was opened, the newest first. */
-export const recentEvents = () => {
-  const happened = story.recentEvents();
-  return happened.length === 0 ? '' : html`<section class="card"><h2>Since you opened this page</h2>
-    <ol class="happened">${happened.slice(0, 12).map(({ at, what, tone: kind, link }) => html`<li class=${kind}><time>${clock(at)}</time> <a href=${link}>${what}</a></li>`)}</ol>
-  </section>`;
+/** Draws so many labels of a time axis. If the axis does not lie within today, they have dates in place of seconds. */
+export const ticks = (from, to, labels) => {
+  const label = (at) => ([from, to].every((end) => day(end) === day(Date.now())) ? clock(at) : `${day(at).slice(5)} ${clock(at).slice(0, 5)}`);
+  return html`<div class="ticks" aria-hidden="true">${Array.from({ length: labels }, (none, i) => html`<span>${label(from + ((to - from) * i) / (labels - 1))}</span>`)}</div>`;
 };
 
 export const crumbs = (...steps) => html`<nav class="crumbs" aria-label="Breadcrumb">${steps}</nav>`;

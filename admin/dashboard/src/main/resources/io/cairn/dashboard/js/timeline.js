@@ -2,11 +2,11 @@
 // stage.
 import { html } from '../vendor/lit-html.js';
 import { clock, duration } from './format.js';
-import { inProgress } from './parts.js';
+import { inProgress, ticks } from './parts.js';
 import { nameOf } from './names.js';
 
 const LEAST_SPAN_MILLIS = 60_000;
-const TICKS = 4;
+const TICKS = 5;
 
 const DOING = {
   BARRIER: ['align', 'waits for a barrier'],
@@ -59,7 +59,7 @@ export const timeline = (job, checkpoints) => {
       <span class="scale" aria-hidden="true">${duration(scale.most)}</span>
       ${[...checkpoints].reverse().map((checkpoint) => bar(job, checkpoint, scale))}
     </div>
-    <div class="ticks" aria-hidden="true">${Array.from({ length: TICKS + 1 }, (none, i) => html`<span>${clock(from + (scale.span * i) / TICKS)}</span>`)}</div>
+    ${ticks(from, now, TICKS)}
     <p class="told"><a href="#/jobs/${job.id}/checkpoints/${shown.id}">#${shown.id}</a> <span class="quiet">${clock(shown.requestedAt)}</span> <strong>${duration(shown.durationMillis)}</strong> ${waited(job, shown)}</p>
     <p class="legend"><i class="align"></i>alignment <i class="local"></i>snapshot <i class="upload"></i>upload <i class="aborted"></i>aborted</p>`;
 };

@@ -1,6 +1,7 @@
 // The page of one job. It shows the job's graph, the timeline of its checkpoints, and the actions on the job.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
+import * as events from '../events.js';
 import * as curves from '../curves.js';
 import { delivery, troubles } from '../delivery.js';
 import { failures } from '../failures.js';
@@ -9,7 +10,7 @@ import { plot } from '../plots.js';
 import { offered } from '../session.js';
 import { moving, standbys } from '../standbys.js';
 import { timeline } from '../timeline.js';
-import { badge, checkpointColumns, crumbs, inProgress, recentEvents, table } from '../parts.js';
+import { badge, checkpointColumns, crumbs, inProgress, table } from '../parts.js';
 import { ago, compact, count, duration } from '../format.js';
 import { nameOf, titleOf } from '../names.js';
 
@@ -38,20 +39,20 @@ export const queries = ({ job, operator }) => {
     job: { path: `jobs/${job}?${tasks}`, every: (one) => (one?.standby || one?.move || one?.rescale || isUpgrading(one) ? PACE_MILLIS : IDLE_MILLIS), when: mine },
     list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
     progress: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
+    happened: events.query({ job }),
   };
 };
 
 const actions = (job) => {
   const off = ENDED.includes(job.state);
   const again = job.state === 'FAILED' || job.state === 'CANCELLED';
-  return offered('operator', html`<div class="actions">
+  return offered('operator', html`
     ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect">Inspect</a>`)}
     <button ?disabled=${off} @click=${() => commands.checkpoint(job)}>Take a checkpoint</button>
     <button ?disabled=${off} @click=${() => commands.pause(job)}>${job.checkpointing === 'PAUSED' ? 'Resume' : 'Pause'} checkpoints</button>
     <button ?disabled=${off} @click=${() => commands.rescale(job)}>Rescale</button>
     <button class="danger" ?disabled=${off && !again} @click=${() => commands.restart(job)}>Restart</button>
-    <button class="danger" ?disabled=${off} @click=${() => commands.stop(job)}>Stop</button>
-  </div>`);
+    <button class="danger" ?disabled=${off} @click=${() => commands.stop(job)}>Stop</button>`);
 };
 
 /** Formats the percentage of an input that has been read. */
@@ -168,12 +169,13 @@ const plan = (operators, progress) => {
   </section>`;
 };
 
-export const view = ({ job, list, progress }, { operator }) => {
+export const view = ({ job, list, progress, happened }, { operator }) => {
   observe(job, progress);
   const chosen = job.operators.find(({ id }) => id === operator);
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / ${job.name}`)}
-    <h1>${job.name} ${badge(job.state)} ${job.failing?.restartLoop ? html`<span class="badge bad">RESTART LOOP</span>` : ''} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span> ${actions(job)}</h1>
+    <h1>${job.name} ${badge(job.state)} ${job.failing?.restartLoop ? html`<span class="badge bad">RESTART LOOP</span>` : ''} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span>
+      <div class="actions"><a class="button" href="#/jobs/${job.id}/logs">Logs</a>${actions(job)}</div></h1>
     ${story(job, progress)}
     ${metrics(job, progress, list)}
     <section class="card flow">${graph(job, progress, operator)}</section>
@@ -189,6 +191,6 @@ export const view = ({ job, list, progress }, { operator }) => {
     </section>
     ${job.failing ? '' : failures(job)}
     ${plots(job)}
-    <section class="card">${table(`Checkpoints, the last ${Math.min(LISTED, list.checkpoints.length)} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>
-    ${recentEvents()}`;
+    ${events.card(happened, { job: job.name })}
+    <section class="card">${table(`Checkpoints, the last ${Math.min(LISTED, list.checkpoints.length)} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>`;
 };

@@ -1,13 +1,15 @@
 // The page of the coordinators. It shows the leader, each member's lag and state hash, and a failover as it happens.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
+import * as events from '../events.js';
 import { picture } from '../picture.js';
 import { offered } from '../session.js';
-import { badge, recentEvents, table } from '../parts.js';
-import { clock, count, duration } from '../format.js';
+import { badge, table } from '../parts.js';
+import { count, duration, moment } from '../format.js';
 
 const SHOWN = 50;
 const HEALTH_MILLIS = 2000;
+const OF_MEMBERS = { kind: 'leader,member' };
 
 export const title = () => 'Members';
 
@@ -16,30 +18,36 @@ export const queries = () => {
   return {
     members: { path: 'members', every: HEALTH_MILLIS, when: led },
     led: { path: `leaders?limit=${SHOWN}`, every: 30_000, when: led },
+    happened: events.query({ ...OF_MEMBERS, limit: events.ON_CARD }),
   };
 };
 
 const remove = (member) => offered('admin', html`<button class="danger" @click=${() => commands.removeMember(member)}>Remove</button>`);
 
-/** Draws the leaders' terms side by side. A term's width shows its duration, so frequent elections are easy to see. */
+/** Adds to each term how long it `lasted`. The time without a leader before the next term does not count. */
+const measured = (leaders) => leaders.map((term, i) => {
+  const next = leaders[i - 1];
+  return { ...term, lasted: Math.max(0, (next ? next.startedAt - (next.gapMillis ?? 0) : Date.now()) - term.startedAt) };
+});
+
+/** Draws the terms and the gaps between them side by side. Widths show durations, so elections and outages are easy to see. */
 const terms = (leaders) => {
   const oldestFirst = [...leaders].reverse();
   const end = Date.now();
   const span = Math.max(1, end - (oldestFirst[0]?.startedAt ?? end));
   const names = [...new Set(oldestFirst.map(({ id }) => id))].sort();
-  return html`<div class="reigns">${oldestFirst.map(({ id, term, startedAt, endedAt }) => {
-    const lasted = (endedAt ?? end) - startedAt;
-    return html`<span class="reign tone-${names.indexOf(id) % 5}" title="${id}, term ${term}, ${duration(lasted)}" .style=${`flex-grow:${Math.max(0.004, lasted / span).toFixed(4)}`}>${lasted / span > 0.06 ? id : ''}</span>`;
-  })}</div>`;
+  const part = (tone, name, detail, millis) => html`<span class="reign ${tone}" title="${name}${detail}, ${duration(millis)}" .style=${`flex-grow:${Math.max(0.004, millis / span).toFixed(4)}`}>${millis / span > 0.06 ? name : ''}</span>`;
+  return html`<div class="reigns">${oldestFirst.map(({ id, term, lasted, gapMillis }, i) =>
+    html`${i > 0 && gapMillis ? part('gap', 'no leader', '', gapMillis) : ''}${part(`tone-${names.indexOf(id) % 5}`, id, `, term ${term}`, lasted)}`)}</div>`;
 };
 
-export const view = ({ members, led }) => html`
+export const view = ({ members, led, happened }) => html`
   <h1>Members <span class="spacer"></span> ${offered('operator', html`<button ?disabled=${members.members.length < 2} @click=${() => commands.transfer(members.members)}>Transfer leadership</button>`)}</h1>
   <section class="card">
     ${picture(members.members, members.leader)}
     <p class="quiet center">Term ${members.term}. Cluster <span class="mono">${members.clusterId}</span></p>
   </section>
-  ${recentEvents()}
+  ${events.card(happened, OF_MEMBERS)}
   <section class="card">
     ${table('Coordinators', [
       ['id', (m) => m.id],
@@ -58,9 +66,16 @@ export const view = ({ members, led }) => html`
   </section>
   <section class="card">
     <h2>Past leaders</h2>
-    ${terms(led.leaders)}
-    ${table('', [['since', (c) => clock(c.startedAt)], ['term', (c) => c.term, 'number'], ['leader', (c) => c.id], ['for', (c) => duration((c.endedAt ?? Date.now()) - c.startedAt), 'number']], led.leaders.slice(0, 10), 'Nobody has led yet.')}
+    ${terms(measured(led.leaders))}
+    ${table('', [
+      ['since', (c) => moment(c.startedAt)],
+      ['term', (c) => c.term, 'number'],
+      ['leader', (c) => c.id],
+      ['for', (c) => duration(c.lasted), 'number'],
+      ['no leader before', (c) => (c.gapMillis ? duration(c.gapMillis) : '–'), 'number'],
+      ['cause', (c) => c.cause ?? '', 'reason'],
+    ], measured(led.leaders).slice(0, 10), 'Nobody has led yet.')}
   </section>
   <section class="card">
-    ${table('Changes of members, newest first', [['when', (c) => clock(c.atMillis)], ['what', (c) => c.what.toLowerCase()], ['coordinator', (c) => c.id], ['raft', (c) => html`<span class="mono">${c.raft}</span>`], ['by', (c) => c.who]], [...members.changes].reverse(), 'None: the members are those that founded the cluster.')}
+    ${table('Changes of members, newest first', [['when', (c) => moment(c.atMillis)], ['what', (c) => c.what.toLowerCase()], ['coordinator', (c) => c.id], ['raft', (c) => html`<span class="mono">${c.raft}</span>`], ['by', (c) => c.who]], [...members.changes].reverse(), 'None: the members are those that founded the cluster.')}
   </section>`;

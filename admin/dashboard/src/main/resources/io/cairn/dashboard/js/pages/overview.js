@@ -3,10 +3,11 @@ import { html } from '../../vendor/lit-html.js';
 import { repeat } from '../../vendor/directives/repeat.js';
 import { alarmsOf } from '../alarms.js';
 import * as commands from '../commands.js';
+import * as events from '../events.js';
 import * as curves from '../curves.js';
 import { ASK } from '../live.js';
 import { offered } from '../session.js';
-import { announce, badge, recentEvents, table, when } from '../parts.js';
+import { announce, badge, table, when } from '../parts.js';
 import { AHEAD_MILLIS, ago, compact, count, duration } from '../format.js';
 import { taskName } from '../names.js';
 
@@ -51,6 +52,7 @@ export const queries = () => ({
   jobs: { path: 'jobs', every: 15_000, merge },
   progress: { path: (before) => (before ? 'movement' : 'movement?recent=true'), every: PACE_MILLIS, optional: true },
   health: { path: 'health', every: 3000, optional: true, when: (change) => change.cluster || change.jobs.some(({ state }) => state !== 'RUNNING') },
+  happened: events.query({ limit: events.ON_CARD }),
 });
 
 /** The last response that was added to the curves. It keeps a redraw from adding the same response again. */
@@ -225,7 +227,7 @@ const pulse = (progress, cluster, jobs, health) => {
   </section>`;
 };
 
-export const view = ({ cluster, jobs: { jobs }, progress, health }) => {
+export const view = ({ cluster, jobs: { jobs }, progress, health, happened }) => {
   observe(progress, jobs);
   const paces = new Map((progress?.jobs ?? []).map((pace) => [pace.id, pace]));
   const subjects = new Set((health?.alarms ?? []).flatMap(({ subjects: names }) => names ?? []));
@@ -235,6 +237,6 @@ export const view = ({ cluster, jobs: { jobs }, progress, health }) => {
     <section class="card"><h2>Needs attention</h2>${attention(cluster, jobs, health)}</section>
     ${jobsView(jobs, paces, subjects)}
     ${endedView(jobs)}
-    ${recentEvents()}
-    ${agentsView(cluster.agents)}`;
+    ${agentsView(cluster.agents)}
+    ${events.card(happened, {})}`;
 };
