@@ -105,7 +105,6 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <!-- The newest need Java 21. It does not know private fields of classes. -->
     <closure-compiler.version>v20240317</closure-compiler.version>
-    <uplot.version>1.6.30</uplot.version>
 
     <!-- Checks: the newest that run on Java 17 and Maven 3.8.7 -->
     <checkstyle.version>12.3.1</checkstyle.version>

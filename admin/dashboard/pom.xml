@@ -17,7 +17,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The two libraries of the pages: lit-html draws, uPlot plots. -->
+        <!-- The pages are drawn with lit-html. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -38,26 +38,6 @@
                     <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                       <pattern>META-INF/resources/webjars/lit-html/[^/]+/</pattern>
                       <replacement>io/cairn/dashboard/vendor/</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  </fileMappers>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>uplot</artifactId>
-                  <version>${uplot.version}</version>
-                  <includes>**/uplot/*/dist/uPlot.iife.min.js,**/uplot/*/dist/uPlot.min.css,**/uplot/*/LICENSE</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>META-INF/resources/webjars/uplot/[^/]+/(dist/)?(uPlot|LICENSE)(.iife)?(.min)?</pattern>
-                      <replacement>io/cairn/dashboard/vendor/$2</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>vendor/uPlot</pattern>
-                      <replacement>vendor/uplot</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>vendor/LICENSE</pattern>
-                      <replacement>vendor/LICENSE.uplot</replacement>
                     </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                   </fileMappers>
                 </artifactItem>
@@ -89,14 +69,14 @@
               <target>
                 <property name="pages" value="${project.build.outputDirectory}/io/cairn/dashboard"/>
                 <concat destfile="${pages}/all.css" encoding="UTF-8" outputencoding="UTF-8" overwrite="false">
-                  <filelist dir="${pages}" files="app.css css/parts.css css/pages.css css/job.css vendor/uplot.css"/>
+                  <filelist dir="${pages}" files="app.css css/parts.css css/pages.css css/job.css"/>
                 </concat>
                 <java classname="com.google.javascript.jscomp.CommandLineRunner" classpathref="maven.plugin.classpath"
                       dir="${pages}" fork="true" failonerror="true">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <arg line="--language_in UNSTABLE --language_out NO_TRANSPILE --isolation_mode IIFE"/>
                   <arg line="--dependency_mode PRUNE --entry_point js/main.js --js_output_file all.js"/>
-                  <arg line="--js js/**.js --js vendor/**.js --js !vendor/uplot.js"/>
+                  <arg line="--js js/**.js --js vendor/**.js"/>
                 </java>
               </target>
             </configuration>

@@ -159,8 +159,6 @@ final class Browser implements AutoCloseable {
 
   /** Waits until the browser has painted what it was told; what glides has arrived. */
   void awaitPainted() {
-    String plotted = "return document.querySelector('.plot:not(:has(canvas))') === null";
-    await(() -> Boolean.TRUE.equals(driver.executeScript(plotted)), "all plots");
     driver.executeAsyncScript(
         "document.getAnimations().forEach((one) => one instanceof CSSTransition && one.finish());"
             + "const done = arguments[0];"

@@ -80,7 +80,7 @@ class DashboardTest {
     HttpResponse<String> page = get("/");
     assertEquals(200, page.statusCode());
     List<String> named = NAMED.matcher(page.body()).results().map(one -> one.group(1)).toList();
-    assertEquals(5, named.size(), "each costs time whenever a page is opened: " + named);
+    assertEquals(4, named.size(), "each costs time whenever a page is opened: " + named);
     for (String file : named) {
       assertEquals(200, get(file).statusCode(), file);
     }

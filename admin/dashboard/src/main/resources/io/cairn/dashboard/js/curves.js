@@ -11,7 +11,8 @@ const curves = new Map();
 /** Returns a job's points {at, rate, left, busy}, the oldest first. */
 export const of = (id) => curves.get(id) ?? [];
 
-const remembered = ({ everyMillis, newestAgoMillis, recordsPerSecond, left, busyPercent }, now) =>
+/** Turns a history that the leader has sent at the time `now` into points. */
+export const remembered = ({ everyMillis, newestAgoMillis, recordsPerSecond, left, busyPercent }, now) =>
   recordsPerSecond.map((rate, i) => ({ at: now - newestAgoMillis - (recordsPerSecond.length - 1 - i) * everyMillis, rate, left: left[i], busy: busyPercent[i] }));
 
 /**

@@ -1,12 +1,12 @@
 // The page of one job. It shows the job's graph, the timeline of its checkpoints, and the actions on the job.
 import { html } from '../../vendor/lit-html.js';
+import * as charts from '../charts.js';
 import * as commands from '../commands.js';
 import * as events from '../events.js';
 import * as curves from '../curves.js';
 import { delivery, troubles } from '../delivery.js';
 import { failures } from '../failures.js';
 import { graph } from '../flow.js';
-import { plot } from '../plots.js';
 import { offered } from '../session.js';
 import { moving, standbys } from '../standbys.js';
 import { timeline } from '../timeline.js';
@@ -39,6 +39,7 @@ export const queries = ({ job, operator }) => {
     job: { path: `jobs/${job}?${tasks}`, every: (one) => (one?.standby || one?.move || one?.rescale || isUpgrading(one) ? PACE_MILLIS : IDLE_MILLIS), when: mine },
     list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
     progress: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
+    day: charts.query(job),
     happened: events.query({ job }),
   };
 };
@@ -138,17 +139,6 @@ const story = (job, progress) => html`
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
   ${job.reason ? html`<p class=${job.state === 'RUNNING' && !job.failing ? '' : 'trouble'}><strong>Last failure${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>` : ''}`;
 
-const plots = (job) => {
-  const points = curves.of(job.id);
-  const of = (name) => points.map((point) => [point.at, point[name]]);
-  if (points.length < 2) return '';
-  return html`<div class="columns">
-    <section class="card"><h2>Records per second</h2>${plot({ label: 'Records per second', points: of('rate'), format: compact, tone: '--accent', step: 10 })}</section>
-    ${points.some((point) => point.left) ? html`<section class="card"><h2>Left to read</h2>${plot({ label: 'Left to read', points: of('left'), format: compact, tone: '--size', step: 10 })}</section>` : ''}
-    <section class="card"><h2>Busiest task</h2>${plot({ label: 'Busy share of the busiest task', points: of('busy'), format: (value) => `${Math.round(value)} %`, tone: '--align', step: 10 })}</section>
-  </div>`;
-};
-
 let lastObserved = null;
 
 const observe = (job, progress) => {
@@ -169,7 +159,7 @@ const plan = (operators, progress) => {
   </section>`;
 };
 
-export const view = ({ job, list, progress, happened }, { operator }) => {
+export const view = ({ job, list, progress, day, happened }, { operator }) => {
   observe(job, progress);
   const chosen = job.operators.find(({ id }) => id === operator);
   return html`
@@ -190,7 +180,7 @@ export const view = ({ job, list, progress, happened }, { operator }) => {
       ${timeline(job, list.checkpoints)}
     </section>
     ${job.failing ? '' : failures(job)}
-    ${plots(job)}
+    ${charts.view(job, day, happened?.events ?? [])}
     ${events.card(happened, { job: job.name })}
     <section class="card">${table(`Checkpoints, the last ${Math.min(LISTED, list.checkpoints.length)} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>`;
 };
