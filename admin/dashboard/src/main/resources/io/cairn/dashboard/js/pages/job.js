@@ -6,6 +6,7 @@ import * as events from '../events.js';
 import * as curves from '../curves.js';
 import { delivery, troubles } from '../delivery.js';
 import { failures } from '../failures.js';
+import * as flame from '../flame.js';
 import { graph } from '../flow.js';
 import { offered } from '../session.js';
 import { moving, standbys } from '../standbys.js';
@@ -172,6 +173,7 @@ export const view = ({ job, list, progress, day, happened }, { operator }) => {
     ${chosen ? tasksView(job, progress, chosen) : ''}
     ${plan(chosen ? [chosen] : job.operators, progress)}
     ${job.failing ? failures(job) : ''}
+    ${ENDED.includes(job.state) ? '' : offered('operator', flame.view(job))}
     ${delivery(job, progress)}
     ${standbys(job)}
     <section class="card">
