@@ -17,8 +17,10 @@ export const address = (filter) => `#/timeline?${encoded(filter)}`.replace(/\?$/
 
 export const query = (filter) => ({ path: `timeline?${encoded(filter)}`, every: EVERY_MILLIS, when: (change) => change.cluster, optional: true });
 
-/** Describes an event in one line, for a tooltip. */
-export const summary = (event) => `${moment(event.at)} ${event.kind}: ${event.text}${event.count > 1 ? ` (${count(event.count)} times, until ${moment(event.lastAt)})` : ''}`;
+/** The text of a folded repeat is that of its last time. */
+const repeats = (event) => `${count(event.count)} times since ${moment(event.at)}`;
+
+const summary = (event) => `${moment(event.lastAt)} ${event.job || event.member || event.kind}: ${event.text}${event.count > 1 ? ` (${repeats(event)})` : ''}`;
 
 /** Draws the events between two times as marks on a time axis. A folded repeat reaches from its first time to its last. */
 export const marks = (events, from, to) => {
@@ -33,20 +35,21 @@ const subject = ({ job, jobId, member }) => {
 };
 
 const line = (event) => html`<li data-kind=${event.kind}>
-  <time title=${dateTime(event.at)}>${clock(event.at)}</time>
+  <time title=${dateTime(event.lastAt)}>${clock(event.lastAt)}</time>
   <span class="kind">${event.kind}</span>
   <span class="subject">${subject(event)}</span>
   <span class="text">${event.text}
+    ${event.job && !event.text.includes(event.member) ? html`<span class="quiet">on ${event.member}</span>` : ''}
     ${event.who ? html`<span class="quiet">by ${event.who}</span>` : ''}
     ${event.checkpoint ? html`<a href="#/jobs/${event.jobId}/checkpoints/${event.checkpoint}">#${event.checkpoint}</a>` : ''}
-    ${event.count > 1 ? html`<span class="badge warn">${count(event.count)} times, until ${moment(event.lastAt)}</span>` : ''}</span>
+    ${event.count > 1 ? html`<span class="badge warn">${repeats(event)}</span>` : ''}</span>
 </li>`;
 
 /** Lists events under their days, the newest first. */
 export const list = (events) => {
-  const sorted = [...events].reverse().sort((a, b) => b.at - a.at);
-  const beginsDay = (i) => i === 0 || day(sorted[i].at) !== day(sorted[i - 1].at);
-  return html`<ol class="events">${sorted.map((event, i) => html`${beginsDay(i) ? html`<li class="day">${day(event.at)}</li>` : ''}${line(event)}`)}</ol>`;
+  const sorted = [...events].reverse();
+  const beginsDay = (i) => i === 0 || day(sorted[i].lastAt) !== day(sorted[i - 1].lastAt);
+  return html`<ol class="events">${sorted.map((event, i) => html`${beginsDay(i) ? html`<li class="day">${day(event.lastAt)}</li>` : ''}${line(event)}`)}</ol>`;
 };
 
 /** Draws the newest events of an answer, with a link to all that fit the filter. */

@@ -41,7 +41,7 @@ export const queries = ({ job, operator }) => {
     list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
     progress: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
     day: charts.query(job),
-    happened: events.query({ job }),
+    happened: events.query({ job: `id:${job}` }),
   };
 };
 

@@ -24,11 +24,7 @@ export const queries = () => {
 
 const remove = (member) => offered('admin', html`<button class="danger" @click=${() => commands.removeMember(member)}>Remove</button>`);
 
-/** Adds to each term how long it `lasted`. The time without a leader before the next term does not count. */
-const measured = (leaders) => leaders.map((term, i) => {
-  const next = leaders[i - 1];
-  return { ...term, lasted: Math.max(0, (next ? next.startedAt - (next.gapMillis ?? 0) : Date.now()) - term.startedAt) };
-});
+const measured = (leaders) => leaders.map((term) => ({ ...term, lasted: (term.endedAt ?? Date.now()) - term.startedAt }));
 
 /** Draws the terms and the gaps between them side by side. Widths show durations, so elections and outages are easy to see. */
 const terms = (leaders) => {
