@@ -11,6 +11,7 @@ import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
 import io.cairn.process.logging.LogSetup;
 import io.cairn.process.logging.QueuedLog;
+import io.cairn.process.logging.RecentLines;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -33,6 +34,7 @@ public final class CoordinatorMain {
       CoordinatorConfig config = CoordinatorConfig.read(configFile);
       config.logFormat().use(config.self().id());
       QueuedLog.start();
+      RecentLines.start(configFile);
       return serve(config);
     } catch (ConfigException e) {
       LastLine.print(String.valueOf(e.getMessage()));

@@ -8,6 +8,7 @@ import io.cairn.process.WriteQueue;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.logging.LogFormat;
 import io.cairn.process.logging.QueuedLog;
+import io.cairn.process.logging.RecentLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +33,7 @@ public final class AgentMain {
       AgentConfig config = AgentConfig.read(configFile);
       config.logFormat().use(config.id());
       QueuedLog.start();
+      RecentLines.start(configFile);
       try (Agent agent = Agent.start(config, new HaltingFaultHandler(config.id()))) {
         // The tasks must end before the process does, even after Ctrl-C or SIGTERM.
         Thread hook = new Thread(() -> stop(agent), "shutdown");

@@ -9,6 +9,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -54,6 +56,17 @@ public final class ConfigFile {
     }
     throw new ConfigException(
         name + ":" + ConfigNode.line(root) + ": the file should hold 'key: value' lines");
+  }
+
+  /**
+   * Returns the settings of a coordinator's or an agent's file without secrets, one in each line.
+   *
+   * @throws ConfigException if the file is missing, unreadable or not YAML
+   */
+  public static List<String> withoutSecrets(Path file) {
+    List<String> lines = new ArrayList<>();
+    RedactedConfig.list("", compose(file.toString(), text(file)), lines);
+    return lines;
   }
 
   private static String text(Path file) {

@@ -10,6 +10,9 @@ import io.cairn.process.VisibleText;
  * trace. Line breaks in the message, thread name or logger name are escaped.
  */
 final class PlainLines extends PatternLayout {
+  /** The pattern for a time of ISO 8601, such as {@code 2026-03-01T02:10:07.123+01:00}. */
+  static final String DATE_AND_TIME = "yyyy-MM-dd'T'HH:mm:ss.SSSXXX";
+
   private final boolean traces;
 
   /** Creates a layout that prints or omits stack traces. */
