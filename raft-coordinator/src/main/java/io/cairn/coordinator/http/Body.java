@@ -196,7 +196,7 @@ public final class Body {
     if (type.isEnum()) {
       return "one of " + Arrays.toString(type.getEnumConstants()).replaceAll("[\\[\\]]", "");
     }
-    if (type == String.class || type == boolean.class) {
+    if (type == String.class || type == boolean.class || type == Boolean.class) {
       return type == String.class ? "a text that is not blank" : "true or false";
     }
     if (type.isPrimitive() || Number.class.isAssignableFrom(type)) {

@@ -46,4 +46,17 @@ class BackupMetricsTest {
       assertEquals(failed, metric(admin, "lastFailedBackupTimestamp"));
     }
   }
+
+  @Test
+  void aReportWithoutAResultIsRefused() throws Exception {
+    try (AdminFixture admin = new AdminFixture()) {
+      admin.replica.applyAsOther(List.of(new MemberEvent.FormatRaised(13)));
+      admin.submit("flights");
+      AdminFixture.Answer answer = admin.post("jobs/flights/backups", "{\"requestId\":\"r\"}");
+      assertEquals(400, answer.status());
+      assertEquals(
+          "succeeded: is missing; it should be true or false",
+          answer.json().path("detail").asText());
+    }
+  }
 }

@@ -161,7 +161,8 @@ public final class CheckpointingCommands {
         Accepted.Deletion::new);
   }
 
-  private record Backup(boolean succeeded) {}
+  /** The field is boxed, because a body may leave out a primitive boolean. */
+  private record Backup(Boolean succeeded) {}
 
   /** Records the result of a backup that the caller has made of the job. */
   public static CompletableFuture<Reply> backupEnded(Command command) {
