@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.AdminException;
+import io.cairn.admin.Authorities;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.http.AdminPort;
 import io.cairn.coordinator.replication.TlsCast;
@@ -20,8 +23,10 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -148,5 +153,20 @@ class AdminTlsTest {
       chain.add((X509Certificate) certificate);
     }
     return chain.get(0).getSerialNumber();
+  }
+
+  @Test
+  void theJavaClientTrustsOnlyTheAuthoritiesInItsFile() throws Exception {
+    assertEquals("somebody", trusting(cast.authorities()).metrics());
+    AdminClient stranger = trusting(new TlsCast(root.resolve("other")).authorities());
+    assertThrows(AdminException.class, stranger.within(AdminClient.BOUND)::metrics);
+    Path empty = Files.createFile(root.resolve("empty.pem"));
+    assertThrows(IOException.class, () -> trusting(empty));
+  }
+
+  private AdminClient trusting(Path pem) throws IOException {
+    return AdminClient.of(
+            List.of("127.0.0.1:" + connector.getLocalPort()), Authorities.trusting(pem))
+        .within(Duration.ofMinutes(1));
   }
 }
