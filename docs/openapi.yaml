@@ -819,6 +819,102 @@ paths:
           description: The key's states, open windows and timers
           content: {application/json: {schema: {$ref: "#/components/schemas/KeyState"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /replica/threads:
+    get:
+      operationId: replicaThreads
+      x-role: operator
+      tags: [cluster]
+      summary: Get a thread dump of this coordinator
+      responses:
+        "200": {description: "The text, of at most 768 KiB", content: {application/json: {schema: {$ref: "#/components/schemas/MemberText"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /replica/log:
+    get:
+      operationId: replicaLog
+      x-role: operator
+      tags: [cluster]
+      summary: Get the recent log of this coordinator
+      responses:
+        "200": {description: "The text, of at most 768 KiB", content: {application/json: {schema: {$ref: "#/components/schemas/MemberText"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /members/{id}/threads:
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: memberThreads
+      x-role: operator
+      tags: [cluster]
+      summary: Get a thread dump of a coordinator, even without a leader
+      responses:
+        "200": {description: "The text, of at most 768 KiB", content: {application/json: {schema: {$ref: "#/components/schemas/MemberText"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /members/{id}/log:
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: memberLog
+      x-role: operator
+      tags: [cluster]
+      summary: Get the recent log of a coordinator, even without a leader
+      responses:
+        "200": {description: "The text, of at most 768 KiB", content: {application/json: {schema: {$ref: "#/components/schemas/MemberText"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /agents/{agent}/threads:
+    parameters: [{name: agent, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: agentThreads
+      x-role: operator
+      tags: [cluster]
+      summary: Get a thread dump of an agent
+      responses:
+        "200": {description: "The text, of at most 768 KiB", content: {application/json: {schema: {$ref: "#/components/schemas/MemberText"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /agents/{agent}/log:
+    parameters: [{name: agent, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: agentLog
+      x-role: operator
+      tags: [cluster]
+      summary: Get the recent log of an agent, without the lines of jobs
+      responses:
+        "200": {description: "The text, of at most 768 KiB", content: {application/json: {schema: {$ref: "#/components/schemas/MemberText"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /agents/{agent}/metrics:
+    parameters: [{name: agent, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: agentMetrics
+      x-role: operator
+      tags: [cluster]
+      summary: Get the metrics of an agent
+      responses:
+        "200": {description: "The text, of at most 768 KiB", content: {application/json: {schema: {$ref: "#/components/schemas/MemberText"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /usage:
+    get:
+      operationId: usage
+      x-role: viewer
+      tags: [cluster]
+      summary: Measure each job's use of the blob store and of the agents' disks
+      responses:
+        "200": {description: "The sizes of the files", content: {application/json: {schema: {$ref: "#/components/schemas/Usage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/profile:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: profileJob
+      x-role: operator
+      tags: [jobs]
+      summary: Sample the stacks of a job's tasks for some seconds
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                who: {$ref: "#/components/schemas/Who"}
+                seconds: {type: integer, minimum: 1, maximum: 30, default: 5}
+      responses:
+        "200": {description: "The samples", content: {application/json: {schema: {$ref: "#/components/schemas/Profile"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/requests:
     parameters: [{$ref: "#/components/parameters/job"}]
     post:
@@ -993,7 +1089,9 @@ paths:
       x-role: viewer
       tags: [jobs]
       summary: Get the throughput, backpressure and delivered output of a job's tasks
-      parameters: [{$ref: "#/components/parameters/operator"}]
+      parameters:
+        - {$ref: "#/components/parameters/operator"}
+        - {name: span, in: query, description: "With `day`, `recent` covers the last 24 hours instead of ten minutes", schema: {type: string, enum: [day]}}
       responses:
         "200": {description: The leader's knowledge of the last seconds, content: {application/json: {schema: {$ref: "#/components/schemas/Movement"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1288,6 +1386,7 @@ components:
         - damaged
         - foreign-store
         - look-up-failed
+        - no-answer
         - review-failed
         - no-such-tap
         - no-such-jar
@@ -1369,6 +1468,7 @@ components:
         port: {type: integer}
         zone: {type: string, description: "The failure domain that the agent names. If it is absent, the agent's host counts as its zone"}
         slots: {$ref: "#/components/schemas/Count"}
+        release: {type: string, description: "The release that the agent has told the leader. Only `GET /agents` has it, from 0.6.0 on"}
         usedSlots: {type: integer, minimum: 0, description: "The slots that are taken. From format level 8 on, an operator chain takes one slot; below it, every task takes one"}
         tasks: {type: integer, minimum: 0, description: The tasks that run on the agent or are being deployed there}
         since: {type: integer, format: int64, description: "When this run registered or, if it is LOST, when it was lost, in milliseconds since 1970; absent when not known"}
@@ -1433,6 +1533,7 @@ components:
         lastLogIndex: {$ref: "#/components/schemas/Count"}
         lag: {$ref: "#/components/schemas/Count"}
         stateHash: {type: string, pattern: "^([0-9a-f]{16})?$"}
+        release: {type: string, description: "The release that the coordinator runs, if it is known"}
         hashWithoutTexts: {type: string, pattern: "^([0-9a-f]{16})?$", description: "The hash by which replicas are compared. It is empty if the member does not answer, or runs a release before 0.5.0"}
         detail: {type: string}
     Alarm:
@@ -1508,6 +1609,7 @@ components:
         appliedIndex: {$ref: "#/components/schemas/Count"}
         lastLogIndex: {$ref: "#/components/schemas/Count"}
         stateHash: {$ref: "#/components/schemas/Hash"}
+        release: {type: string, description: "The release that the coordinator runs, if it is known"}
         hashWithoutTexts: {$ref: "#/components/schemas/Hash"}
         formatLevel: {type: integer, minimum: 1, description: "The highest format level that this coordinator allows"}
         waitsLongerMillis: {type: integer, minimum: 0, description: "How much longer than usual an answer may currently take, because the processors are busy"}
@@ -1647,6 +1749,68 @@ components:
                     local: {$ref: "#/components/schemas/Count"}
                     taskCount: {$ref: "#/components/schemas/Count"}
     JobState: {type: string, enum: [SUBMITTED, DEPLOYING, RUNNING, SALVAGING, RESTARTING, HELD, STOPPING, FINISHED, FAILED, CANCELLED]}
+    MemberText:
+      type: object
+      required: [member, text]
+      properties:
+        member: {type: string}
+        text: {type: string}
+    Profile:
+      type: object
+      required: [seconds, samples, operators, missing]
+      properties:
+        seconds: {type: integer}
+        samples: {$ref: "#/components/schemas/Count"}
+        operators:
+          type: array
+          items:
+            type: object
+            required: [operator, name, samples, taskSamples, stacks]
+            properties:
+              operator: {type: string}
+              name: {type: string}
+              samples: {$ref: "#/components/schemas/Count"}
+              taskSamples: {type: integer, description: "How often the threads of its tasks were sampled. Chained operators share these threads"}
+              stacks:
+                type: array
+                items:
+                  type: object
+                  required: [frames, state, samples]
+                  properties:
+                    frames: {type: array, items: {type: string}, description: "The methods, from the outermost to the innermost. Rare stacks of a large profile are shortened"}
+                    state: {type: string, enum: [RUNNABLE, WAITING, BLOCKED, IDLE, BACKPRESSURED, CALLING]}
+                    samples: {$ref: "#/components/schemas/Count"}
+        missing: {type: array, items: {type: string}, description: "The agents of the job that gave no samples"}
+    Usage:
+      type: object
+      required: [storeBytes, codeBytes, jobs, agents, missing]
+      properties:
+        storeBytes: {$ref: "#/components/schemas/Count"}
+        codeBytes: {type: integer, description: "The part of the store that jars and libraries take"}
+        jobs:
+          type: array
+          description: At most 1,000 jobs, the largest first
+          items:
+            type: object
+            required: [id, name, checkpointBytes, savepointBytes, codeBytes, diskBytes]
+            properties:
+              id: {$ref: "#/components/schemas/Id"}
+              name: {type: string, description: "Empty if the cluster has forgotten the job"}
+              checkpointBytes: {$ref: "#/components/schemas/Count"}
+              savepointBytes: {$ref: "#/components/schemas/Count"}
+              codeBytes: {type: integer, description: "Its jars and libraries, which other jobs may share"}
+              diskBytes: {type: object, additionalProperties: {type: integer}, description: "Its state, local snapshots and copies, by agent"}
+        agents:
+          type: array
+          items:
+            type: object
+            required: [agent, jobBytes, otherBytes, freeBytes]
+            properties:
+              agent: {type: string}
+              jobBytes: {$ref: "#/components/schemas/Count"}
+              otherBytes: {$ref: "#/components/schemas/Count"}
+              freeBytes: {$ref: "#/components/schemas/Count"}
+        missing: {type: array, items: {type: string}, description: "The registered agents that did not answer"}
     TapEntry:
       type: object
       description: A record, which has `task` and one of `value`, `text` and `trouble`; or a notice

@@ -219,6 +219,11 @@ public final class AdminClient {
     return new JobClient(calls, name);
   }
 
+  /** Returns the routes for thread dumps, logs and the use of storage. */
+  public DiagnosticsClient diagnostics() {
+    return new DiagnosticsClient(calls);
+  }
+
   /** Returns the caller's name and role. */
   public Identity whoAmI() throws InterruptedException {
     return calls.get("whoami", Identity.class);

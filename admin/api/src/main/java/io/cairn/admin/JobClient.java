@@ -12,6 +12,7 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.KeyState;
 import io.cairn.admin.answer.Listing;
 import io.cairn.admin.answer.LogLine;
+import io.cairn.admin.answer.ProfileInfo;
 import io.cairn.admin.answer.ProgressInfo;
 import io.cairn.admin.answer.SavepointInfo;
 import io.cairn.admin.answer.SettingsInfo;
@@ -329,6 +330,12 @@ public final class JobClient {
   public KeyState lookUp(String operator, String key, String savepoint)
       throws InterruptedException {
     return lookUp(operator, key, calls.body().put("savepoint", savepoint));
+  }
+
+  /** Samples the stacks of the job's tasks for 1 to 30 seconds. */
+  public ProfileInfo profile(int seconds) throws InterruptedException {
+    return calls.postSlow(
+        commands + "/profile", calls.signedBody().put("seconds", seconds), ProfileInfo.class);
   }
 
   /** Begins to sample an operator's records. */

@@ -214,7 +214,7 @@ class OperationsCheckersTest {
   }
 
   private static MemberHealth replica(String verdict, String hash) {
-    return new MemberHealth("c1", "", "", "", "FOLLOWER", verdict, 1, 9, 9, 0, hash, hash, "");
+    return new MemberHealth("c1", "", "", "", "FOLLOWER", verdict, 1, 9, 9, 0, hash, hash, "", "");
   }
 
   @Test

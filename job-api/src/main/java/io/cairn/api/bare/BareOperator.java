@@ -176,6 +176,14 @@ public interface BareOperator {
   }
 
   /**
+   * Returns the thread of its own on which the operator processes records, if it has one, so that a
+   * profile samples it. Any thread may call this method.
+   */
+  default Optional<Thread> ownThread() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the outputs that can be tapped, or nothing while the operator does not know them yet.
    * Any thread may call this method at any time, so it must not block.
    */

@@ -4,6 +4,7 @@ import io.cairn.admin.answer.MembershipInfo;
 import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.coordinator.admin.commands.CheckCommands;
 import io.cairn.coordinator.admin.commands.ClientCommands;
+import io.cairn.coordinator.admin.commands.DiagnosticCommands;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.LibraryCommands;
 import io.cairn.coordinator.admin.commands.MemberCommands;
@@ -12,6 +13,7 @@ import io.cairn.coordinator.admin.commands.PlainSecretCheck;
 import io.cairn.coordinator.admin.commands.PlanCommands;
 import io.cairn.coordinator.admin.commands.RestoreCommands;
 import io.cairn.coordinator.admin.commands.StateCommands;
+import io.cairn.coordinator.admin.commands.StorageUsage;
 import io.cairn.coordinator.admin.commands.StoreOpener;
 import io.cairn.coordinator.admin.commands.TapCommands;
 import io.cairn.coordinator.admin.views.EventStream;
@@ -89,6 +91,9 @@ public final class AdminServer implements AutoCloseable {
   /** The maximum number of requests that may wait for a listing of the stored libraries. */
   private static final int LIBRARY_QUEUE = 64;
 
+  /** The maximum number of requests that may wait for a listing of the whole store. */
+  private static final int USAGE_QUEUE = 4;
+
   private final ThreadWork work = new ThreadWork();
   private final Server server;
   private final ServerConnector connector;
@@ -97,6 +102,7 @@ public final class AdminServer implements AutoCloseable {
   private final ExecutorService jarThreads;
   private final ExecutorService restoreThreads;
   private final ExecutorService libraryThreads;
+  private final ExecutorService usageThread = Daemons.pool("admin-usage", 1, USAGE_QUEUE);
   private final EventStream events;
   private final TextPages texts;
   private final Routes routes;
@@ -178,29 +184,7 @@ public final class AdminServer implements AutoCloseable {
             cluster, observations(entrance, live, progressQueries, orphans), routeThreads);
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
     this.alarms = new AlarmWatch(health, cluster.replica()::leadership);
-    LibraryCommands libraries =
-        new LibraryCommands(cluster.replica(), stores.own(), libraryThreads);
-    this.routes =
-        new Routes(
-            cluster.replica(),
-            toLeader,
-            new Routes.Subjects(
-                new Reads(cluster, live, readThreads),
-                new PlainSecretCheck(stores.own(), restoreThreads),
-                libraries,
-                new Orphans(orphans, toLeader),
-                self,
-                health,
-                progressQueries,
-                paces,
-                new PlanCommands(live.plans(), libraries, toLeader),
-                new CheckCommands(cluster.replica(), live.plans(), libraries, toLeader),
-                new MemberCommands(cluster, toLeader, peers, routeThreads),
-                new RestoreCommands(
-                    cluster.replica(), stores.own(), stores.others(), restoreThreads, toLeader),
-                new StateCommands(cluster.replica(), live.keys(), toLeader, readThreads),
-                new ClientCommands(cluster.replica(), live.clients(), toLeader, readThreads),
-                new TapCommands(cluster.replica(), live.taps(), toLeader)));
+    this.routes = routes(stores, orphans, live, toLeader, health, progressQueries);
     this.server = AdminPort.server();
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());
     this.events = new EventStream(cluster.replica());
@@ -224,6 +208,41 @@ public final class AdminServer implements AutoCloseable {
             live.refusals().put(agent, why);
           }
         });
+  }
+
+  private Routes routes(
+      Stores stores,
+      OrphanSweep orphans,
+      LiveProgress live,
+      LeaderRoute toLeader,
+      HealthCheck health,
+      ProgressQueries progressQueries) {
+    // An election must not fail these requests, as it fails those that were sent to the old leader.
+    Forwarding toMember = new Forwarding(cluster.members().selfId(), peers);
+    LibraryCommands libraries =
+        new LibraryCommands(cluster.replica(), stores.own(), libraryThreads);
+    return new Routes(
+        cluster.replica(),
+        toLeader,
+        new Routes.Subjects(
+            new Reads(cluster, live, readThreads),
+            new PlainSecretCheck(stores.own(), restoreThreads),
+            libraries,
+            new Orphans(orphans, toLeader),
+            self,
+            health,
+            progressQueries,
+            paces,
+            new PlanCommands(live.plans(), libraries, toLeader),
+            new CheckCommands(cluster.replica(), live.plans(), libraries, toLeader),
+            new MemberCommands(cluster, toLeader, peers, routeThreads),
+            new RestoreCommands(
+                cluster.replica(), stores.own(), stores.others(), restoreThreads, toLeader),
+            new StateCommands(cluster.replica(), live.keys(), toLeader, readThreads),
+            new ClientCommands(cluster.replica(), live.clients(), toLeader, readThreads),
+            new TapCommands(cluster.replica(), live.taps(), toLeader),
+            new DiagnosticCommands(cluster, live, toLeader, toMember, readThreads),
+            new StorageUsage(cluster.replica(), stores.own(), live, toLeader, usageThread)));
   }
 
   private JobPaces paces(ProgressQueries queries, LiveProgress live, LeaderRoute toLeader) {
@@ -351,6 +370,7 @@ public final class AdminServer implements AutoCloseable {
       jarThreads.shutdownNow();
       restoreThreads.shutdownNow();
       libraryThreads.shutdownNow();
+      usageThread.shutdownNow();
       audit.close();
     }
   }

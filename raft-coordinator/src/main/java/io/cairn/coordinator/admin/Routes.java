@@ -11,6 +11,7 @@ import io.cairn.coordinator.admin.commands.CheckCommands;
 import io.cairn.coordinator.admin.commands.CheckpointingCommands;
 import io.cairn.coordinator.admin.commands.ClientCommands;
 import io.cairn.coordinator.admin.commands.Command;
+import io.cairn.coordinator.admin.commands.DiagnosticCommands;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.JobCommands;
 import io.cairn.coordinator.admin.commands.JobStarts;
@@ -21,6 +22,7 @@ import io.cairn.coordinator.admin.commands.PlainSecretCheck;
 import io.cairn.coordinator.admin.commands.PlanCommands;
 import io.cairn.coordinator.admin.commands.RestoreCommands;
 import io.cairn.coordinator.admin.commands.StateCommands;
+import io.cairn.coordinator.admin.commands.StorageUsage;
 import io.cairn.coordinator.admin.commands.TapCommands;
 import io.cairn.coordinator.admin.commands.UpgradeCommands;
 import io.cairn.coordinator.admin.views.JobPaces;
@@ -34,6 +36,9 @@ import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.process.diagnostics.Diagnostic;
+import io.cairn.process.diagnostics.ThreadDump;
+import io.cairn.process.logging.RecentLines;
 import io.cairn.process.security.Principal;
 import io.cairn.process.security.Role;
 import java.util.ArrayList;
@@ -117,7 +122,9 @@ final class Routes {
       RestoreCommands restores,
       StateCommands state,
       ClientCommands clients,
-      TapCommands taps) {}
+      TapCommands taps,
+      DiagnosticCommands diagnostics,
+      StorageUsage storage) {}
 
   Routes(ReplicatedState replica, LeaderRoute leader, Subjects of) {
     this.replica = replica;
@@ -127,7 +134,7 @@ final class Routes {
     add(VIEWER, "GET whoami", Routes::whoAmI);
     add(VIEWER, "GET cluster", of.reads::cluster);
     add(VIEWER, "GET leaders", of.reads::leaders);
-    add(VIEWER, "GET agents", of.reads::agents);
+    add(VIEWER, "GET agents", call -> of.reads.agents(call, leader));
     add(VIEWER, "GET jobs", of.reads::jobs);
     add(VIEWER, "GET jobs/*", call -> of.reads.job(call, leader));
     add(VIEWER, "GET jobs/*/checkpoints", of.reads::checkpoints);
@@ -144,6 +151,7 @@ final class Routes {
     add(VIEWER, "GET health", of.health::health);
     add(VIEWER, "GET members", of.health::members);
     add(VIEWER, "GET gc/plan", of.orphans::plan);
+    add(VIEWER, "GET usage", of.storage::usage);
     add(OPERATOR, "POST libraries/missing", of.libraries::missing);
     add(OPERATOR, "GET jobs/*/definition", of.reads::definition);
     add(OPERATOR, "POST plans", of.plans::plan);
@@ -160,7 +168,19 @@ final class Routes {
     add(ADMIN, "POST jobs/*/taps", of.taps::open);
     add(ADMIN, "POST jobs/*/taps/*/read", of.taps::read);
     add(ADMIN, "POST jobs/*/taps/*/close", of.taps::close);
+    addDiagnostics(of.diagnostics);
     addCommands(of, starts);
+  }
+
+  private void addDiagnostics(DiagnosticCommands of) {
+    add(OPERATOR, "POST jobs/*/profile", of::profile);
+    add(OPERATOR, "GET replica/threads", call -> of.ofReplica(ThreadDump::text));
+    add(OPERATOR, "GET replica/log", call -> of.ofReplica(RecentLines::text));
+    add(OPERATOR, "GET members/*/threads", call -> of.ofMember(call, ThreadDump::text));
+    add(OPERATOR, "GET members/*/log", call -> of.ofMember(call, RecentLines::text));
+    add(OPERATOR, "GET agents/*/threads", call -> of.ofAgent(call, Diagnostic.THREADS));
+    add(OPERATOR, "GET agents/*/log", call -> of.ofAgent(call, Diagnostic.LOG));
+    add(OPERATOR, "GET agents/*/metrics", call -> of.ofAgent(call, Diagnostic.METRICS));
   }
 
   private void addCommands(Subjects of, JobStarts starts) {

@@ -3,6 +3,7 @@ package io.cairn.coordinator.app;
 import io.cairn.coordinator.replication.ReplicaStartException;
 import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
+import io.cairn.process.Release;
 import io.cairn.process.config.ConfigException;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,6 +77,7 @@ final class CoordinatorRuns {
       return String.valueOf(e.getMessage());
     }
     current = started;
+    LOG.info("this coordinator runs Cairn {} on Java {}", Release.name(), Runtime.version());
     ready.run();
     String what = full.failures.take();
     current = null;

@@ -190,7 +190,8 @@ public final class ReplicaComparison {
         status == null ? 0 : Math.max(0, self.lastLogIndex() - applied),
         status == null ? "" : status.stateHash(),
         status == null ? "" : status.hashWithoutTexts(),
-        detail);
+        detail,
+        status == null ? "" : status.release());
   }
 
   private String role(ClusterMember member) {

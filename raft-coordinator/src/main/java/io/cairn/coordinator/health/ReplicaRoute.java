@@ -9,6 +9,7 @@ import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.process.HostPort;
+import io.cairn.process.Release;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +99,7 @@ public final class ReplicaRoute {
         hex(status.stateHash()),
         hex(status.hashWithoutTexts()),
         cluster.knownFormat(),
+        Release.name(),
         Limits.longer(cluster.replica()).toMillis(),
         System.currentTimeMillis(),
         observations.get(),

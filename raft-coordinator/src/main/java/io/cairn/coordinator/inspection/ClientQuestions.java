@@ -5,6 +5,8 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.replication.NotLeaderException;
+import io.cairn.process.diagnostics.Diagnostic;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +14,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
- * The questions of jobs' clients that wait for an agent's answer. A question goes to each agent
- * that may have the answer, with the reply to its next heartbeat. This class is thread-safe.
+ * The questions of jobs' clients and of operators that wait for an agent's answer. A question goes
+ * to each agent that may have the answer, with the reply to its next heartbeat. This class is
+ * thread-safe.
  */
 public final class ClientQuestions {
   /** The most open questions in a cluster. Each has a client that waits for it. */
   public static final int MAX_OPEN = 32;
+
+  /** The most open diagnostics of one kind. They do not take the room of jobs' clients. */
+  public static final int MAX_DIAGNOSTICS = 8;
+
+  /** What an agent is asked. */
+  public sealed interface Subject permits Question, AboutProcess {}
+
+  /** A question about an agent's process. Only a profile has a job, a duration and a size. */
+  public record AboutProcess(Diagnostic kind, long job, int seconds, int maxBytes)
+      implements Subject {
+    /** Creates a question that is no profile. */
+    public AboutProcess(Diagnostic kind) {
+      this(kind, 0, 0, 0);
+    }
+  }
 
   /**
    * A request to a job's first task, or the question for an attempt's result.
@@ -27,10 +48,11 @@ public final class ClientQuestions {
    * @param request the request, or nothing for the result
    * @param offset where the page begins in the answer
    */
-  public record Question(JobId job, Attempt attempt, Optional<ByteString> request, int offset) {}
+  public record Question(JobId job, Attempt attempt, Optional<ByteString> request, int offset)
+      implements Subject {}
 
   /** A question with the number that its answer must have. */
-  public record Numbered(long number, Question question) {}
+  public record Numbered(long number, Subject question) {}
 
   /**
    * A part of an answer.
@@ -41,9 +63,10 @@ public final class ClientQuestions {
   public record Page(ByteString bytes, int size, int checksum) {}
 
   private record Open(
-      Question question,
+      Subject question,
       Set<AgentId> unasked,
       Set<AgentId> unanswered,
+      Map<AgentId, ByteString> pages,
       CompletableFuture<Optional<Page>> answer) {}
 
   private final Map<Long, Open> open = new TreeMap<>();
@@ -60,15 +83,48 @@ public final class ClientQuestions {
   public synchronized Optional<CompletableFuture<Optional<Page>>> ask(
       Question question, Set<AgentId> agents) {
     open.values().removeIf(each -> each.answer.isDone());
-    if (open.size() >= MAX_OPEN) {
+    if (count(other -> other instanceof Question) >= MAX_OPEN) {
       return Optional.empty();
     }
-    CompletableFuture<Optional<Page>> answer = new CompletableFuture<>();
-    if (agents.isEmpty()) {
-      answer.complete(Optional.empty());
+    return Optional.of(add(question, agents).answer);
+  }
+
+  /**
+   * Asks all of these agents, and returns the future of the answers that arrive in time. Returns
+   * nothing if too many questions of this kind are open.
+   */
+  public synchronized Optional<CompletableFuture<Map<AgentId, ByteString>>> askEach(
+      AboutProcess question, Set<AgentId> agents, Duration patience) {
+    open.values().removeIf(each -> each.answer.isDone());
+    if (count(other -> other instanceof AboutProcess about && about.kind == question.kind)
+        >= MAX_DIAGNOSTICS) {
+      return Optional.empty();
     }
-    open.put(++last, new Open(question, new HashSet<>(agents), new HashSet<>(agents), answer));
-    return Optional.of(answer);
+    Open added = add(question, agents);
+    return Optional.of(
+        added
+            .answer
+            .completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)
+            .thenApply(ended -> new TreeMap<>(added.pages)));
+  }
+
+  private long count(Predicate<Subject> which) {
+    return open.values().stream().map(Open::question).filter(which).count();
+  }
+
+  private Open add(Subject question, Set<AgentId> agents) {
+    Open added =
+        new Open(
+            question,
+            new HashSet<>(agents),
+            new HashSet<>(agents),
+            new ConcurrentHashMap<>(),
+            new CompletableFuture<>());
+    if (agents.isEmpty()) {
+      added.answer.complete(Optional.empty());
+    }
+    open.put(++last, added);
+    return added;
   }
 
   /** Returns the question to send to an agent. One message has room for only one. */
@@ -82,14 +138,17 @@ public final class ClientQuestions {
     return Optional.empty();
   }
 
-  /** Takes an agent's answer. The first page that arrives counts. */
+  /** Takes an agent's answer. For a job's client, the first page that arrives counts. */
   public void answered(long number, AgentId agent, Optional<Page> page) {
     Open found;
     synchronized (this) {
       found = open.get(number);
-      if (found == null
-          || !found.unanswered.remove(agent)
-          || (page.isEmpty() && !found.unanswered.isEmpty())) {
+      if (found == null || !found.unanswered.remove(agent)) {
+        return;
+      }
+      page.ifPresent(given -> found.pages.put(agent, given.bytes()));
+      boolean suffices = page.isPresent() && found.question instanceof Question;
+      if (!suffices && !found.unanswered.isEmpty()) {
         return;
       }
     }

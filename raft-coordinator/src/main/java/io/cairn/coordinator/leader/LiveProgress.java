@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.coordinator.inspection.AgentReleases;
 import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.inspection.KeyLookups;
 import io.cairn.coordinator.inspection.Taps;
@@ -110,6 +111,7 @@ public final class LiveProgress implements AgentTroubles {
   private final Taps taps = new Taps(System::nanoTime, System::currentTimeMillis);
   private final KeyLookups keys = new KeyLookups(System::nanoTime);
   private final ClientQuestions clients = new ClientQuestions();
+  private final AgentReleases releases = new AgentReleases();
   private final CopyBoard copies = new CopyBoard();
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
 
@@ -189,6 +191,11 @@ public final class LiveProgress implements AgentTroubles {
   /** Returns the users' unanswered requests to describe the job that a jar defines. */
   public JobPlans plans() {
     return plans;
+  }
+
+  /** Returns the releases of the agents. */
+  public AgentReleases releases() {
+    return releases;
   }
 
   /** Returns the users' taps on operators. */

@@ -212,6 +212,7 @@ final class AgentSession {
       List<Member> members) {
     hear(heartbeat, progress);
     hearOfResources(heartbeat, progress, state);
+    progress.releases().heard(self, heartbeat.getRelease(), state);
     InspectionMessages.hear(agent(), heartbeat, entries, progress);
     Set<JobId> hosted = new HashSet<>();
     entries.each(heartbeat.getHostedList(), attempt -> hosted.add(new JobId(attempt.getJobId())));

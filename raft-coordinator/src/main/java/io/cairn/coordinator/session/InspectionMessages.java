@@ -11,6 +11,7 @@ import io.cairn.coordinator.inspection.Taps;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import io.cairn.protocol.v1.ClientQuestion;
+import io.cairn.protocol.v1.DiagnosticQuestion;
 import io.cairn.protocol.v1.HeartbeatReply;
 import io.cairn.protocol.v1.KeyQuestion;
 import io.cairn.protocol.v1.SnapshotHandle;
@@ -82,7 +83,18 @@ final class InspectionMessages {
   }
 
   private static ClientQuestion message(ClientQuestions.Numbered next) {
-    ClientQuestions.Question question = next.question();
+    if (next.question() instanceof ClientQuestions.AboutProcess about) {
+      return ClientQuestion.newBuilder()
+          .setNumber(next.number())
+          .setDiagnostic(
+              DiagnosticQuestion.newBuilder()
+                  .setKind(about.kind().name())
+                  .setJobId(about.job())
+                  .setSeconds(about.seconds())
+                  .setMaxBytes(about.maxBytes()))
+          .build();
+    }
+    ClientQuestions.Question question = (ClientQuestions.Question) next.question();
     return ClientQuestion.newBuilder()
         .setNumber(next.number())
         .setJobId(question.job().value())

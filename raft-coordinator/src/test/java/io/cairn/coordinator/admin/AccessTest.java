@@ -139,7 +139,9 @@ class AccessTest {
       }
       AdminFixture.Answer answer = access.as(Role.VIEWER, method, route.getValue(), PAUSE);
       // A job's definition holds its arguments, which may be secrets.
-      if (method.equals("GET") && !route.getKey().equals("GET /jobs/*/definition")) {
+      // The threads, logs and metrics of a process are for operators too.
+      if (method.equals("GET")
+          && !route.getKey().matches("GET /(jobs/\\*/definition|.*/(threads|log|metrics))")) {
         assertTrue(answer.status() == 200 || answer.status() == 404, route + ": " + answer.text());
       } else {
         assertForbidden(Role.VIEWER, route.getKey(), answer);

@@ -71,6 +71,7 @@ class ClientRoutesTest {
       Map<Class<?>, Object> arguments = arguments(admin);
 
       callAll(client.job(job), arguments);
+      callAll(client.diagnostics(), arguments);
       callAll(client, arguments);
 
       assertEquals(List.of(), notUnderstood);

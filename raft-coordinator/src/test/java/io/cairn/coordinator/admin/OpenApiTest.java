@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
@@ -14,22 +15,30 @@ import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.http.GraphInfos;
 import io.cairn.coordinator.http.Json;
+import io.cairn.coordinator.inspection.ClientQuestions;
 import io.cairn.coordinator.inspection.TapEntry;
 import io.cairn.coordinator.leader.JobCheck;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.Standby;
+import io.cairn.process.diagnostics.Diagnostic;
+import io.cairn.process.diagnostics.StackCounts;
 import io.cairn.protocol.FormatLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -268,6 +277,55 @@ class OpenApiTest {
       valid("post", "/jobs/{job}/taps/{id}/read", byPerson("jobs/1/taps/" + tap + "/read"));
       valid("post", "/jobs/{job}/taps/{id}/close", byPerson("jobs/1/taps/" + tap + "/close"));
     }
+  }
+
+  @Test
+  void anAgentOfAnOlderReleaseIsNamedInsteadOfAwaited() throws Exception {
+    admin.run(1);
+    assertTrue(admin.get("agents/a1/threads").text().contains("before 0.6.0"));
+    assertEquals("a1", admin.get("usage").json().at("/missing/0").asText());
+    assertEquals("a1", admin.post("jobs/1/profile", "{}").json().at("/missing/0").asText());
+    assertEquals(400, admin.post("jobs/1/profile", "{\"seconds\":31}").status());
+    assertEquals(404, admin.get("agents/a9/threads").status());
+  }
+
+  @Test
+  void diagnosticsAreAsDescribed() throws Exception {
+    admin.run(1);
+    admin
+        .progress
+        .releases()
+        .heard(
+            new Placement(PlayedCopies.OWNER, new Incarnation(1)), "0.6.0", admin.replica.state());
+    assertEquals("0.6.0", admin.get("agents").json().at("/agents/0/release").asText());
+    valid("get", "/replica/threads", admin.get("replica/threads"));
+    valid("get", "/members/{id}/log", admin.get("members/c1/log"));
+    var stack = new StackCounts.Counted("out", "IDLE", List.of("A.b"), 3);
+    var profile =
+        diagnosed(
+            () -> admin.post("jobs/1/profile", "{}"),
+            new Diagnostic.Samples(Map.of("out", 4L), List.of(stack)));
+    valid("post", "/jobs/{job}/profile", profile);
+    assertEquals(3, profile.json().at("/operators/1/samples").asInt());
+    var usage = diagnosed(() -> admin.get("usage"), new Diagnostic.Disk(Map.of("9", 70L), 1, 2));
+    valid("get", "/usage", usage);
+    assertEquals(70, usage.json().at("/jobs/0/diskBytes/a1").asInt());
+  }
+
+  private AdminFixture.Answer diagnosed(Callable<AdminFixture.Answer> request, Record answer)
+      throws Exception {
+    FutureTask<AdminFixture.Answer> reply = new FutureTask<>(request);
+    new Thread(reply).start();
+    var page = new ClientQuestions.Page(ByteString.copyFrom(JSON.writeValueAsBytes(answer)), 0, 0);
+    ClientQuestions questions = admin.progress.clients();
+    while (!reply.isDone()) {
+      questions
+          .next(PlayedCopies.OWNER)
+          .ifPresent(
+              asked -> questions.answered(asked.number(), PlayedCopies.OWNER, Optional.of(page)));
+      Thread.onSpinWait();
+    }
+    return reply.get();
   }
 
   @Test

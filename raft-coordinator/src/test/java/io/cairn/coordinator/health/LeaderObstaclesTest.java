@@ -32,7 +32,7 @@ class LeaderObstaclesTest {
       String id = "c" + (members.size() + 1);
       String role = id.equals(leader) ? "LEADER" : "FOLLOWER";
       String json = "{'id':'%s','leader':'%s',%s}".formatted(id, leader, own).replace('\'', '"');
-      members.add(new MemberHealth(id, "", "", "", role, "OK", 1, 1, 1, 0, "", "", ""));
+      members.add(new MemberHealth(id, "", "", "", role, "OK", 1, 1, 1, 0, "", "", "", ""));
       answers.add(
           new Answer(
               new ClusterMember(id, ANY, ANY, ANY), Answers.read(json, ReplicaInfo.class), ""));

@@ -16,7 +16,8 @@ class MemberAlarmsTest {
   private static final HostPort ANY = new HostPort("127.0.0.1", 1);
 
   private static MemberHealth member(String id, String role, Verdict verdict) {
-    return new MemberHealth(id, "h:1", "h:2", "h:3", role, verdict.name(), 1, 1, 1, 0, "", "", "");
+    return new MemberHealth(
+        id, "h:1", "h:2", "h:3", role, verdict.name(), 1, 1, 1, 0, "", "", "", "");
   }
 
   /** The first leads, unless it is silent. */

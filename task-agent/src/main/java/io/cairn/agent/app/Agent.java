@@ -16,6 +16,7 @@ import io.cairn.agent.snapshot.SnapshotPipeline;
 import io.cairn.agent.snapshot.TaskRestorer;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
+import io.cairn.process.Release;
 import io.cairn.process.Repeated;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.health.EssentialThreads;
@@ -161,7 +162,9 @@ public final class Agent implements AutoCloseable {
     config.requireSafeAddresses();
     OwnedResources resources = new OwnedResources();
     try {
-      return new Agent(config, faults, resources);
+      Agent agent = new Agent(config, faults, resources);
+      log.info("this agent runs Cairn {} on Java {}", Release.name(), Runtime.version());
+      return agent;
     } catch (IOException | RuntimeException e) {
       resources.close();
       throw e;
@@ -345,6 +348,7 @@ public final class Agent implements AutoCloseable {
         new UnsentLogLines(resources.own(JobLines.begin())),
         resources.own(new KeyQuestions(store)),
         new ClientQuestions(System::nanoTime),
+        new Diagnostics(config.dataDir(), meters::page),
         directory.work());
   }
 

@@ -281,4 +281,9 @@ final class AgentMeters {
   private Counter counter(String name, String what) {
     return Counter.builder("cairn." + name).description(what).register(registry);
   }
+
+  /** Returns all metrics of this process in the Prometheus text format. */
+  String page() {
+    return metrics.page();
+  }
 }

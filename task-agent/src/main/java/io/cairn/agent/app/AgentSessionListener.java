@@ -16,6 +16,7 @@ import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.ClientAnswer;
 import io.cairn.protocol.v1.ClientQuestion;
 import io.cairn.protocol.v1.Deploy;
+import io.cairn.protocol.v1.DiagnosticQuestion;
 import io.cairn.protocol.v1.FailedLink;
 import io.cairn.protocol.v1.Follow;
 import io.cairn.protocol.v1.HostedAttempt;
@@ -84,6 +85,7 @@ final class AgentSessionListener implements SessionListener {
   private final Taps taps;
   private final KeyQuestions keys;
   private final ClientQuestions clients;
+  private final Diagnostics diagnostics;
   private final Copier copier;
   private final Executor workers;
   private final JarPrefetch prefetch;
@@ -127,6 +129,7 @@ final class AgentSessionListener implements SessionListener {
     this.taps = new Taps(jobs::tapPoints, System::nanoTime);
     this.keys = services.keys();
     this.clients = services.clients();
+    this.diagnostics = services.diagnostics();
     this.questions = new JobQuestions(services.jars(), VersionCheck.on(services));
     this.copier = services.copier();
     this.workers = services.workers();
@@ -367,7 +370,15 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public void clientQuestions(List<ClientQuestion> asked) {
-    asked.forEach(question -> clients.ask(question, jobs::answer));
+    for (ClientQuestion question : asked) {
+      if (question.hasDiagnostic()) {
+        DiagnosticQuestion about = question.getDiagnostic();
+        clients.answerOnce(
+            question.getNumber(), diagnostics.answer(about, jobs.sampledChains(about.getJobId())));
+      } else {
+        clients.ask(question, jobs::answer);
+      }
+    }
   }
 
   @Override

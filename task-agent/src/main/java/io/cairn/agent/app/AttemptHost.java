@@ -8,6 +8,7 @@ import io.cairn.agent.code.DeploymentException;
 import io.cairn.agent.code.SharedCode;
 import io.cairn.agent.runtime.AttemptRuntime;
 import io.cairn.agent.runtime.OutlivedPeers;
+import io.cairn.agent.runtime.SampledChain;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.snapshot.AttemptDirectories;
 import io.cairn.agent.snapshot.CopyId;
@@ -333,6 +334,11 @@ final class AttemptHost implements HostedJobs.Host {
   public List<TapPoint<?>> tapPoints() {
     AttemptRuntime running = runtime;
     return running == null || state != State.RUNNING ? List.of() : running.tapPoints();
+  }
+
+  @Override
+  public List<SampledChain> sampledChains() {
+    return Optional.ofNullable(runtime).map(AttemptRuntime::sampledChains).orElse(List.of());
   }
 
   @Override

@@ -106,6 +106,22 @@ final class ClientQuestions {
             .whenComplete((bytes, failure) -> answered(question, askedIn, bytes));
   }
 
+  /** Sends an answer of one page when it is ready, and does not keep it. */
+  void answerOnce(long number, CompletableFuture<byte[]> answer) {
+    long askedIn = session();
+    var unused = answer.whenComplete((bytes, failure) -> send(number, askedIn, bytes));
+  }
+
+  private synchronized void send(long number, long askedIn, byte @Nullable [] bytes) {
+    ClientAnswer.Builder answer = ClientAnswer.newBuilder().setNumber(number);
+    if (bytes != null && bytes.length <= PAGE_BYTES) {
+      answer.setFound(true).setSize(bytes.length).setPage(ByteString.copyFrom(bytes));
+    }
+    if (askedIn == session) {
+      ready.add(answer.build());
+    }
+  }
+
   private synchronized void answered(
       ClientQuestion question, long askedIn, byte @Nullable [] bytes) {
     if (bytes != null) {

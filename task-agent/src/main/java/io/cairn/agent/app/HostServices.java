@@ -43,6 +43,7 @@ record HostServices(
     UnsentLogLines lines,
     KeyQuestions keys,
     ClientQuestions clients,
+    Diagnostics diagnostics,
     Path work) {
 
   String agentId() {

@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.JobAttempts;
+import io.cairn.agent.runtime.SampledChain;
 import io.cairn.agent.task.TapPoint;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.v1.AlignmentProgress;
@@ -103,6 +104,11 @@ public final class HostedJobs {
 
     /** Returns the places at which the tasks' records can be tapped. */
     default List<TapPoint<?>> tapPoints() {
+      return List.of();
+    }
+
+    /** Returns the operator chains that a profile can sample. */
+    default List<SampledChain> sampledChains() {
       return List.of();
     }
 
@@ -262,6 +268,13 @@ public final class HostedJobs {
   public List<TapPoint<?>> tapPoints(long jobId) {
     return hosts.getOrDefault(jobId, Map.of()).values().stream()
         .flatMap(host -> host.tapPoints().stream())
+        .toList();
+  }
+
+  /** Returns a job's operator chains on this agent, for a profile. */
+  List<SampledChain> sampledChains(long jobId) {
+    return hosts.getOrDefault(jobId, Map.of()).values().stream()
+        .flatMap(host -> host.sampledChains().stream())
         .toList();
   }
 

@@ -111,6 +111,12 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
         .map(first -> first.answer(request));
   }
 
+  /** Returns the operator chains that have begun to process records, for a profile. */
+  public List<SampledChain> sampledChains() {
+    TaskChains shape = new TaskChains(spec, services.agentId());
+    return chains.stream().flatMap(chain -> chain.sampled(shape).stream()).toList();
+  }
+
   /** Returns how each running task has spent its time. Any thread may call this method. */
   public List<TaskLoad> loads() {
     return chains.stream().flatMap(chain -> chain.loads().stream()).toList();

@@ -67,6 +67,9 @@ final class ChainInbox implements InputChannel.Listener {
   private WaitTimes waited = WaitTimes.NONE;
   private long waitsSince;
 
+  /** Whether the chain could not read input during its current or last wait. */
+  private boolean wasBlocked;
+
   /** The share of the current wait that is spent on asynchronous calls. */
   private double callShare;
 
@@ -351,6 +354,7 @@ final class ChainInbox implements InputChannel.Listener {
     callShare = share;
     waitsSince = System.nanoTime();
     wait = what;
+    wasBlocked = what.barriers() == 0;
     try {
       long rest = untilNanos - waitsSince;
       while (rest > 0 && !isWorthIt(what)) {
@@ -378,6 +382,19 @@ final class ChainInbox implements InputChannel.Listener {
     lock.lock();
     try {
       return wait == null ? waited : plusCurrent(wait);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns what the chain waits for, or has last waited for. */
+  SampledChain.State lastWait() {
+    lock.lock();
+    try {
+      if (callShare >= 0.5) {
+        return SampledChain.State.CALLING;
+      }
+      return wasBlocked ? SampledChain.State.BACKPRESSURED : SampledChain.State.IDLE;
     } finally {
       lock.unlock();
     }

@@ -160,6 +160,19 @@ final class ChainThread implements Runnable {
     return stepped instanceof BareMachine bare ? Optional.of(bare.operator()) : Optional.empty();
   }
 
+  /** Returns what a profile needs, or nothing before the chain processes records. */
+  Optional<SampledChain> sampled(TaskChains shape) {
+    return Optional.ofNullable(thread)
+        .map(
+            own ->
+                new SampledChain(
+                    tasks,
+                    shape,
+                    times,
+                    own,
+                    bareOperator().flatMap(BareOperator::ownThread).orElse(own)));
+  }
+
   private long callWaitOfBareOperator() {
     return bareOperator().map(BareOperator::callWaitNanos).orElse(0L);
   }

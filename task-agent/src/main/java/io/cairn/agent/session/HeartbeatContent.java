@@ -1,6 +1,7 @@
 package io.cairn.agent.session;
 
 import com.google.protobuf.MessageLite;
+import io.cairn.process.Release;
 import io.cairn.protocol.v1.AgentHeartbeat;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,6 +42,7 @@ final class HeartbeatContent {
             .setMemoryShortage(agent.memoryShortage())
             .setProbes(agent.probes())
             .setInspects(true)
+            .setRelease(Release.name())
             .build();
     freeBytes = (long) MAX_BYTES - essential.getSerializedSize();
     return essential.toBuilder()

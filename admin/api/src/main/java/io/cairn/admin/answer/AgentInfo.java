@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     chain takes only one slot
  * @param tasks the number of tasks that run on the agent or are being deployed there
  * @param exclusions why the cluster keeps tasks away from the agent; empty if it does not
+ * @param release the release that the agent has told the leader; only in {@code GET /agents}, and
+ *     absent before 0.6.0
  */
 public record AgentInfo(
     String id,
@@ -32,7 +34,8 @@ public record AgentInfo(
     int tasks,
     @JsonInclude(NON_DEFAULT) long since,
     @JsonInclude(NON_NULL) @Nullable Drain drain,
-    List<Exclusion> exclusions) {
+    List<Exclusion> exclusions,
+    @JsonInclude(NON_EMPTY) String release) {
 
   /**
    * The cluster's decision that the agent is sick.

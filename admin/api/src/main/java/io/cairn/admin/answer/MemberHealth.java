@@ -12,6 +12,7 @@ package io.cairn.admin.answer;
  *     are compared. It is empty if unknown, or if the replica or the coordinator that answers runs
  *     a release before 0.5.0
  * @param detail a readable explanation; empty if the replica is healthy
+ * @param release the release that the coordinator runs; empty if unknown or before 0.6.0
  */
 public record MemberHealth(
     String id,
@@ -26,7 +27,8 @@ public record MemberHealth(
     long lag,
     String stateHash,
     String hashWithoutTexts,
-    String detail) {
+    String detail,
+    String release) {
   /**
    * Returns whether a coordinator of a release before 0.5.0 says that this replica differs. Such a
    * coordinator also says so if the replicas differ only in the wording of their messages.

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param hashWithoutTexts the hash of the state at the applied index, without its texts for people;
  *     empty if the coordinator runs a release before 0.5.0
  * @param formatLevel the highest format level that this coordinator can read
+ * @param release the release that the coordinator runs; empty before 0.6.0
  * @param waitsLongerMillis by how much the coordinator has extended its timeouts because of
  *     overload
  * @param wallMillis the coordinator's clock, in milliseconds since 1970
@@ -37,6 +38,7 @@ public record ReplicaInfo(
     String stateHash,
     String hashWithoutTexts,
     int formatLevel,
+    String release,
     long waitsLongerMillis,
     long wallMillis,
     @JsonUnwrapped Observations observations,

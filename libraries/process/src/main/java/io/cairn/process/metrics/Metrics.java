@@ -1,5 +1,6 @@
 package io.cairn.process.metrics;
 
+import io.cairn.process.Release;
 import io.cairn.process.VisibleText;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -76,6 +77,10 @@ public final class Metrics implements AutoCloseable {
     new UptimeMetrics().bindTo(metrics.registry);
     new FileDescriptorMetrics().bindTo(metrics.registry);
     metrics.collections.bindTo(metrics.registry);
+    Gauge.builder("cairn.release", () -> 1)
+        .description("Always 1; the label names the release that this process runs")
+        .tag("version", Release.name())
+        .register(metrics.registry);
     metrics.gauge(
         "clock",
         "seconds",

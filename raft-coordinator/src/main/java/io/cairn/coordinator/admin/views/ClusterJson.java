@@ -83,11 +83,14 @@ final class ClusterJson {
   /** Builds the cacheable list of all agents, with their used slots. */
   static final JsonCache.View<AgentInputs> AGENTS = new JsonCache.View<>(ClusterJson::agents);
 
-  /** The objects of the replicated state from which {@link #AGENTS} builds its list. */
+  /** The immutable objects from which {@link #AGENTS} builds its list. */
   record AgentInputs(
-      HashedMap<AgentId, AgentState> agents, List<JobInputs> jobs, Integer formatLevel)
+      HashedMap<AgentId, AgentState> agents,
+      List<JobInputs> jobs,
+      Integer formatLevel,
+      Map<Placement, String> releases)
       implements JsonCache.Inputs {
-    static AgentInputs of(ClusterState state) {
+    static AgentInputs of(ClusterState state, Map<Placement, String> releases) {
       List<JobInputs> jobs = new ArrayList<>();
       for (JobState job : state.jobs().values()) {
         AttemptState attempt = job.attempt();
@@ -95,7 +98,7 @@ final class ClusterJson {
           jobs.add(new JobInputs(job.spec().graph(), attempt));
         }
       }
-      return new AgentInputs(state.agents(), jobs, state.members().format());
+      return new AgentInputs(state.agents(), jobs, state.members().format(), releases);
     }
   }
 
@@ -134,7 +137,8 @@ final class ClusterJson {
                               one.evidence(),
                               one.job(),
                               one.sinceWallMillis()))
-                  .toList()));
+                  .toList(),
+              inputs.releases().getOrDefault(place, "")));
     }
     return views;
   }

@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.rules.NameHistory;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.cluster.AgeWatch;
 import io.cairn.coordinator.cluster.Cluster;
@@ -29,6 +30,7 @@ import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,11 @@ import org.jspecify.annotations.Nullable;
 /** Answers the HTTP queries about the replicated state. This class is thread-safe. */
 public final class Reads {
   private static final int DEFAULT_ROWS = 20;
+
+  /**
+   * The wait for the leader's list of agents. With the read before it, it fits a client's timeout.
+   */
+  private static final long RELEASES_MILLIS = 1_000;
 
   private final ReplicatedState replica;
   private final Cluster cluster;
@@ -64,11 +71,32 @@ public final class Reads {
   }
 
   public CompletableFuture<Reply> agents(Call call) {
-    return read(call, state -> Reply.ok(new Listing.Agents(agents(state))));
+    return read(
+        call,
+        state ->
+            Reply.ok(new Listing.Agents(agents(state, "with releases", live.releases().all()))));
   }
 
-  private List<AgentInfo> agents(ClusterState state) {
-    return new EmbeddedList<>(kept.of(ClusterJson.AGENTS, "", ClusterJson.AgentInputs.of(state)));
+  /**
+   * Lets the leader list the agents, because only it hears of their releases. If it does not answer
+   * promptly, this coordinator's own list is used.
+   */
+  public CompletableFuture<Reply> agents(Call call, LeaderRoute leader) {
+    if (call.wantsStale() || call.forwarded() || replica.leadership().isReady()) {
+      return agents(call);
+    }
+    return agents(call)
+        .thenCompose(
+            own ->
+                leader
+                    .onLeader(call, term -> agents(call))
+                    .handle((reply, failure) -> isOk(reply) ? reply : own)
+                    .completeOnTimeout(own, RELEASES_MILLIS, TimeUnit.MILLISECONDS));
+  }
+
+  private List<AgentInfo> agents(ClusterState state, String what, Map<Placement, String> releases) {
+    return new EmbeddedList<>(
+        kept.of(ClusterJson.AGENTS, what, ClusterJson.AgentInputs.of(state, releases)));
   }
 
   public CompletableFuture<Reply> leaders(Call call) {
@@ -265,7 +293,7 @@ public final class Reads {
       ClusterState state = replica.state();
       if (index == replica.appliedIndex()) {
         Churn churn = ChurnCheck.of(state, ages.of(state), replica.lateness());
-        return ClusterJson.of(state, index, cluster, churn, agents(state));
+        return ClusterJson.of(state, index, cluster, churn, agents(state, "", Map.of()));
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.cairn.flink.adapter.task;
 
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Feeds the first operator of a chain. Only the task's thread may use it. */
@@ -48,6 +49,11 @@ interface ChainInput {
   /** Returns the share of its time that the input's own thread spends in the chain, from 0 to 1. */
   default double share() {
     return 0;
+  }
+
+  /** Returns the input's own thread, once it has one. Any thread may call this method. */
+  default Optional<Thread> ownThread() {
+    return Optional.empty();
   }
 
   /** Is called after the operators have finished. */

@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.task;
 import io.cairn.flink.adapter.plan.ExactRestore;
 import io.cairn.flink.adapter.version.FlinkApi;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.flink.api.common.ExecutionConfig;
 import org.apache.flink.streaming.api.functions.source.legacy.InputFormatSourceFunction;
@@ -38,7 +39,7 @@ final class FunctionInput implements ChainInput {
   private final Mailbox mailbox;
 
   private volatile boolean returned;
-  private @Nullable Thread thread;
+  private volatile @Nullable Thread thread;
 
   /** Whether the function was told to return although its input goes on. */
   private boolean stopped;
@@ -74,6 +75,11 @@ final class FunctionInput implements ChainInput {
       thread.setDaemon(true);
       thread.start();
     }
+  }
+
+  @Override
+  public Optional<Thread> ownThread() {
+    return Optional.ofNullable(thread);
   }
 
   private void runFunction() {

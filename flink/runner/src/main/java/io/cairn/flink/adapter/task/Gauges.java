@@ -14,18 +14,25 @@ final class Gauges {
   private volatile @Nullable List<BareTap> taps;
   private volatile Endpoints endpoints = new Endpoints();
   private volatile OpenCalls calls = new OpenCalls();
+  private volatile @Nullable ChainInput input;
 
   void opening(OpenCalls ofTheMailbox) {
     calls = ofTheMailbox;
   }
 
-  void opened(Endpoints ofTheChain, List<BareTap> outputs, Supplier<BareStatus> ofTheInput) {
+  void opened(
+      ChainInput read,
+      Endpoints ofTheChain,
+      List<BareTap> outputs,
+      Supplier<BareStatus> ofTheInput) {
     endpoints = ofTheChain;
     taps = outputs;
+    input = read;
     status = ofTheInput;
   }
 
   void closed() {
+    input = null;
     status = () -> BareStatus.NONE;
   }
 
@@ -44,5 +51,9 @@ final class Gauges {
 
   OpenCalls calls() {
     return calls;
+  }
+
+  Optional<Thread> threadOfInput() {
+    return Optional.ofNullable(input).flatMap(ChainInput::ownThread);
   }
 }

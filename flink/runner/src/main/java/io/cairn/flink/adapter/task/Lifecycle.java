@@ -183,6 +183,7 @@ final class Lifecycle implements ControlClient.Listener {
 
     inputs = task.input() instanceof NetworkInputs network ? network : null;
     gauges.opened(
+        task.input(),
         task.endpoints(),
         OutputTap.of(settings.task(), wiring.writers(), loader),
         inputs != null ? inputs::status : environment.metricExport()::statusOfSource);

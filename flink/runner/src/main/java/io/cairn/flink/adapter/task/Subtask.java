@@ -168,6 +168,11 @@ public final class Subtask implements BareOperator {
   }
 
   @Override
+  public Optional<Thread> ownThread() {
+    return gauges.threadOfInput();
+  }
+
+  @Override
   public void close() throws Exception {
     Lifecycle known = lifecycle;
     if (known != null) {
