@@ -1,16 +1,19 @@
 // The page of one job. It shows the job's graph, the timeline of its checkpoints, and the actions on the job.
 import { html } from '../../vendor/lit-html.js';
+import * as charts from '../charts.js';
 import * as commands from '../commands.js';
+import * as events from '../events.js';
 import * as curves from '../curves.js';
 import { delivery, troubles } from '../delivery.js';
 import { failures } from '../failures.js';
-import { graph, titleOf } from '../flow.js';
-import { plot } from '../plots.js';
+import * as flame from '../flame.js';
+import { graph } from '../flow.js';
 import { offered } from '../session.js';
 import { moving, standbys } from '../standbys.js';
 import { timeline } from '../timeline.js';
-import { badge, checkpointColumns, crumbs, inProgress, recentEvents, table } from '../parts.js';
+import { badge, checkpointColumns, crumbs, inProgress, table } from '../parts.js';
 import { ago, compact, count, duration } from '../format.js';
+import { nameOf, titleOf } from '../names.js';
 
 const SHOWN = 60;
 const LISTED = 15;
@@ -37,20 +40,21 @@ export const queries = ({ job, operator }) => {
     job: { path: `jobs/${job}?${tasks}`, every: (one) => (one?.standby || one?.move || one?.rescale || isUpgrading(one) ? PACE_MILLIS : IDLE_MILLIS), when: mine },
     list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
     progress: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
+    day: charts.query(job),
+    happened: events.query({ job: `id:${job}` }),
   };
 };
 
 const actions = (job) => {
   const off = ENDED.includes(job.state);
   const again = job.state === 'FAILED' || job.state === 'CANCELLED';
-  return offered('operator', html`<div class="actions">
+  return offered('operator', html`
     ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect">Inspect</a>`)}
     <button ?disabled=${off} @click=${() => commands.checkpoint(job)}>Take a checkpoint</button>
     <button ?disabled=${off} @click=${() => commands.pause(job)}>${job.checkpointing === 'PAUSED' ? 'Resume' : 'Pause'} checkpoints</button>
     <button ?disabled=${off} @click=${() => commands.rescale(job)}>Rescale</button>
     <button class="danger" ?disabled=${off && !again} @click=${() => commands.restart(job)}>Restart</button>
-    <button class="danger" ?disabled=${off} @click=${() => commands.stop(job)}>Stop</button>
-  </div>`);
+    <button class="danger" ?disabled=${off} @click=${() => commands.stop(job)}>Stop</button>`);
 };
 
 /** Formats the percentage of an input that has been read. */
@@ -76,9 +80,9 @@ const tasksView = (job, progress, operator) => {
   const paces = new Map((progress?.tasks ?? []).map((pace) => [pace.task, pace]));
   const rows = (job.placement ?? []).filter((task) => task.operator === operator.id);
   return html`<section class="card chosen">
-    <div class="heading"><h2>${operator.id} <span class="quiet">${operator.kind.toLowerCase()}, ×${operator.parallelism}</span></h2><span class="spacer"></span>
-      ${offered('operator', html`<button ?disabled=${ENDED.includes(job.state) || operator.fixed} @click=${() => commands.rescale(job, operator)}>Rescale ${operator.id}</button>`)}
-      ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect/${operator.id}">Inspect ${operator.id}</a>`)}
+    <div class="heading"><h2>${titleOf(operator)} <span class="quiet">${operator.kind.toLowerCase()}, ×${operator.parallelism}</span></h2><span class="spacer"></span>
+      ${offered('operator', html`<button ?disabled=${ENDED.includes(job.state) || operator.fixed} @click=${() => commands.rescale(job, operator)}>Rescale ${nameOf(job, operator.id)}</button>`)}
+      ${offered('admin', html`<a class="button" href="#/jobs/${job.id}/inspect/${operator.id}">Inspect ${nameOf(job, operator.id)}</a>`)}
       <a class="button" href="#/jobs/${job.id}">Close</a></div>
     ${table('', [
       ['task', (t) => `${t.operator}/${t.instance}`],
@@ -120,8 +124,9 @@ const upgrade = ({ upgrade: one }) => (UPGRADE_STEPS[one?.status]
   : '');
 
 /** Sums the job up in one line. The answer about its progress may be older than the one about the job. */
-const lead = ({ failing }, progress) => {
-  if (failing?.restartLoop) return html`<p class="lead trouble" role="status">It is in a restart loop${failing.operator ? html`: <strong>${failing.operator}</strong> keeps failing` : ''}.</p>`;
+const lead = (job, progress) => {
+  const { failing } = job;
+  if (failing?.restartLoop) return html`<p class="lead trouble" role="status">It is in a restart loop${failing.operator ? html`: <strong>${nameOf(job, failing.operator)}</strong> keeps failing` : ''}.</p>`;
   return progress?.told && !failing ? html`<p class="lead">${progress.told}</p>` : '';
 };
 
@@ -134,17 +139,6 @@ const story = (job, progress) => html`
   ${progress?.time ? html`<p><strong>Watermark:</strong> ${progress.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
   ${job.reason ? html`<p class=${job.state === 'RUNNING' && !job.failing ? '' : 'trouble'}><strong>Last failure${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>` : ''}`;
-
-const plots = (job) => {
-  const points = curves.of(job.id);
-  const of = (name) => points.map((point) => [point.at, point[name]]);
-  if (points.length < 2) return '';
-  return html`<div class="columns">
-    <section class="card"><h2>Records per second</h2>${plot({ label: 'Records per second', points: of('rate'), format: compact, tone: '--accent', step: 10 })}</section>
-    ${points.some((point) => point.left) ? html`<section class="card"><h2>Left to read</h2>${plot({ label: 'Left to read', points: of('left'), format: compact, tone: '--size', step: 10 })}</section>` : ''}
-    <section class="card"><h2>Busiest task</h2>${plot({ label: 'Busy share of the busiest task', points: of('busy'), format: (value) => `${Math.round(value)} %`, tone: '--align', step: 10 })}</section>
-  </div>`;
-};
 
 let lastObserved = null;
 
@@ -166,19 +160,21 @@ const plan = (operators, progress) => {
   </section>`;
 };
 
-export const view = ({ job, list, progress }, { operator }) => {
+export const view = ({ job, list, progress, day, happened }, { operator }) => {
   observe(job, progress);
   const chosen = job.operators.find(({ id }) => id === operator);
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / ${job.name}`)}
-    <h1>${job.name} ${badge(job.state)} ${job.failing?.restartLoop ? html`<span class="badge bad">RESTART LOOP</span>` : ''} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span> ${actions(job)}</h1>
+    <h1>${job.name} ${badge(job.state)} ${job.failing?.restartLoop ? html`<span class="badge bad">RESTART LOOP</span>` : ''} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span>
+      <div class="actions"><a class="button" href="#/jobs/${job.id}/logs">Logs</a>${actions(job)}</div></h1>
     ${story(job, progress)}
     ${metrics(job, progress, list)}
     <section class="card flow">${graph(job, progress, operator)}</section>
     ${chosen ? tasksView(job, progress, chosen) : ''}
     ${plan(chosen ? [chosen] : job.operators, progress)}
     ${job.failing ? failures(job) : ''}
-    ${delivery(progress)}
+    ${ENDED.includes(job.state) ? '' : offered('operator', flame.view(job))}
+    ${delivery(job, progress)}
     ${standbys(job)}
     <section class="card">
       <div class="heading"><h2>Checkpoints</h2> ${badge(job.checkpointing)} <span class="quiet">${job.pace?.reason ?? ''}</span><span class="spacer"></span>
@@ -186,7 +182,7 @@ export const view = ({ job, list, progress }, { operator }) => {
       ${timeline(job, list.checkpoints)}
     </section>
     ${job.failing ? '' : failures(job)}
-    ${plots(job)}
-    <section class="card">${table(`Checkpoints, the last ${Math.min(LISTED, list.checkpoints.length)} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>
-    ${recentEvents()}`;
+    ${charts.view(job, day, happened?.events ?? [])}
+    ${events.card(happened, { job: job.name })}
+    <section class="card">${table(`Checkpoints, the last ${Math.min(LISTED, list.checkpoints.length)} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>`;
 };

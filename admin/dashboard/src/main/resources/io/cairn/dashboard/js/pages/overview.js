@@ -3,11 +3,13 @@ import { html } from '../../vendor/lit-html.js';
 import { repeat } from '../../vendor/directives/repeat.js';
 import { alarmsOf } from '../alarms.js';
 import * as commands from '../commands.js';
+import * as events from '../events.js';
 import * as curves from '../curves.js';
 import { ASK } from '../live.js';
 import { offered } from '../session.js';
-import { announce, badge, recentEvents, table, when } from '../parts.js';
+import { announce, badge, table, when } from '../parts.js';
 import { AHEAD_MILLIS, ago, compact, count, duration } from '../format.js';
+import { taskName } from '../names.js';
 
 const POINT_MILLIS = 20_000;
 const PACE_MILLIS = 2000;
@@ -50,6 +52,7 @@ export const queries = () => ({
   jobs: { path: 'jobs', every: 15_000, merge },
   progress: { path: (before) => (before ? 'movement' : 'movement?recent=true'), every: PACE_MILLIS, optional: true },
   health: { path: 'health', every: 3000, optional: true, when: (change) => change.cluster || change.jobs.some(({ state }) => state !== 'RUNNING') },
+  happened: events.query({ limit: events.ON_CARD }),
 });
 
 /** The last response that was added to the curves. It keeps a redraw from adding the same response again. */
@@ -89,10 +92,10 @@ const behind = (pace) => {
   return pace.fallsBehind ? ['falls behind', 'bad'] : [`${compact(pace.left)} left`, ''];
 };
 
-const busiest = (pace) => {
+const busiest = (job, pace) => {
   if (pace?.busyPercent === undefined) return '';
   const tone = pace.busyPercent >= FULL_PERCENT ? 'full' : '';
-  return html`<div class="busy ${tone}"><span class="meter"><i .style=${`width:${pace.busyPercent}%`}></i></span><span class="percent">${pace.busyPercent} %</span><span class="task">${pace.busiest}</span></div>`;
+  return html`<div class="busy ${tone}"><span class="meter"><i .style=${`width:${pace.busyPercent}%`}></i></span><span class="percent">${pace.busyPercent} %</span><span class="task">${taskName(job, pace.busiest)}</span></div>`;
 };
 
 const lastCheckpoint = (job) => {
@@ -110,7 +113,7 @@ const row = (job, pace, troubled) => {
     <td data-label="records/s"><div class="pace"><span class="figure">${pace?.recordsPerSecond === undefined ? '' : compact(pace.recordsPerSecond)}</span>${curves.spark(points, 'rate', 110, 26)}</div></td>
     <td data-label="behind" class=${tone}>${text}</td>
     <td data-label="checkpoint">${lastCheckpoint(job)}</td>
-    <td data-label="busiest">${busiest(pace)}</td>
+    <td data-label="busiest">${busiest(job, pace)}</td>
   </tr>`;
 };
 
@@ -224,7 +227,7 @@ const pulse = (progress, cluster, jobs, health) => {
   </section>`;
 };
 
-export const view = ({ cluster, jobs: { jobs }, progress, health }) => {
+export const view = ({ cluster, jobs: { jobs }, progress, health, happened }) => {
   observe(progress, jobs);
   const paces = new Map((progress?.jobs ?? []).map((pace) => [pace.id, pace]));
   const subjects = new Set((health?.alarms ?? []).flatMap(({ subjects: names }) => names ?? []));
@@ -234,6 +237,6 @@ export const view = ({ cluster, jobs: { jobs }, progress, health }) => {
     <section class="card"><h2>Needs attention</h2>${attention(cluster, jobs, health)}</section>
     ${jobsView(jobs, paces, subjects)}
     ${endedView(jobs)}
-    ${recentEvents()}
-    ${agentsView(cluster.agents)}`;
+    ${agentsView(cluster.agents)}
+    ${events.card(happened, {})}`;
 };
