@@ -28,7 +28,8 @@ final class RedactedConfig {
   private static final Pattern HARMLESS_PROPERTY =
       Pattern.compile(
           "(?i)(?!.*(secret|pass|pwd|key|token|credential))"
-              + ".*(: (true|false)|(timeout|size|retries|max|replication|interval).*: \\d{1,10}[a-z]{0,2})");
+              + ".*(: (true|false)"
+              + "|(timeout|size|retries|max|replication|interval).*: \\d{1,10}[a-z]{0,2})");
 
   private RedactedConfig() {}
 
