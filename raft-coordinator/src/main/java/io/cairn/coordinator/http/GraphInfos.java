@@ -26,7 +26,7 @@ public final class GraphInfos {
         node.slotGroup(),
         node.assignsState(),
         node.outlivesOthers(),
-        node.description());
+        PlanLiterals.marked(node.description()));
   }
 
   public static List<GraphInfo.Edge> edges(JobGraph graph) {
