@@ -68,9 +68,9 @@ blobStore: hdfs://localhost:8020/cairn
 #metrics:
 #  bind: "127.0.0.1:7501"
 
-# The format of the log on standard error: plain or json.
-#log:
-#  format: plain
+# The format of the log on standard error: dated, json, or plain, which is the default and has no date.
+log:
+  format: dated
 
 # Authentication and roles; see docs/security.md. Without them, the process listens on loopback only.
 # 'cairn token' creates the files. They are reloaded when they change.

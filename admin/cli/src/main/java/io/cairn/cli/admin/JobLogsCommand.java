@@ -52,6 +52,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class JobLogsCommand implements Callable<Integer> {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
+  private static final DateTimeFormatter DATE_AND_TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSXXX");
 
   /**
    * The maximum number of lines that one API request may ask for. The leader keeps fewer lines than
@@ -94,6 +96,9 @@ final class JobLogsCommand implements Callable<Integer> {
       paramLabel = "LEVEL",
       description = "Show only lines of this level or above: trace, debug, info, warn or error.")
   private @Nullable Level level;
+
+  @Option(names = "--dates", description = "Show the date and the time zone in each line.")
+  private boolean dates;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -172,7 +177,7 @@ final class JobLogsCommand implements Callable<Integer> {
     return lines;
   }
 
-  private static List<String> text(Selected selected, Look look) {
+  private List<String> text(Selected selected, Look look) {
     LogLine line = selected.line();
     List<String> lines = new ArrayList<>();
     if (selected.leftOut() > 0) {
@@ -190,7 +195,7 @@ final class JobLogsCommand implements Callable<Integer> {
     lines.add(
         "%s %-5s %s %s"
             .formatted(
-                TIME.format(at.atZone(ZoneId.systemDefault())),
+                (dates ? DATE_AND_TIME : TIME).format(at.atZone(ZoneId.systemDefault())),
                 line.level(),
                 VisibleText.of(from).strip(),
                 text.isEmpty() ? "" : VisibleText.of(text.get(0))));

@@ -125,6 +125,7 @@ final class ClusterFiles {
     String common =
         """
         blobStore: "%s"
+        log: {format: dated}
         tls:
           certificate: /etc/cairn/%s.pem
           key: /etc/cairn/%s.key

@@ -7,6 +7,7 @@ import io.cairn.cli.CairnMain;
 import io.cairn.process.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -129,6 +130,15 @@ class JobVerbsTest {
     assertEquals(
         "WARN   slow\n(7 lines from this agent were dropped here)\nERROR  refused\n",
         out.toString().replaceAll("(?m)^[0-9:.]+ ", ""));
+  }
+
+  @Test
+  void logsHaveTheDateAndTheZoneOnRequest() {
+    api.record("GET /api/v1/cluster?consistency=stale", 200, "{}")
+        .record("GET " + PATH + "/logs?limit=100", 200, "{\"lines\":[{\"atMillis\":86400123}]}");
+    assertEquals(ExitCode.OK, run("job", "logs", "count", "--dates"));
+    String time = out.toString().strip();
+    assertEquals(86_400_123, OffsetDateTime.parse(time).toInstant().toEpochMilli());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.agent.app.AgentConfig;
 import io.cairn.cli.CairnMain;
 import io.cairn.coordinator.app.CoordinatorConfig;
+import io.cairn.process.logging.LogFormat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -44,10 +45,12 @@ final class NewCommandTest {
           CoordinatorConfig.read(here(machines.resolve(host), "coordinator"));
       assertEquals(3, config.replication().membership().members().size());
       assertTrue(config.tls().isPresent());
+      assertEquals(LogFormat.DATED, config.logFormat());
     }
     for (String host : List.of("m1", "10.0.0.4", "fd00::5")) {
       AgentConfig config = AgentConfig.read(here(machines.resolve(host), "agent"));
       assertEquals(host, config.advertisedHost());
+      assertEquals(LogFormat.DATED, config.logFormat());
     }
     assertEquals(
         "cairn-coordinator\ncairn-agent\n", Files.readString(machines.resolve("m1/units")));

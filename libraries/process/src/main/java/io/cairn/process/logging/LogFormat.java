@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import io.cairn.process.LastLine;
 import io.cairn.process.Supervisor;
 import io.cairn.process.VisibleText;
@@ -27,6 +28,8 @@ import org.slf4j.LoggerFactory;
 public enum LogFormat {
   /** Plain text for human readers. */
   PLAIN,
+  /** The same text, with the date and the offset of the time zone in each line. */
+  DATED,
   /** One JSON object per line, including the {@link LogFields}. */
   JSON;
 
@@ -42,9 +45,11 @@ public enum LogFormat {
     String text = log.map(section -> section.text("format", "plain")).orElse("plain");
     return switch (text) {
       case "plain" -> PLAIN;
+      case "dated" -> DATED;
       case "json" -> JSON;
       default ->
-          throw log.orElse(top).invalid("format", "should be plain or json, not '" + text + "'");
+          throw log.orElse(top)
+              .invalid("format", "should be plain, dated or json, not '" + text + "'");
     };
   }
 
@@ -74,6 +79,10 @@ public enum LogFormat {
     if (this == PLAIN || !(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
       return;
     }
+    if (this == DATED) {
+      showDates(context);
+      return;
+    }
     LastLine.asJson(node);
     for (OutputStreamAppender<ILoggingEvent> appender : appenders(context)) {
       LogstashEncoder encoder = new VisibleJson();
@@ -95,6 +104,16 @@ public enum LogFormat {
       }
     }
     catchStrayLines(node);
+  }
+
+  /** The appenders of a user's own Logback configuration keep their patterns. */
+  private static void showDates(LoggerContext context) {
+    for (OutputStreamAppender<ILoggingEvent> appender : appenders(context)) {
+      if (appender.getEncoder() instanceof LayoutWrappingEncoder<ILoggingEvent> encoder
+          && encoder.getLayout() instanceof PlainLines lines) {
+        lines.showDates();
+      }
+    }
   }
 
   /**

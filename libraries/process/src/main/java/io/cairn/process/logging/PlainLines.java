@@ -13,12 +13,20 @@ final class PlainLines extends PatternLayout {
   /** The pattern for a time of ISO 8601, such as {@code 2026-03-01T02:10:07.123+01:00}. */
   static final String DATE_AND_TIME = "yyyy-MM-dd'T'HH:mm:ss.SSSXXX";
 
+  private static final String AFTER_TIME = " %-5level %logger{0} [%thread] %msg%nopex";
+
   private final boolean traces;
 
   /** Creates a layout that prints or omits stack traces. */
   PlainLines(boolean traces) {
     this.traces = traces;
-    setPattern("%d{HH:mm:ss.SSS} %-5level %logger{0} [%thread] %msg%nopex");
+    setPattern("%d{HH:mm:ss.SSS}" + AFTER_TIME);
+  }
+
+  /** Adds the date and the zone to each later line. No other thread may be logging meanwhile. */
+  void showDates() {
+    setPattern("%d{" + DATE_AND_TIME + "}" + AFTER_TIME);
+    start();
   }
 
   @Override

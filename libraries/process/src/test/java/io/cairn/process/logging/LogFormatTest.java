@@ -47,7 +47,8 @@ class LogFormatTest {
     assertEquals(LogFormat.PLAIN, read("log: {format: plain}"));
     assertEquals(LogFormat.JSON, read("log: {format: json}"));
     ConfigException wrong = assertThrows(ConfigException.class, () -> read("log: {format: xml}"));
-    assertTrue(String.valueOf(wrong.getMessage()).contains("format: should be plain or json"));
+    assertTrue(
+        String.valueOf(wrong.getMessage()).contains("format: should be plain, dated or json"));
   }
 
   /** What is said in JSON, by a process of its own: it changes the loggers for good. */
@@ -136,6 +137,32 @@ class LogFormatTest {
       System.err.print("\"half");
       LoggerFactory.getLogger("io.cairn.Printer").info("logged");
       System.err.println("done\n" + "x".repeat(16_400));
+    }
+  }
+
+  @Test
+  void onlyDatedLinesHaveTheDateAndTheZone() throws Exception {
+    assertEquals(LogFormat.DATED, read("log: {format: dated}"));
+    Finished dater =
+        Jvm.plain()
+            .launch(Dater.class)
+            .with(Map.of("TZ", "GMT+05:30"))
+            .runWithErrorsApart(Duration.ofMinutes(1));
+    assertEquals(
+        List.of(
+            "00:00:00.000 INFO  Dater [main] PLAIN",
+            "0000-00-00T00:00:00.000+00:00 INFO  Dater [main] DATED"),
+        dater.errors().replaceAll("\\d", "0").lines().toList());
+  }
+
+  static final class Dater {
+    private Dater() {}
+
+    public static void main(String[] args) {
+      for (LogFormat format : List.of(LogFormat.PLAIN, LogFormat.DATED)) {
+        format.use("a1");
+        LoggerFactory.getLogger("io.cairn.Dater").info("{}", format);
+      }
     }
   }
 }
