@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /**
  * Writes the Maven project that {@code cairn job new} creates. The files come from the templates in
@@ -20,6 +23,9 @@ import java.nio.file.Path;
  */
 record NewProject(String name, String packageName, String version, Path repository) {
   private static final String TEMPLATES = "/io/cairn/cli/project/";
+
+  /** Matches the escaped bytes of characters outside ASCII. */
+  private static final Pattern ESCAPED_LETTERS = Pattern.compile("(?:%[89A-F][0-9A-F])+");
 
   /** Writes the project into a directory that does not exist yet. */
   void write(Path directory) throws IOException {
@@ -46,6 +52,14 @@ record NewProject(String name, String packageName, String version, Path reposito
     return text.toString();
   }
 
+  /** Maven takes each escaped byte for a character, so letters outside ASCII stay unescaped. */
+  static String forPom(URI directory) {
+    return ESCAPED_LETTERS
+        .matcher(directory.toString())
+        .replaceAll(letters -> URLDecoder.decode(letters.group(), UTF_8))
+        .replace("&", "&amp;");
+  }
+
   private void file(String template, Path target) throws IOException {
     try (InputStream in = NewProject.class.getResourceAsStream(TEMPLATES + template)) {
       if (in == null) {
@@ -58,7 +72,7 @@ record NewProject(String name, String packageName, String version, Path reposito
               .replace("@package@", packageName)
               .replace("@class@", className())
               .replace("@version@", version)
-              .replace("@repository@", repository.toUri().toString());
+              .replace("@repository@", forPom(repository.toUri()));
       Files.writeString(target, text, UTF_8);
     }
   }

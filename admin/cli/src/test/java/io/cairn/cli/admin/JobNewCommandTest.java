@@ -8,6 +8,7 @@ import io.cairn.cli.CairnMain;
 import io.cairn.process.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,5 +73,12 @@ final class JobNewCommandTest {
             "cairn: 'Orders' is not a valid project name; give one like word-count",
             "cairn: 'com.new' is not a valid package name; give one like com.example.words"),
         output.toString().lines().toList());
+  }
+
+  @Test
+  void theRepositorysUrlKeepsItsAccentsAndIsValidXml() {
+    assertEquals(
+        "file:///R&amp;D/my%20télé/%25C3/",
+        NewProject.forPom(URI.create("file:///R&D/my%20t%C3%A9l%C3%A9/%25C3/")));
   }
 }
