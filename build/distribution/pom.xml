@@ -156,6 +156,7 @@
                 <delete dir="${project.build.directory}/javadoc"/>
                 <delete dir="${project.build.directory}/javadoc-input"/>
                 <delete dir="${project.build.directory}/manual"/>
+                <delete dir="${project.build.directory}/repository"/>
                 <delete dir="${project.build.directory}/slim-lib"/>
               </target>
             </configuration>
@@ -176,6 +177,67 @@
                     match="\]\(((?:\.\./)*)\.\./(admin|chaos-tests|connectors|job-api|libraries|testing)/">
                   <fileset dir="${project.build.directory}/manual" includes="**/*.md"/>
                 </replaceregexp>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- A Maven repository of what jobs are built and tested with; see 'cairn job new'. -->
+            <id>repository</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="root" location="${maven.multiModuleProjectDirectory}"/>
+                <property name="staged" location="${project.build.directory}/repository/io/cairn"/>
+                <macrodef name="pom-only">
+                  <attribute name="id"/>
+                  <attribute name="module"/>
+                  <sequential>
+                    <copy file="${root}/@{module}/pom.xml"
+                        tofile="${staged}/@{id}/${project.version}/@{id}-${project.version}.pom"/>
+                  </sequential>
+                </macrodef>
+                <macrodef name="with-jar">
+                  <attribute name="id"/>
+                  <attribute name="module"/>
+                  <sequential>
+                    <pom-only id="@{id}" module="@{module}"/>
+                    <copy file="${root}/@{module}/target/@{id}-${project.version}.jar"
+                        todir="${staged}/@{id}/${project.version}"/>
+                  </sequential>
+                </macrodef>
+                <macrodef name="with-sources">
+                  <attribute name="id"/>
+                  <attribute name="module"/>
+                  <sequential>
+                    <with-jar id="@{id}" module="@{module}"/>
+                    <copy file="${root}/@{module}/target/@{id}-${project.version}-sources.jar"
+                        todir="${staged}/@{id}/${project.version}"/>
+                  </sequential>
+                </macrodef>
+                <pom-only id="cairn" module="."/>
+                <pom-only id="cairn-bom" module="build/bom"/>
+                <with-sources id="cairn-job-api" module="job-api"/>
+                <with-sources id="cairn-formats" module="connectors/formats"/>
+                <with-sources id="cairn-kafka" module="connectors/kafka"/>
+                <with-sources id="cairn-jdbc" module="connectors/jdbc"/>
+                <with-sources id="cairn-admin-api" module="admin/api"/>
+                <with-sources id="cairn-connect" module="connectors/connect"/>
+                <with-jar id="cairn-flink" module="flink/runner"/>
+                <with-jar id="cairn-flink-1.20" module="flink/runner-1.20"/>
+                <with-jar id="cairn-process" module="libraries/process"/>
+                <with-jar id="cairn-protocol" module="libraries/protocol"/>
+                <with-jar id="cairn-storage" module="storage"/>
+                <with-jar id="cairn-state-reader" module="libraries/state-reader"/>
+                <with-sources id="cairn-agent" module="task-agent"/>
+                <with-sources id="cairn-testing" module="testing"/>
+                <pom-only id="cairn-task-agent" module="build/relocation"/>
+                <!-- Maven warns of each file that has no checksum. -->
+                <checksum algorithm="SHA-1" fileext=".sha1">
+                  <fileset dir="${staged}" includes="**/*.jar,**/*.pom"/>
+                </checksum>
               </target>
             </configuration>
           </execution>

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -97,6 +99,19 @@ class DistributionIT {
     String alias = javadoc.page("io/cairn/api/TaskList.Sharing.html");
     assertTrue(alias.contains("id=\"values()\""), "the page of an offered type is missing");
     assertFalse(alias.contains("redistribution()"), "the method is internal");
+  }
+
+  @Test
+  void eachFileOfTheRepositoryHasItsChecksum() throws Exception {
+    try (Stream<Path> all = Files.walk(cairn.directory().resolve("repository"))) {
+      List<Path> files = all.filter(file -> file.toString().matches(".*\\.(jar|pom)")).toList();
+      assertFalse(files.isEmpty());
+      for (Path file : files) {
+        byte[] hash = MessageDigest.getInstance("SHA-1").digest(Files.readAllBytes(file));
+        assertEquals(
+            HexFormat.of().formatHex(hash), Files.readString(Path.of(file + ".sha1")).strip());
+      }
+    }
   }
 
   @Test

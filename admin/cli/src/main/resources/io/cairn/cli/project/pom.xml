@@ -19,12 +19,8 @@
     <repository>
       <id>cairn</id>
       <url>@repository@</url>
-      <releases>
-        <checksumPolicy>ignore</checksumPolicy>
-      </releases>
       <snapshots>
         <updatePolicy>always</updatePolicy>
-        <checksumPolicy>ignore</checksumPolicy>
       </snapshots>
     </repository>
   </repositories>
