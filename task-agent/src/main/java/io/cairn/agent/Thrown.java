@@ -1,14 +1,19 @@
 package io.cairn.agent;
 
 import io.cairn.api.files.BrokenLineException;
+import io.cairn.process.Advice;
 import io.cairn.process.Daemons;
 import io.cairn.process.SafePhrases;
+import io.cairn.process.ShortLine;
+import io.cairn.process.UrlPasswords;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +27,14 @@ public final class Thrown {
   private static final int MAX_CAUSES = 8;
   static final int MAX_FRAMES = 50;
 
+  /** The limits for the rest of a message. A database's error has about four short lines. */
+  private static final int MAX_FURTHER_LINES = 10;
+
+  private static final int MAX_FURTHER_CHARS = 500;
+
+  /** Matches a stack frame inside a message, where Hadoop puts the traces of its servers. */
+  private static final Pattern FRAME = Pattern.compile("at \\S+\\(.*\\)");
+
   private Thrown() {}
 
   /**
@@ -33,6 +46,7 @@ public final class Thrown {
     private final String type;
     private final String shortType;
     private final @Nullable String withoutValues;
+    private final String furtherLines;
     private final transient SafePhrases safePhrases;
 
     private ByJob(Throwable original, @Nullable ByJob cause) {
@@ -41,6 +55,7 @@ public final class Thrown {
       setStackTrace(Arrays.copyOf(frames, Math.min(frames.length, MAX_FRAMES)));
       type = original.getClass().getName();
       shortType = nameOf(original);
+      furtherLines = message().isEmpty() ? "" : furtherLinesOf(original);
       withoutValues =
           original instanceof BrokenLineException broken
               ? OneLine.of(broken.withoutValues())
@@ -76,12 +91,36 @@ public final class Thrown {
 
     /** Returns the message for the coordinators, which leaves out the content of a bad line. */
     String reportedMessage() {
-      return withoutValues == null ? message() : withoutValues;
+      return withoutValues == null ? message() + furtherLines : withoutValues;
     }
 
     @Nullable ByJob copiedCause() {
       return (ByJob) getCause();
     }
+  }
+
+  /** Returns the lines of a message after the first one, each with a line break before it. */
+  private static String furtherLinesOf(Throwable thrown) {
+    String message;
+    try {
+      message = String.valueOf(messageOf(thrown));
+    } catch (Unanswered e) {
+      return "";
+    }
+    // The first line already ends with the advice.
+    String lines =
+        Advice.in(message)
+            .map(Advice::failure)
+            .orElse(message)
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty())
+            .skip(1)
+            .takeWhile(line -> !FRAME.matcher(line).matches())
+            .limit(MAX_FURTHER_LINES)
+            .map(line -> "\n" + line)
+            .collect(Collectors.joining());
+    return ShortLine.cut(UrlPasswords.hide(lines), MAX_FURTHER_CHARS);
   }
 
   /** Returns a copy of the exception and of as many of its causes as can be obtained. */

@@ -51,6 +51,17 @@ class StackTracesTest {
   }
 
   @Test
+  void theFurtherLinesOfAMessageAreShownButNotToAViewer() {
+    String message = "duplicate key\r\n  Detail: " + CANARY + "\n\tat a.Server.run(Server.java:1)";
+    String trace =
+        StackTraces.marked(Thrown.copyOf(thrownBy(new IOException(message), "org.example.Job")));
+    String frame = "\n\tat org.example.Job.run(File.java:7)";
+    assertEquals(
+        "java.io.IOException: duplicate key\\nDetail: " + CANARY + frame, PrivateText.plain(trace));
+    assertEquals("java.io.IOException: …" + frame, PrivateText.forViewer(trace));
+  }
+
+  @Test
   void aMessageCannotPoseAsAFrame() {
     Throwable thrown = thrownBy(new IOException("x\n\tat " + CANARY), "org.example.Job");
 
