@@ -57,8 +57,13 @@ final class ClusterSummary {
             ? "to start it again, in another terminal:\n  bin/cairn "
                 + (agent ? "agent" : "coordinator")
                 + " --config "
-                + cluster.config(name)
+                + forShell(cluster.config(name).toString())
             : "it cannot be restarted: stop this cluster with Ctrl-C, and start another");
+  }
+
+  /** Quotes a path if a shell would otherwise split it or expand something in it. */
+  static String forShell(String path) {
+    return path.matches("[\\w./+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
   }
 
   String json() {

@@ -160,7 +160,8 @@ public final class DevCommand implements Callable<Integer> {
     Set<String> printed = new HashSet<>();
     while (true) {
       for (String name : cluster.dead()) {
-        if (printed.add(name)) {
+        // After a signal, this command ends the processes itself, and deletes their files.
+        if (!cluster.interrupted() && printed.add(name)) {
           card.ended(name).lines().forEach(out::println);
           out.flush();
         }

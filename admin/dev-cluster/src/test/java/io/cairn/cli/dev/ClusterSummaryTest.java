@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.localcluster.ClusterPlan;
 import io.cairn.localcluster.LocalCluster;
+import io.cairn.process.launch.Launch;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class ClusterSummaryTest {
@@ -28,5 +30,16 @@ class ClusterSummaryTest {
               + " and start another",
           card.ended("hdfs"));
     }
+  }
+
+  @Test
+  void aShellReadsAPathAsOneWord() throws Exception {
+    String path = "/ada's files/$HOME/*.yaml";
+    assertEquals(
+        path,
+        Launch.of("sh", "-c", "printf %s " + ClusterSummary.forShell(path))
+            .run(Duration.ofMinutes(1))
+            .requireSuccess()
+            .strip());
   }
 }
