@@ -11,6 +11,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -29,6 +31,10 @@ public final class ConfigFile {
    * must be the wrong file.
    */
   private static final long MAX_BYTES = 1 << 20;
+
+  /** Matches a no-break space in a line's indentation, after its key or after that key's colon. */
+  private static final Pattern NO_BREAK_SPACE =
+      Pattern.compile("[ -]*+(?:[\\w.-]++:?)?[\\u00a0\\u2007\\u202f]");
 
   private ConfigFile() {}
 
@@ -54,6 +60,7 @@ public final class ConfigFile {
     if (root instanceof MappingNode mapping) {
       return new ConfigSection(new ConfigNode(name, "", mapping));
     }
+    refuseNoBreakSpace(name, text);
     throw new ConfigException(
         name + ":" + ConfigNode.line(root) + ": the file should hold 'key: value' lines");
   }
@@ -103,6 +110,7 @@ public final class ConfigFile {
       return new Composer(new ParserImpl(new StreamReader(text), options), new Resolver(), options)
           .getSingleNode();
     } catch (MarkedYAMLException e) {
+      refuseNoBreakSpace(name, text);
       String line = e.getProblemMark() == null ? "" : ":" + (e.getProblemMark().getLine() + 1);
       throw new ConfigException(name + line + ": not YAML: " + ConfigNode.oneLine(e.getProblem()));
     } catch (YAMLException e) {
@@ -110,6 +118,19 @@ public final class ConfigFile {
           name
               + ": not YAML: "
               + ConfigNode.oneLine(String.valueOf(e.getMessage()).replaceAll("\\s+", " ")));
+    }
+  }
+
+  /** Explains a text that cannot be parsed, if it has a character that only looks like a space. */
+  private static void refuseNoBreakSpace(String name, String text) {
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher found = NO_BREAK_SPACE.matcher(lines.get(i));
+      if (found.lookingAt()) {
+        throw new ConfigException(
+            "%s:%d: not YAML: column %d has a no-break space; replace it with an ordinary space"
+                .formatted(name, i + 1, found.end()));
+      }
     }
   }
 }

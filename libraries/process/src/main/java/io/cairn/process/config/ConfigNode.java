@@ -6,10 +6,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Wraps one YAML mapping of a configuration file. It looks up values by key, and creates errors
@@ -79,6 +81,20 @@ final class ConfigNode {
 
   ConfigException wrongType(Node node, String where, String what) {
     return fault(node, where, "should be " + what + ", not " + describe(node));
+  }
+
+  /** Works like {@link #wrongType}, and says so if only the quotes around the value are wrong. */
+  ConfigException wrongType(Node node, String where, String what, Tag wanted) {
+    boolean quoted =
+        node instanceof ScalarNode scalar
+            && !scalar.isPlain()
+            && wanted.equals(new Resolver().resolve(NodeId.scalar, scalar.getValue(), true));
+    return quoted
+        ? fault(
+            node,
+            where,
+            "should be " + what + ", not the text " + describe(node) + "; remove the quotes")
+        : wrongType(node, where, what);
   }
 
   ConfigNode child(String where, Node node) {

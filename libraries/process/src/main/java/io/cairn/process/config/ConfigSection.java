@@ -98,7 +98,7 @@ public final class ConfigSection {
     String what = "a whole number in " + min + ".." + max;
     Node value = require(key, what);
     if (!(value instanceof ScalarNode scalar) || !Tag.INT.equals(value.getTag())) {
-      throw node.wrongType(value, node.pathOf(key), what);
+      throw node.wrongType(value, node.pathOf(key), what, Tag.INT);
     }
     String digits = scalar.getValue().replace("_", "");
     long number;
@@ -131,7 +131,7 @@ public final class ConfigSection {
     Node value = require(key, "true or false");
     String word = value instanceof ScalarNode scalar ? scalar.getValue() : "";
     if (!Tag.BOOL.equals(value.getTag()) || !(word.equals("true") || word.equals("false"))) {
-      throw node.wrongType(value, node.pathOf(key), "true or false");
+      throw node.wrongType(value, node.pathOf(key), "true or false", Tag.BOOL);
     }
     return word.equals("true");
   }

@@ -145,7 +145,7 @@ final class ConfigFileTest {
         "slots: many",
         s -> s.integer("slots", 1, 64));
     assertFault(
-        "f:1: slots: should be a whole number in 1..64, not '8'",
+        "f:1: slots: should be a whole number in 1..64, not the text '8'; remove the quotes",
         "slots: \"8\"",
         s -> s.integer("slots", 1, 64));
     assertFault(
@@ -229,6 +229,15 @@ final class ConfigFileTest {
       Files.write(good, ("\ufeff" + GOOD.replace("\n", "\r\n")).getBytes(encoding));
       assertEquals("c1", ConfigFile.read(good).text("id"), encoding);
     }
+  }
+
+  @Test
+  void aNoBreakSpaceIsNamedWithItsPlace() {
+    String advice = ": not YAML: column 3 has a no-break space; replace it with an ordinary space";
+    assertFault("f:1" + advice, "a:\u00a01\nb: 2\n", s -> {});
+    assertFault("f:2" + advice, "a: 1\nb:\u00a02\n", s -> {});
+    assertFault("f:1" + advice, "a:\u00a01", s -> {});
+    assertEquals("x\u00a0y", ConfigFile.parse("f", "a: x\u00a0y").text("a"));
   }
 
   private static void assertFault(String message, String yaml, Consumer<ConfigSection> read) {
