@@ -181,6 +181,14 @@ class ClientTest {
   }
 
   @Test
+  void aStatementThatOverflowsTheParserIsCalledTooDeep() {
+    String nested = "(".repeat(20_000) + "n" + ")".repeat(20_000);
+    assertSays(
+        "a.sql:1: the statement is nested too deeply for Flink; simplify it",
+        () -> sql("INSERT INTO b SELECT " + nested + " FROM a;"));
+  }
+
+  @Test
   void whatCanBeSeenInTheTextIsRefusedBeforeTheFirstJobStarts() {
     String insert = "INSERT INTO b SELECT n FROM a;\n";
     assertSays("a.sql:2: this END has no BEGIN.*", () -> sql(insert + "END;"));

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * use an instance.
  */
 public final class SqlSession {
+  /** So many nested parentheses fit on any thread's stack. */
+  private static final int SAFE_DEPTH = 100;
+
   /** Matches the older form of SET and RESET, in which the key has no quotes. */
   private static final Pattern UNQUOTED =
       Pattern.compile("(?is)(?:RE)?SET\\s+([^'\\s=]+)(?:\\s*=\\s*(?:'([^']*)'|([^'\\s][^\\n]*)))?");
@@ -97,12 +100,23 @@ public final class SqlSession {
     for (Map.Entry<String, Statement> next : statements) {
       try {
         execute(next.getValue());
-      } catch (IOException | RuntimeException e) {
-        var failed = new JobDefinitionException(next.getKey() + ":" + lineOf(next.getValue(), e));
+      } catch (IOException | RuntimeException | StackOverflowError e) {
+        String place = next.getKey() + ":" + lineOf(next.getValue(), e);
+        var failed =
+            new JobDefinitionException(
+                isTooDeep(next.getValue(), e)
+                    ? place + ": the statement is nested too deeply for Flink; simplify it"
+                    : place);
         failed.initCause(e);
         throw failed;
       }
     }
+  }
+
+  /** If the stack of Flink's parser overflows, Flink fails on that error's missing message. */
+  private static boolean isTooDeep(Statement statement, Throwable failure) {
+    return failure instanceof StackOverflowError
+        || (failure instanceof NullPointerException && statement.depth() > SAFE_DEPTH);
   }
 
   private static void checkStatementSets(String name, List<Statement> statements) {
@@ -234,7 +248,7 @@ public final class SqlSession {
    * Returns the line that Flink's message names, if that line is within the statement. Otherwise
    * returns the statement's first line.
    */
-  private static int lineOf(Statement statement, Exception failure) {
+  private static int lineOf(Statement statement, Throwable failure) {
     Matcher position = POSITION.matcher(String.valueOf(failure.getMessage()));
     int line = position.find() ? Integer.parseInt(position.group(1)) : 0;
     int last = statement.tokens().get(statement.tokens().size() - 1).line();

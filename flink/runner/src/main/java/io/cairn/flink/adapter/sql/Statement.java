@@ -74,4 +74,15 @@ record Statement(String text, int line, int column, List<Token> tokens) {
     }
     return options;
   }
+
+  /** Returns the largest number of parentheses that are open at once. */
+  int depth() {
+    int open = 0;
+    int deepest = 0;
+    for (Token token : tokens) {
+      open += token.is("(") ? 1 : token.is(")") ? -1 : 0;
+      deepest = Math.max(deepest, open);
+    }
+    return deepest;
+  }
 }
