@@ -43,6 +43,13 @@ final class AdminHandler extends Handler.Abstract {
 
   private static final String EVENTS = "/api/v1/events";
   private static final List<String> PREFIX = List.of("api", "v1");
+
+  /**
+   * Before the path of a query, this segment asks for the texts that a viewer gets. It is not a
+   * parameter, because an older coordinator would ignore that, and answer with all values.
+   */
+  private static final String REDACTED = "redacted";
+
   private static final List<String> TRANSFER = List.of("leader", "transfer");
   private static final Set<String> OUTSIDE_API =
       Set.of(TextPages.METRICS, Readiness.LIVE, Readiness.READY, JoinRoute.PATH);
@@ -161,12 +168,18 @@ final class AdminHandler extends Handler.Abstract {
       requireRead(request.getMethod());
       return afterBody(request, CompletableFuture.completedFuture(pages.texts().openapi()));
     }
-    return answerInApi(request, segments(path), caller);
+    List<String> segments = segments(path);
+    if (segments.size() > 1 && segments.get(0).equals(REDACTED)) {
+      requireRead(request.getMethod());
+      request.setAttribute(AUDIENCE, Audience.asViewer(caller));
+      return answerInApi(request, segments.subList(1, segments.size()), caller);
+    }
+    request.setAttribute(AUDIENCE, audience(request, segments, caller));
+    return answerInApi(request, segments, caller);
   }
 
   private CompletableFuture<Reply> answerInApi(
       Request request, List<String> segments, Caller caller) {
-    request.setAttribute(AUDIENCE, audience(request, segments, caller));
     boolean isCommand = routes.isCommand(request.getMethod(), segments);
     if (isCommand && !segments.equals(TRANSFER)) { // A transfer is the way out of a hanging disk.
       pages.auditQueue().requireRoom();

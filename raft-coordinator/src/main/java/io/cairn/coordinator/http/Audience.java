@@ -49,14 +49,16 @@ public enum Audience {
    */
   public static Audience of(Caller caller, boolean wantsMarks) {
     Principal principal = caller.principal();
-    boolean forwarded = !caller.via().isEmpty();
-    if (principal.role().includes(Role.OPERATOR)) {
-      return OPERATOR;
+    // Without authentication, a coordinator is anybody. It needs the marks for a bug report.
+    if (wantsMarks && caller.via().isEmpty() && principal.kind() != Principal.Kind.PERSON) {
+      return VERBATIM;
     }
-    if (forwarded) {
-      return FORWARDED_VIEWER;
-    }
-    return wantsMarks && principal.kind() == Principal.Kind.COORDINATOR ? VERBATIM : VIEWER;
+    return principal.role().includes(Role.OPERATOR) ? OPERATOR : asViewer(caller);
+  }
+
+  /** Returns the audience of a caller who gets only a viewer's texts, whatever the role. */
+  public static Audience asViewer(Caller caller) {
+    return caller.via().isEmpty() ? VIEWER : FORWARDED_VIEWER;
   }
 
   /** Returns the reply as this audience may see it. */

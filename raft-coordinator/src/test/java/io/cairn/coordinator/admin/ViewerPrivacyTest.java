@@ -262,4 +262,23 @@ class ViewerPrivacyTest {
     assertTrue(admin.audit.get(0).contains("s3a://ada:***@bucket"), admin.audit.get(0));
     assertFalse(admin.audit.get(0).contains(CANARY), admin.audit.get(0));
   }
+
+  @Test
+  void anAdminWhoAsksForRedactedAnswersGetsNoValue() throws Exception {
+    plant(13);
+    for (String path :
+        List.of("health", "jobs", "jobs/1", "jobs/1/checkpoints", "jobs/1/movement", "replica")) {
+      String text = admin.get("redacted/" + path + "?" + Audience.WITH_MARKS).text();
+      assertTrue(text.contains(PrivateText.HIDDEN), text);
+      assertFalse(text.contains(CANARY) || PrivateText.isMarked(text), text);
+    }
+  }
+
+  @Test
+  void aRedactedPathNeedsTheSameRoleAndTakesNoCommand() throws Exception {
+    admin.run(1);
+    assertEquals(
+        403, access.as(Role.VIEWER, "GET", "/api/v1/redacted/jobs/1/definition", "").status());
+    assertEquals(405, admin.post("redacted/jobs/1/stop", "{}").status());
+  }
 }
