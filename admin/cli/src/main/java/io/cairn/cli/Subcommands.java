@@ -12,6 +12,7 @@ import io.cairn.cli.completion.CompletionCommand;
 import io.cairn.cli.file.FileCommand;
 import io.cairn.cli.flink.FlinkCommand;
 import io.cairn.cli.operations.ClusterCommand;
+import io.cairn.cli.report.BugReportCommand;
 import io.cairn.cli.state.KeyOption;
 import io.cairn.cli.state.StateCommand;
 import io.cairn.cli.status.StatusCommand;
@@ -61,6 +62,8 @@ final class Subcommands {
           "coordinator",
           "agent",
           "prepare",
+          "bug-report",
+          "version",
           COMPLETION);
 
   private static final Map<String, String> OF_DEV_CLUSTER =
@@ -148,6 +151,8 @@ final class Subcommands {
       case "coordinator" -> CoordinatorCommand.class;
       case "agent" -> AgentCommand.class;
       case "prepare" -> PrepareCommand.class;
+      case "bug-report" -> BugReportCommand.class;
+      case "version" -> VersionCommand.class;
       case COMPLETION -> CompletionCommand.class;
       default -> throw new IllegalArgumentException(name);
     };

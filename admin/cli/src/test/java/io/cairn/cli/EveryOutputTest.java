@@ -133,6 +133,9 @@ final class EveryOutputTest {
     if (argument.paramLabel().equals("JAR")) {
       return Files.write(directory.resolve("job.jar"), new byte[] {1}).toString();
     }
+    if (argument.paramLabel().equals("ARCHIVE")) {
+      return directory.resolve("report.zip").toString();
+    }
     String value = ARGUMENTS.get(argument.paramLabel());
     assertTrue(value != null, "say in ARGUMENTS what can stand for " + argument.paramLabel());
     return String.valueOf(value);

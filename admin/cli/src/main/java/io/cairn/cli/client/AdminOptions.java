@@ -14,6 +14,7 @@ import io.cairn.process.config.HomeDirectory;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -84,6 +85,15 @@ public final class AdminOptions {
    * @throws CliException if no address is given, or an address is invalid
    */
   public AdminClient client() {
+    return client(UnaryOperator.identity());
+  }
+
+  /** Works like {@link #client()}, but the client asks only the coordinator at this address. */
+  public AdminClient clientOf(String address) {
+    return client(given -> (given.contains("https://") ? "https://" : "") + address);
+  }
+
+  private AdminClient client(UnaryOperator<String> choice) {
     String addresses = coordinators;
     String from = "--coordinators or CAIRN_COORDINATORS";
     ClientConfig config = ClientConfig.read(System.getenv(), HomeDirectory.path());
@@ -98,7 +108,7 @@ public final class AdminOptions {
               + " ('cairn dev' prints such a line)");
     }
     try {
-      return AdminClients.parse(addresses, tls.context(config))
+      return AdminClients.parse(choice.apply(addresses), tls.context(config))
           .forCommand(
               requestTimeout.find(System.getenv(), config.requestTimeout()),
               RequestTimeoutOption.ADVICE)

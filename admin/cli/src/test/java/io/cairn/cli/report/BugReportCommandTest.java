@@ -1,0 +1,70 @@
+package io.cairn.cli.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.cairn.cli.CairnMain;
+import io.cairn.cli.admin.RecordedApi;
+import io.cairn.process.ExitCode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** BugReportIT tests the command with a real cluster. */
+class BugReportCommandTest {
+  @TempDir Path directory;
+  private final StringWriter out = new StringWriter();
+
+  private int run(RecordedApi api, Path file) {
+    return CairnMain.commandLine()
+        .setOut(new PrintWriter(out))
+        .setErr(new PrintWriter(out))
+        .execute(
+            "bug-report",
+            file.toString(),
+            "--coordinators=" + api.address(),
+            "--request-timeout=60");
+  }
+
+  @Test
+  void anOldCoordinatorGivesItsMetricsButNoMessages() throws Exception {
+    Path file = directory.resolve("report.zip");
+    try (RecordedApi api = new RecordedApi()) {
+      api.record(
+              "GET /api/v1/cluster?consistency=stale",
+              200,
+              "{\"members\":[{\"id\":\"../c1\",\"admin\":\"" + api.address() + "\"}]}")
+          .record("GET /api/v1/replica", 200, "{\"id\":\"../c1\"}")
+          .record("GET /api/v1/redacted/replica", 404, "{\"code\":\"no-such-path\"}")
+          .record("GET /api/v1/redacted/health?consistency=stale", 200, "{}")
+          .record("GET /metrics", 200, "cairn_term 3\n");
+      assertEquals(ExitCode.OK, run(api, file), out::toString);
+    }
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      assertEquals(
+          List.of(
+              "cairn-report/coordinators/___c1/metrics.txt",
+              "cairn-report/releases.txt",
+              "cairn-report/missing.txt"),
+          zip.stream().map(ZipEntry::getName).toList());
+    }
+    assertTrue(
+        out.toString().contains("health.json: a coordinator's release is too old"), out::toString);
+  }
+
+  @Test
+  void anExistingFileIsKept() throws Exception {
+    Path file = Files.writeString(directory.resolve("report.zip"), "mine");
+    try (RecordedApi api = new RecordedApi()) {
+      api.record("GET /api/v1/cluster?consistency=stale", 200, "{}");
+      assertEquals(ExitCode.USAGE, run(api, file), out::toString);
+    }
+    assertEquals("mine", Files.readString(file));
+  }
+}
