@@ -63,6 +63,7 @@ final class ReportContent {
   private final Map<String, Source> sources = new ConcurrentHashMap<>();
 
   private volatile boolean hasOldCoordinator;
+  private volatile boolean tunnelled;
 
   private record Source(AdminClient client, long appliedIndex) {}
 
@@ -87,6 +88,9 @@ final class ReportContent {
             .or(() -> sources.values().stream().max(Comparator.comparingLong(Source::appliedIndex)))
             .map(Source::client)
             .orElseGet(admin::client);
+    if (tunnelled) {
+      forEach(cluster.members(), member -> coordinatorThrough(source, member.id()));
+    }
     // Only a leader answers this. If none does, its other routes would only run into timeouts.
     boolean led = json("copies.json", source, "copies").isPresent();
     if (hasOldCoordinator) {
@@ -105,7 +109,7 @@ final class ReportContent {
       archive.lacks("agents/", hasOldCoordinator ? TOO_OLD : "only a leader can ask the agents");
     }
     for (JsonNode agent :
-        json("agents.json", source, "agents?" + STALE)
+        json("agents.json", source, led ? "agents" : "agents?" + STALE)
             .orElse(MissingNode.getInstance())
             .path("agents")) {
       release("agent " + agent.path("id").asText(), agent);
@@ -138,6 +142,14 @@ final class ReportContent {
     }
   }
 
+  private void coordinatorThrough(AdminClient source, String id) throws InterruptedException {
+    if (!sources.containsKey(id)) {
+      String directory = ReportArchive.directory("coordinators", id);
+      archive.lacks(directory, "its metrics and its own view need a direct connection");
+      process(directory, source, "members/" + URLEncoder.encode(id, StandardCharsets.UTF_8));
+    }
+  }
+
   /** Behind a tunnel, a member's own address is out of reach, but the user's may lead to it. */
   private AdminClient reach(ClusterInfo.Member member) throws InterruptedException {
     try {
@@ -146,6 +158,7 @@ final class ReportContent {
       if (!member.id().equals(cluster.id())) {
         throw e;
       }
+      tunnelled = true;
       return checked(admin.client(), member);
     }
   }

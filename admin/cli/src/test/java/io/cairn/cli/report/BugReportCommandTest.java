@@ -1,5 +1,6 @@
 package io.cairn.cli.report;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -66,5 +67,31 @@ class BugReportCommandTest {
       assertEquals(ExitCode.USAGE, run(api, file), out::toString);
     }
     assertEquals("mine", Files.readString(file));
+  }
+
+  @Test
+  void behindATunnelOneCoordinatorGivesTheLogsOfAll() throws Exception {
+    Path file = directory.resolve("report.zip");
+    try (RecordedApi api = new RecordedApi();
+        RecordedApi refusing = new RecordedApi()) {
+      String members =
+          "[{\"id\":\"c1\",\"admin\":\"%1$s\"},{\"id\":\"c2\",\"admin\":\"%1$s\"}]"
+              .formatted(refusing.address());
+      api.record(
+              "GET /api/v1/cluster?consistency=stale",
+              200,
+              "{\"id\":\"c1\",\"members\":" + members + "}")
+          .record("GET /api/v1/replica", 200, "{\"id\":\"c1\"}")
+          .record("GET /api/v1/redacted/replica", 200, "{}")
+          .record("GET /api/v1/replica/log", 200, "{\"text\":\"c1\"}")
+          .record("GET /api/v1/members/c2/log", 200, "{\"text\":\"c2\"}");
+      assertEquals(ExitCode.OK, run(api, file), out::toString);
+    }
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      for (String id : List.of("c1", "c2")) {
+        ZipEntry log = zip.getEntry("cairn-report/coordinators/" + id + "/log.txt");
+        assertEquals(id + "\n", new String(zip.getInputStream(log).readAllBytes(), UTF_8));
+      }
+    }
   }
 }
