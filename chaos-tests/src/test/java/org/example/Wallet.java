@@ -19,6 +19,7 @@ public final class Wallet implements Job {
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
     URI output = arguments.location("output");
+    String prefix = arguments.text("prefix", "");
     job.source("payments", FileSource.lines(arguments.location("input")).watch())
         .keyBy(line -> line.substring(0, line.indexOf(',')), String.class)
         .mapWithState(
@@ -29,7 +30,7 @@ public final class Wallet implements Job {
               return line + "," + balance.get();
             },
             String.class)
-        .sink("balances", () -> new TransactionalFileSink<>(output, line -> line));
+        .sink("balances", () -> new TransactionalFileSink<>(output, line -> prefix + line));
   }
 
   private static long cents(String line) {
