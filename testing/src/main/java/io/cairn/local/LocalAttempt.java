@@ -7,6 +7,7 @@ import io.cairn.agent.runtime.CopiedSnapshots;
 import io.cairn.agent.runtime.OfflineJob;
 import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.RuntimeServices;
+import io.cairn.agent.runtime.SampledChain;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.runtime.TaskLoad;
 import io.cairn.agent.runtime.TaskSnapshot;
@@ -308,6 +309,10 @@ public final class LocalAttempt implements AutoCloseable {
 
   List<TaskLoad> loads() {
     return tasks.loads();
+  }
+
+  List<SampledChain> sampledChains() {
+    return tasks.sampledChains();
   }
 
   /** Stops the tasks at once. The output since the last checkpoint is not committed. */

@@ -1,6 +1,7 @@
 package io.cairn.local;
 
 import io.cairn.agent.runtime.ReleaseHooks;
+import io.cairn.agent.runtime.SampledChain;
 import io.cairn.agent.runtime.TaskLoad;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.Internal;
@@ -289,6 +290,12 @@ public final class RestartingJob implements AutoCloseable {
   public List<TaskLoad> loads() {
     LocalAttempt attempt = current;
     return attempt == null ? List.of() : attempt.loads();
+  }
+
+  /** Returns the running operator chains, as a profile samples them. */
+  public List<SampledChain> sampledChains() {
+    LocalAttempt attempt = current;
+    return attempt == null ? List.of() : attempt.sampledChains();
   }
 
   private <T> T request(Action<T> action) throws LocalJobException, InterruptedException {
