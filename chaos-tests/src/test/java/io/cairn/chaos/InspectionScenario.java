@@ -3,11 +3,16 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.admin.AdminClient;
+import io.cairn.admin.answer.AgentInfo;
+import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.KeyState;
+import io.cairn.admin.answer.UsageInfo;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.localcluster.Await;
 import io.cairn.localcluster.JobHandle;
+import io.cairn.process.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +36,7 @@ abstract class InspectionScenario extends SharedClusterScenario {
 
     startWithFirstState();
     look();
+    diagnose();
     if (Browser.isInstalled()) {
       lookInTheDashboard();
     }
@@ -88,6 +94,44 @@ abstract class InspectionScenario extends SharedClusterScenario {
         () -> culprit);
   }
 
+  private void diagnose() throws Exception {
+    Await.until(
+        FlightDelaysRun.BOUND,
+        () ->
+            cairn(0, "job", "profile", "shops", "--seconds=1")
+                .contains("waits in TalliedShops.count"),
+        () -> "the slow method");
+    String agent = job().client().info().placement().get(0).agent();
+    assertSays(cairn(0, "cluster", "threads", agent), "/numbers/0", "ChainThread.run");
+    for (ClusterInfo.Member member : cluster.admin().cluster().members()) {
+      assertEquals(member.id(), cluster.admin().diagnostics().memberThreads(member.id()).member());
+      AdminClient one = AdminClient.of(List.of(member.admin())).retryingFor(FlightDelaysRun.BOUND);
+      Await.until(
+          FlightDelaysRun.BOUND,
+          () -> one.agent(agent).orElseThrow().release().equals(Release.name()),
+          () -> "the agent's release from " + member.id());
+    }
+    assertSays(cluster.admin().diagnostics().agentMetrics(agent).text(), "cairn_release{");
+    Object[] all =
+        Stream.concat(
+                Stream.of("cluster", "can-restart"),
+                cluster.admin().agents().stream().map(AgentInfo::id))
+            .toArray();
+    assertSays(cairn(1, all), "can spare 0", "shops");
+    UsageInfo.Job usage = usage();
+    assertTrue(usage.checkpointBytes() > 0 && usage.allDiskBytes() > 0, usage::toString);
+    assertEquals(Files.size(directory.resolve("job.jar")), usage.codeBytes());
+    assertEquals(0, usage.savepointBytes());
+  }
+
+  private UsageInfo.Job usage() throws InterruptedException {
+    long id = job().id();
+    return cluster.admin().diagnostics().usage().jobs().stream()
+        .filter(job -> job.id() == id)
+        .findAny()
+        .orElseThrow();
+  }
+
   private void lookInTheDashboard() throws Exception {
     try (Browser browser = Browser.start()) {
       browser.desktop();
@@ -111,6 +155,7 @@ abstract class InspectionScenario extends SharedClusterScenario {
     String outdated = imported("shops", "--from", file);
     cairn(0, "job", "stop", "shops", "--savepoint", "stopped", "--yes");
     job().awaitFinished();
+    assertTrue(usage().savepointBytes() > 0);
     long numbers = output().size();
     assertSays(cairn(1, "job", "restore", outdated), "would be committed again", "--older");
     String repaired = imported("shops/stopped", "count", "--from", file, "--name", "repaired");

@@ -35,6 +35,8 @@ final class NarrowTerminalTest {
           "job list",
           "job show words",
           "job logs words",
+          "job profile words",
+          "job usage",
           "job set words",
           "job bad-records words",
           "checkpoint list words",

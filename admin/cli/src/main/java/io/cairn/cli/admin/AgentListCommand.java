@@ -7,7 +7,6 @@ import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HostPort;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,13 +30,24 @@ public final class AgentListCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** Renders the table. It has a column for zones only if an agent names its zone. */
+  /**
+   * Renders the table. Unless it is wide, it has a column for zones only if an agent names its
+   * zone.
+   */
   private static Iterable<String> lines(List<AgentInfo> agents, Look look) {
-    String[] heads = {"AGENT", "STATE", "SINCE", "RUN", "DATA", "SLOTS USED", "DRAINED BY", "ZONE"};
-    int columns =
-        agents.stream().allMatch(agent -> agent.zone().isEmpty()) ? heads.length - 1 : heads.length;
-    Table table = new Table(Arrays.copyOf(heads, columns));
-    agents.forEach(agent -> table.row(Arrays.copyOf(row(agent, look), columns)));
+    boolean zones = agents.stream().anyMatch(agent -> !agent.zone().isEmpty());
+    Table table =
+        new Table(
+            "AGENT",
+            "STATE",
+            "SINCE",
+            "INCARNATION",
+            "DATA",
+            "SLOTS USED",
+            "DRAINED BY",
+            zones ? "ZONE" : "+ZONE",
+            "+RELEASE");
+    agents.forEach(agent -> table.row(row(agent, look)));
     return table.lines(look);
   }
 
@@ -50,7 +60,8 @@ public final class AgentListCommand implements Callable<Integer> {
       HostPort.text(agent.host(), agent.port()),
       agent.usedSlots() + "/" + agent.slots(),
       agent.drain() == null ? "" : agent.drain().who(),
-      agent.zone()
+      agent.zone(),
+      agent.release()
     };
   }
 }

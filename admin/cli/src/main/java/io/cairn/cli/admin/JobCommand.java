@@ -40,6 +40,8 @@ import picocli.CommandLine.Spec;
       JobShowCommand.class,
       JobLogsCommand.class,
       JobTapCommand.class,
+      JobProfileCommand.class,
+      JobUsageCommand.class,
       JobRescaleCommand.class,
       JobSetCommand.class,
       JobBadRecordsCommand.class,

@@ -194,7 +194,8 @@ public final class MemberCommand implements Runnable {
             "ADMIN",
             "+STATE HASH",
             "+RAFT",
-            "+SESSION");
+            "+SESSION",
+            "+RELEASE");
     List<String> details = new ArrayList<>();
     for (MemberHealth member : members) {
       table.row(
@@ -208,7 +209,8 @@ public final class MemberCommand implements Runnable {
           member.admin(),
           member.stateHash(),
           member.raft(),
-          member.session());
+          member.session(),
+          member.release());
       String detail = member.detail();
       if (!detail.isEmpty()) {
         details.add(member.id() + ": " + detail);

@@ -11,6 +11,7 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.MemberHealth;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -23,6 +24,7 @@ import java.util.function.Function;
  * @param recent the recent checkpoints of jobs that have not ended
  * @param problems the reasons why this status is incomplete or may be out of date. The list is
  *     empty if the status is complete and a majority of the coordinators has confirmed it.
+ * @param agentReleases the known releases of the running agents, by id
  */
 record ClusterStatus(
     ClusterInfo cluster,
@@ -30,7 +32,8 @@ record ClusterStatus(
     List<ReportedAlarm> alarms,
     List<JobInfo> jobs,
     List<JobCheckpoints> recent,
-    List<String> problems) {
+    List<String> problems,
+    Map<String, String> agentReleases) {
 
   /** The recent checkpoints of one job. */
   record JobCheckpoints(JobInfo job, List<CheckpointInfo> checkpoints) {
@@ -73,6 +76,7 @@ record ClusterStatus(
     json.put("verdict", StatusVerdict.of(alarms).name().toLowerCase(Locale.ROOT));
     json.set("cluster", sent.apply(cluster));
     members.stream().map(sent).forEach(json.putArray("members")::add);
+    agentReleases.forEach(json.putObject("agentReleases")::put);
     jobs.stream().map(sent).forEach(json.putArray("jobs")::add);
     ArrayNode checkpoints = json.putArray("checkpoints");
     for (JobCheckpoints of : recent) {

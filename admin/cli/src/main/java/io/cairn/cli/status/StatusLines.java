@@ -11,11 +11,14 @@ import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
 import io.cairn.process.HostPort;
+import io.cairn.process.VisibleText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Renders the status of a cluster as text that fits on one screen. This class has no side effects.
@@ -62,14 +65,24 @@ final class StatusLines {
   }
 
   /**
-   * Returns a note if the cluster does not use the newest format level yet, and otherwise an empty
-   * string. The format level is the version of the data formats that the cluster uses. It stays
+   * Returns a note if the cluster does not use the newest format level yet, and otherwise the
+   * release. The format level is the version of the data formats that the cluster uses. It stays
    * below the newest level while a coordinator or an agent runs an older version of Cairn.
    */
-  private static String format(ClusterInfo cluster) {
+  private String format(ClusterInfo cluster) {
     int level = cluster.formatLevel();
     int newest = cluster.newestFormatLevel();
-    return level < newest ? "  format " + level + " of " + newest : "";
+    return level < newest ? "  format " + level + " of " + newest : release();
+  }
+
+  private String release() {
+    Set<String> releases = new TreeSet<>(status.agentReleases().values());
+    status.members().forEach(member -> releases.add(member.release()));
+    releases.remove("");
+    if (releases.size() > 1) {
+      return "  mixed releases";
+    }
+    return releases.isEmpty() ? "" : "  " + VisibleText.of(releases.iterator().next());
   }
 
   /**
@@ -93,7 +106,8 @@ final class StatusLines {
             "STATE HASH",
             "+ADMIN",
             "+RAFT",
-            "+SESSION");
+            "+SESSION",
+            "+RELEASE");
     if (status.members().isEmpty()) {
       for (ClusterInfo.Member m : status.cluster().members()) {
         table.row(
@@ -106,7 +120,8 @@ final class StatusLines {
             "",
             m.admin(),
             m.raft(),
-            m.session());
+            m.session(),
+            "");
       }
     }
     for (MemberHealth m : status.members()) {
@@ -121,7 +136,8 @@ final class StatusLines {
           m.stateHash(),
           m.admin(),
           m.raft(),
-          m.session());
+          m.session(),
+          m.release());
     }
     lines.addAll(table.lines(look));
     lines.addAll(ComparisonNote.of(status.members()));
@@ -137,14 +153,15 @@ final class StatusLines {
     }
     agents.sort(Comparator.comparing(a -> a.shownState().equals("REGISTERED")));
     int shown = Math.min(agents.size(), rows.agents());
-    Table table = new Table("AGENT", "STATE", "SLOTS", "INCARNATION", "ADDRESS");
+    Table table = new Table("AGENT", "STATE", "SLOTS", "INCARNATION", "ADDRESS", "+RELEASE");
     for (AgentInfo a : agents.subList(0, shown)) {
       table.row(
           a.id(),
           a.shownState(),
           a.usedSlots() + " of " + a.slots(),
           a.incarnation(),
-          HostPort.text(a.host(), a.port()));
+          HostPort.text(a.host(), a.port()),
+          status.agentReleases().getOrDefault(a.id(), ""));
     }
     lines.addAll(table.lines(look));
     more(

@@ -2,6 +2,7 @@ package io.cairn.cli.status;
 
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.answer.AgentInfo;
 import io.cairn.admin.answer.CheckpointHistory;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.HealthInfo;
@@ -11,6 +12,9 @@ import io.cairn.process.Daemons;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -56,6 +60,7 @@ final class StatusReader implements AutoCloseable {
   ClusterStatus read() throws InterruptedException {
     Asked confirmed = ask(client);
     Asked known = ask(client.stale());
+    Future<List<AgentInfo>> agents = threads.submit(client::agents);
     List<String> problems = new ArrayList<>();
     Answers answers;
     AdminClient reader = client;
@@ -81,7 +86,29 @@ final class StatusReader implements AutoCloseable {
     }
     List<ClusterStatus.JobCheckpoints> recent = recent(answers.jobs(), alarms, reader, problems);
     return new ClusterStatus(
-        answers.cluster(), answers.health().members(), alarms, answers.jobs(), recent, problems);
+        answers.cluster(),
+        answers.health().members(),
+        alarms,
+        answers.jobs(),
+        recent,
+        problems,
+        problems.isEmpty() ? releases(agents) : Map.of());
+  }
+
+  /** Only a leader knows the agents' releases, and a status is useful without them. */
+  private static Map<String, String> releases(Future<List<AgentInfo>> agents)
+      throws InterruptedException {
+    try {
+      Map<String, String> releases = new TreeMap<>();
+      for (AgentInfo agent : result(agents)) {
+        if (!agent.release().isEmpty() && !Set.of("LOST", "STOPPED").contains(agent.state())) {
+          releases.put(agent.id(), agent.release());
+        }
+      }
+      return releases;
+    } catch (AdminException noLeader) {
+      return Map.of();
+    }
   }
 
   /**

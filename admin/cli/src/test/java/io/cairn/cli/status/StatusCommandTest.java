@@ -130,7 +130,8 @@ final class StatusCommandTest {
     StringBuilder keys = new StringBuilder();
     json.fieldNames().forEachRemaining(name -> keys.append(name).append(' '));
     assertEquals(
-        "complete problems alarms verdict cluster members jobs checkpoints ", keys.toString());
+        "complete problems alarms verdict cluster members agentReleases jobs checkpoints ",
+        keys.toString());
     assertEquals(12, json.path("checkpoints").get(0).path("last").path("id").asInt());
     assertEquals(13, json.path("checkpoints").get(0).path("running").path("id").asInt());
   }
@@ -219,5 +220,18 @@ final class StatusCommandTest {
     api.close();
     assertEquals(2, run("status", "--check"));
     assertTrue(out.toString().startsWith("CRITICAL: no coordinator answered"), out.toString());
+  }
+
+  @Test
+  void theHeadNamesTheReleaseAndAWideStatusNamesThatOfEachAgent() {
+    String agents = "{\"agents\":[{\"id\":\"a1\",\"release\":\"0.6.0\"}%s]}";
+    api.record("GET /api/v1/agents", 200, agents.formatted(""));
+    assertEquals(ExitCode.OK, run("status"));
+    assertTrue(out.toString().contains("term 3  0.6.0  "), out::toString);
+    api.record(
+        "GET /api/v1/agents", 200, agents.formatted(",{\"id\":\"a2\",\"release\":\"0.7.0\"}"));
+    assertEquals(ExitCode.OK, run("status", "-o", "wide"));
+    assertTrue(out.toString().contains("term 3  mixed releases  "), out::toString);
+    assertTrue(out.toString().lines().anyMatch(line -> line.matches("a1 .* 0.6.0")), out::toString);
   }
 }

@@ -15,6 +15,7 @@ import io.cairn.cli.terminal.Look;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StatusLinesTest {
@@ -67,7 +68,8 @@ class StatusLinesTest {
         fields,
         read(rows(jobs, "job-"), JobInfo.class),
         List.of(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   @Test
@@ -114,7 +116,13 @@ class StatusLinesTest {
     ClusterStatus one = status(3, 3, 300, 0);
     ClusterStatus with =
         new ClusterStatus(
-            one.cluster(), one.members(), List.of(failing), one.jobs(), List.of(), List.of());
+            one.cluster(),
+            one.members(),
+            List.of(failing),
+            one.jobs(),
+            List.of(),
+            List.of(),
+            Map.of());
     List<String> lines = StatusLines.of(with, SCREEN);
     assertEquals("   " + command, lines.get(4));
   }
@@ -131,7 +139,8 @@ class StatusLinesTest {
             List.of(alarm("job-300")),
             one.jobs(),
             List.of(),
-            List.of());
+            List.of(),
+            Map.of());
     lines = StatusLines.of(with, SCREEN);
     assertEquals(
         "!! job-300: does not run: because of something that takes many words, and then",

@@ -1,0 +1,52 @@
+package io.cairn.cli.operations;
+
+import io.cairn.admin.answer.ClusterInfo;
+import io.cairn.admin.answer.MemberText;
+import io.cairn.cli.client.AdminOptions;
+import io.cairn.process.ExitCode;
+import io.cairn.process.VisibleText;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Implements {@code cairn cluster threads}, which prints a thread dump of one process. */
+@Command(
+    name = "threads",
+    description = {
+      "Print a thread dump of a coordinator or an agent.",
+      "",
+      "The command needs the role operator. For a coordinator, it works without a leader."
+    },
+    footer = {"", "Example:  cairn cluster threads a1"},
+    mixinStandardHelpOptions = true)
+public final class ThreadsCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private AdminOptions admin = new AdminOptions();
+
+  @Parameters(paramLabel = "ID", description = "The id of a coordinator or an agent.")
+  private String id = "";
+
+  @Option(names = "--agent", description = "Ask the agent, if a coordinator has the same id.")
+  private boolean agent;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    String wanted = AdminOptions.segment("id", id);
+    ClusterInfo cluster = admin.ask(client -> client.stale().cluster());
+    ClusterCommand.requireKnown(cluster, wanted);
+    boolean coordinator =
+        !agent && cluster.members().stream().anyMatch(member -> member.id().equals(wanted));
+    MemberText dump =
+        admin.ask(
+            client ->
+                coordinator
+                    ? client.diagnostics().memberThreads(wanted)
+                    : client.diagnostics().agentThreads(wanted));
+    admin.show(spec, dump, answer -> answer.text().lines().map(VisibleText::of).toList());
+    return ExitCode.OK;
+  }
+}
