@@ -3,8 +3,12 @@ package io.cairn.cli.operations;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.MemberText;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.output.Format;
+import io.cairn.cli.terminal.Screen;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
+import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +50,15 @@ public final class ThreadsCommand implements Callable<Integer> {
                 coordinator
                     ? client.diagnostics().memberThreads(wanted)
                     : client.diagnostics().agentThreads(wanted));
-    admin.show(spec, dump, answer -> answer.text().lines().map(VisibleText::of).toList());
+    List<String> lines = dump.text().lines().map(VisibleText::of).toList();
+    if (admin.output().format() == Format.TABLE) {
+      // A frame is one long word, which wrapping would only separate from its "at".
+      PrintWriter out = spec.commandLine().getOut();
+      lines.forEach(line -> Screen.printUnwrapped(out, line));
+      out.flush();
+    } else {
+      admin.show(spec, dump, answer -> lines);
+    }
     return ExitCode.OK;
   }
 }
