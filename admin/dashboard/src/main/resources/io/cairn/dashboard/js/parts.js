@@ -58,5 +58,5 @@ export const checkpointColumns = (job) => [
   ['duration', (c) => duration(c.durationMillis), 'number'],
   ['uploaded', (c) => bytes(c.uploadedBytes), 'number'],
   ['state size', (c) => bytes(c.stateBytes), 'number wide-only'],
-  ['reason', (c) => c.reason, 'reason'],
+  ['reason', (c) => html`<div class="clamped" title=${c.reason}>${c.reason}</div>`, 'reason'],
 ];

@@ -203,7 +203,7 @@ const agentsView = (agents) => html`<section class="card">
     ['address', (a) => html`<span class="mono">${a.host}:${a.port}</span>`, 'wide-only'],
     ...(agents.some((a) => a.zone) ? [['zone', (a) => a.zone ?? '']] : []),
     ['slots used', slots],
-    ...(agents.some(isExcluded) ? [['excluded because', exclusions]] : []),
+    ...(agents.some(isExcluded) ? [['excluded because', exclusions, 'reason']] : []),
     ['', drain],
   ], agents, 'No agent has registered. "cairn agent --config FILE" starts one.')}
 </section>`;
