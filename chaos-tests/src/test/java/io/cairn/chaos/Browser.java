@@ -44,6 +44,7 @@ final class Browser implements AutoCloseable {
   private static final Path SCREENSHOTS = Path.of("target", "screenshots");
   private static final int WIDTH = 1200;
   private static final int HEIGHT = 800;
+  private static final String ROWS = "tbody tr";
 
   /**
    * The page asks every 5 s as well. Without those timers only the stream of events can bring what
@@ -209,20 +210,23 @@ final class Browser implements AutoCloseable {
   /** Waits for a line of a table that holds all these texts. */
   void awaitRow(String... texts) {
     await(
-        () -> rows().stream().anyMatch(line -> Stream.of(texts).allMatch(line::contains)),
+        () -> texts(ROWS).stream().anyMatch(line -> Stream.of(texts).allMatch(line::contains)),
         "a row with " + List.of(texts));
   }
 
   /** Waits until no line of a table holds the text. */
   void awaitNoRow(String text) {
     await(
-        () -> rows().stream().noneMatch(line -> line.contains(text)), "no row with '" + text + "'");
+        () -> texts(ROWS).stream().noneMatch(line -> line.contains(text)),
+        "no row with '" + text + "'");
   }
 
-  private List<String> rows() {
+  /** Returns the texts of the elements that a CSS selector finds. */
+  List<String> texts(String selector) {
     Object found =
         driver.executeScript(
-            "return [...document.querySelectorAll('tbody tr')].map((row) => row.innerText)");
+            "return [...document.querySelectorAll(arguments[0])].map((e) => e.innerText)",
+            selector);
     return ((List<?>) found).stream().map(String::valueOf).toList();
   }
 

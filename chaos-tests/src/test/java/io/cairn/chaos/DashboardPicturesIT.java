@@ -80,6 +80,7 @@ class DashboardPicturesIT {
         new Page("checkpoint", checkpoint, "Tasks"),
         new Page("settings", about + "/settings", "intervalMillis"),
         new Page("savepoints", about + "/savepoints", "Kept, newest first"),
+        new Page("timeline", "#/timeline", "Last 24 hours"),
         new Page("submit", "#/submit", "Choose the job's jar"),
         new Page("members", "#/members", "Coordinators"),
         new Page("storage", "#/storage", "Storage"));
