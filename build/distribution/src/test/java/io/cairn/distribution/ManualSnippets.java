@@ -5,6 +5,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 
 import io.cairn.admin.AdminClient;
+import io.cairn.admin.Authorities;
 import io.cairn.admin.JobClient;
 import io.cairn.api.Aggregates;
 import io.cairn.api.DeadLetter;
@@ -33,6 +34,7 @@ import io.cairn.jdbc.Database;
 import io.cairn.kafka.Kafka;
 import io.cairn.local.LocalJob;
 import io.cairn.trial.JobTrial;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -43,6 +45,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * The Java snippets of the manual that do not come from an example job. They are here so that the
@@ -255,11 +258,12 @@ final class ManualSnippets {
         .sink("copy", 4, warehouse.applyChanges(Order.class, "orders", "id"));
   }
 
-  static void client(String token) throws InterruptedException {
-    AdminClient cluster = AdminClient.of(List.of("c1:7301", "c2:7301", "c3:7301"));
+  static void client(String token) throws IOException, InterruptedException {
+    SSLContext tls = Authorities.trusting(Path.of("authorities.pem"));
+    AdminClient cluster = AdminClient.of(List.of("c1:7301", "c2:7301", "c3:7301"), tls);
     JobClient job = cluster.as(Optional.of(token)).job("flights");
     if (job.info().state().equals("RUNNING")) {
-      job.createSavepoint("nightly");
+      job.createSavepoint("nightly-" + System.currentTimeMillis()); // Each needs a new name.
     }
   }
 }

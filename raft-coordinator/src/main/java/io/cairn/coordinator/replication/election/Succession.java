@@ -78,6 +78,6 @@ public final class Succession {
         && watch.heardNanos() - note.nanos() < HANDOVER_NANOS) {
       return new End(String.join(" ", "handed over", note.reason()).strip(), now - note.nanos());
     }
-    return new End(watch.knowsOfDeath() ? "died" : "fell silent", now - watch.heardNanos());
+    return new End(watch.knowsOfDeath() ? "died" : "stopped answering", now - watch.heardNanos());
   }
 }
