@@ -32,8 +32,8 @@ import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -276,7 +276,7 @@ public final class Reads {
             return checkpoint(state, call, id);
           } catch (ProblemException refused) {
             return Reply.ok(
-                TimelineJson.checkpoint(state.timeline(), call.segment(1), id)
+                TimelineJson.checkpoint(state, call.segment(1), id)
                     .filter(found -> refused.problem().status() == 404)
                     .orElseThrow(() -> refused));
           }
@@ -297,7 +297,7 @@ public final class Reads {
             && checkpoint.acks() > checkpoint.tasks().size();
     Optional<CheckpointInfo> digest =
         bare
-            ? TimelineJson.checkpoint(state.timeline(), JobLookup.ID + job.id().value(), id)
+            ? TimelineJson.checkpoint(state, JobLookup.ID + job.id().value(), id)
             : Optional.empty();
     return digest.isPresent() ? Reply.ok(digest.get()) : checkpoint(state, job, checkpoint);
   }

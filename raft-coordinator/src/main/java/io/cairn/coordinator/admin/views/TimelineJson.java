@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Answers questions from the {@link Timeline}. This class has no side effects. */
@@ -97,7 +98,7 @@ final class TimelineJson {
 
   private static TimelineInfo.Entry view(ClusterState state, TimelineEntry entry) {
     CheckpointDigest checkpoint = entry.checkpoint();
-    JobState job = entry.jobId() == 0 ? null : state.job(new JobId(entry.jobId()));
+
     return new TimelineInfo.Entry(
         entry.sequence(),
         entry.firstWallMillis(),
@@ -109,24 +110,31 @@ final class TimelineJson {
         entry.member(),
         entry.who(),
         checkpoint == null ? 0 : checkpoint.id().value(),
-        job == null ? entry.text() : ShownNames.in(job, entry.text()));
+        names(state, entry).apply(entry.text()));
+  }
+
+  private static UnaryOperator<String> names(ClusterState state, TimelineEntry entry) {
+    JobState job = entry.jobId() == 0 ? null : state.job(new JobId(entry.jobId()));
+    return text -> job == null ? text : ShownNames.in(job, text);
   }
 
   /** Returns a checkpoint that the timeline remembers, with its notable tasks. */
-  static Optional<CheckpointInfo> checkpoint(Timeline timeline, String job, long id) {
-    return timeline.entries().descendingMap().values().stream()
+  static Optional<CheckpointInfo> checkpoint(ClusterState state, String job, long id) {
+    return state.timeline().entries().descendingMap().values().stream()
         .filter(ofJob(job))
-        .flatMap(entry -> Stream.ofNullable(entry.checkpoint()))
-        .filter(digest -> digest.id().value() == id)
-        .findFirst()
-        .map(TimelineJson::explained);
+        .flatMap(
+            entry ->
+                Stream.ofNullable(entry.checkpoint())
+                    .filter(digest -> digest.id().value() == id)
+                    .map(digest -> explained(digest, names(state, entry))))
+        .findFirst();
   }
 
-  private static CheckpointInfo explained(CheckpointDigest digest) {
+  private static CheckpointInfo explained(CheckpointDigest digest, UnaryOperator<String> names) {
     SnapshotStats stats = digest.stats();
     AbortCause cause = digest.cause();
     CheckpointState summary = digest.summary();
-    String reason = cause == null ? "" : cause.shown();
+    String reason = cause == null ? "" : names.apply(cause.shown());
     return new CheckpointInfo(
         digest.id().value(),
         digest.kind().name(),
@@ -145,7 +153,7 @@ final class TimelineJson {
         stats.uploadMillis(),
         stats.overtakenBytes(),
         reason,
-        cause == null ? null : cause(digest, cause),
+        cause == null ? null : cause(digest, cause, names.apply(cause.detail())),
         null,
         null,
         null,
@@ -153,7 +161,8 @@ final class TimelineJson {
         tasks(digest));
   }
 
-  private static CheckpointInfo.Cause cause(CheckpointDigest digest, AbortCause cause) {
+  private static CheckpointInfo.Cause cause(
+      CheckpointDigest digest, AbortCause cause, String detail) {
     return digest.tasks().stream()
         .filter(task -> task.task() == cause.task())
         .findFirst()
@@ -161,14 +170,13 @@ final class TimelineJson {
             task ->
                 new CheckpointInfo.Cause(
                     cause.reason().name(),
-                    cause.detail(),
+                    detail,
                     task.task(),
                     task.operator(),
                     task.instance(),
                     cause.who()))
         .orElse(
-            new CheckpointInfo.Cause(
-                cause.reason().name(), cause.detail(), null, null, null, cause.who()));
+            new CheckpointInfo.Cause(cause.reason().name(), detail, null, null, null, cause.who()));
   }
 
   private static List<CheckpointInfo.Task> tasks(CheckpointDigest digest) {
