@@ -13,6 +13,7 @@ import io.cairn.admin.JobRequest;
 import io.cairn.admin.NewMember;
 import io.cairn.admin.Restore;
 import io.cairn.admin.TapOptions;
+import io.cairn.admin.TimelineFilter;
 import io.cairn.admin.answer.GraphInfo;
 import io.cairn.admin.answer.LibraryRef;
 import java.io.IOException;
@@ -126,6 +127,7 @@ class ClientRoutesTest {
             "other", code, graph, Map.of("retained", 2L), new Restore("", List.of("in"))));
     arguments.put(NewMember.class, new NewMember("c9", own, own, own));
     arguments.put(TapOptions.class, new TapOptions(0, 1, 1_000L, 1));
+    arguments.put(TimelineFilter.class, TimelineFilter.ALL.withKinds(List.of("job")).withLimit(5));
     return arguments;
   }
 
