@@ -442,7 +442,7 @@ public final class AdminClient {
 
   /** Posts JSON to {@code /api/v1/PATH}, for a route that this client does not know. */
   public JsonNode rawPost(String path, JsonNode body) throws InterruptedException {
-    return calls.transport().post(path, body);
+    return calls.transport().post(path, body, calls.who());
   }
 
   private Accepted tellAgent(String id, String verb) throws InterruptedException {

@@ -33,11 +33,11 @@ record Calls(
   }
 
   <R> R post(String path, JsonNode body, Class<R> type) throws InterruptedException {
-    return read(transport.post(path, body), type);
+    return read(transport.post(path, body, who), type);
   }
 
   <R> R postSlow(String path, JsonNode body, Class<R> type) throws InterruptedException {
-    return read(transport.postSlow(path, body), type);
+    return read(transport.postSlow(path, body, who), type);
   }
 
   <R> R read(JsonNode answer, Class<R> type) {

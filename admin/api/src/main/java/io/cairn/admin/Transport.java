@@ -69,11 +69,11 @@ record Transport(
     return answer.body();
   }
 
-  JsonNode post(String path, JsonNode body) throws InterruptedException {
+  JsonNode post(String path, JsonNode body, String who) throws InterruptedException {
     if (!patience.isZero()) {
-      return postSlow(path, body);
+      return postSlow(path, body, who);
     }
-    HttpRequest.Builder request = request().header("Content-Type", "application/json");
+    HttpRequest.Builder request = command(who);
     return json(() -> call(path, request.POST(BodyPublishers.ofString(body.toString()))));
   }
 
@@ -81,8 +81,8 @@ record Transport(
     return json(() -> slow(path, request(), BodyPublishers.noBody()));
   }
 
-  JsonNode postSlow(String path, JsonNode body) throws InterruptedException {
-    HttpRequest.Builder request = request().header("Content-Type", "application/json");
+  JsonNode postSlow(String path, JsonNode body, String who) throws InterruptedException {
+    HttpRequest.Builder request = command(who);
     return json(() -> slow(path, request, BodyPublishers.ofString(body.toString())));
   }
 
@@ -124,6 +124,13 @@ record Transport(
       }
     }
     throw StaggeredCall.unreachable(failures, "no coordinator sends events");
+  }
+
+  /** Names the user in a header, because early releases refuse that field in some bodies. */
+  private HttpRequest.Builder command(String who) {
+    return request()
+        .header("Content-Type", "application/json")
+        .header("Cairn-Who", who.replaceAll("[^ -~]", "?"));
   }
 
   private HttpRequest.Builder request() {

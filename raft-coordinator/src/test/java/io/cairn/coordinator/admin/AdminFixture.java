@@ -64,7 +64,7 @@ public final class AdminFixture implements AutoCloseable {
   final Metrics metrics = Metrics.ofThisProcess();
   final List<String> audit = new CopyOnWriteArrayList<>();
   final EssentialThreads essential = new EssentialThreads();
-  final AdminServer server;
+  public final AdminServer server;
   public final LiveProgress progress = new LiveProgress();
 
   /** The audit log's disk hangs until this future is complete. */

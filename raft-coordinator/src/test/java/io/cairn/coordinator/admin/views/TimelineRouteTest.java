@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.admin.AdminClient;
 import io.cairn.coordinator.admin.AdminFixture;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.MemberEvent;
@@ -39,6 +40,15 @@ class TimelineRouteTest {
 
   private List<String> texts(String query) throws Exception {
     return admin.get("timeline?" + query).json().path("events").findValuesAsText("text");
+  }
+
+  @Test
+  void theClientNamesItsUserAlsoWhereTheCommandRequiresNone() throws Exception {
+    AdminClient client =
+        AdminClient.of(List.of("127.0.0.1:" + admin.server.port())).within(Duration.ofMinutes(1));
+    var unused = client.by("ada").job(job).cancel();
+    assertEquals(
+        "ada", admin.get("timeline?kind=command&limit=1").json().at("/events/0/who").asText());
   }
 
   @Test
