@@ -1,5 +1,6 @@
 package io.cairn.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.answer.MemberText;
 import io.cairn.admin.answer.UsageInfo;
 
@@ -52,6 +53,16 @@ public final class DiagnosticsClient {
   /** Measures each job's use of the blob store and of the agents' disks. */
   public UsageInfo usage() throws InterruptedException {
     return calls.read(calls.transport().getSlow("usage"), UsageInfo.class);
+  }
+
+  /**
+   * Returns the whole answer of a query with the texts that a viewer gets, for a bug report.
+   * Coordinators before release 0.6.0 refuse this.
+   *
+   * @param path the path of the query below {@code /api/v1/}, with its parameters
+   */
+  public JsonNode redacted(String path) throws InterruptedException {
+    return calls.transport().get("redacted/" + path);
   }
 
   private MemberText text(String group, String id, String what) throws InterruptedException {

@@ -1,6 +1,5 @@
 package io.cairn.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.TimelineFilter;
@@ -158,8 +157,11 @@ public final class EventsCommand implements Callable<Integer> {
       admin.output().print(out, lines.of(answer));
       return;
     }
-    for (JsonNode event : admin.json(answer).path("events")) {
-      out.print((format == Format.YAML ? "--- " : "") + VisibleText.json(event.toString()) + "\n");
+    for (TimelineInfo.Entry event : answer.events()) {
+      out.print(
+          (format == Format.YAML ? "--- " : "")
+              + VisibleText.json(admin.json(event).toString())
+              + "\n");
     }
     out.flush();
   }

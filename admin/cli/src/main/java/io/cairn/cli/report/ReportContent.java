@@ -1,7 +1,6 @@
 package io.cairn.cli.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.Answers;
@@ -9,6 +8,8 @@ import io.cairn.admin.answer.AgentInfo;
 import io.cairn.admin.answer.ClusterInfo;
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.Listing;
+import io.cairn.admin.answer.MemberText;
+import io.cairn.admin.answer.ReplicaInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.Version;
 import io.cairn.cli.client.AdminOptions;
@@ -108,12 +109,10 @@ final class ReportContent {
     } else {
       archive.lacks("agents/", hasOldCoordinator ? TOO_OLD : "only a leader can ask the agents");
     }
-    for (JsonNode agent :
-        json("agents.json", source, led ? "agents" : "agents?" + STALE)
-            .orElse(MissingNode.getInstance())
-            .path("agents")) {
-      release("agent " + agent.path("id").asText(), agent);
-    }
+    json("agents.json", source, led ? "agents" : "agents?" + STALE)
+        .map(all -> Answers.read(all, Listing.Agents.class).agents())
+        .orElse(List.of())
+        .forEach(agent -> release("agent " + agent.id(), agent.release()));
     StringBuilder text = new StringBuilder("collected at " + Instant.now() + " by ");
     text.append(String.join(", ", new Version().getVersion())).append('\n');
     releases.forEach(
@@ -121,8 +120,7 @@ final class ReportContent {
     archive.add("releases.txt", text.toString());
   }
 
-  private void release(String member, JsonNode answer) {
-    String release = answer.path("release").asText("");
+  private void release(String member, String release) {
     releases.put(member, release.isEmpty() ? "unknown" : release);
   }
 
@@ -133,11 +131,13 @@ final class ReportContent {
       return;
     }
     AdminClient client = reached.get();
-    Optional<JsonNode> replica = json(directory + "replica.json", client, "replica");
-    release("coordinator " + member.id(), replica.orElse(MissingNode.getInstance()));
+    Optional<ReplicaInfo> replica =
+        json(directory + "replica.json", client, "replica")
+            .map(json -> Answers.read(json, ReplicaInfo.class));
+    release("coordinator " + member.id(), replica.map(ReplicaInfo::release).orElse(""));
     text(directory + "metrics.txt", client::metrics);
     if (replica.isPresent()) {
-      sources.put(member.id(), new Source(client, replica.get().path("appliedIndex").asLong()));
+      sources.put(member.id(), new Source(client, replica.get().appliedIndex()));
       process(directory, client, "replica");
     }
   }
@@ -184,7 +184,7 @@ final class ReportContent {
 
   private void process(String directory, AdminClient client, String path)
       throws InterruptedException {
-    text(directory + "threads.txt", () -> textAt(client, "redacted/" + path + "/threads"));
+    text(directory + "threads.txt", () -> textAt(client, path + "/threads"));
     // The process has redacted its log and its configuration itself.
     Optional<String> answer = ask(directory + "log.txt", () -> textAt(client, path + "/log"));
     if (answer.isPresent()) {
@@ -228,7 +228,7 @@ final class ReportContent {
   }
 
   private static String textAt(AdminClient client, String path) throws InterruptedException {
-    return client.rawGet(path).path("text").asText();
+    return Answers.read(client.diagnostics().redacted(path), MemberText.class).text();
   }
 
   private void text(String name, Request<String> request) throws InterruptedException {
@@ -237,7 +237,7 @@ final class ReportContent {
 
   private Optional<JsonNode> json(String name, AdminClient client, String path)
       throws InterruptedException {
-    Optional<JsonNode> answer = ask(name, () -> client.rawGet("redacted/" + path));
+    Optional<JsonNode> answer = ask(name, () -> client.diagnostics().redacted(path));
     answer.ifPresent(json -> archive.add(name, VisibleText.json(json.toPrettyString()) + "\n"));
     return answer;
   }

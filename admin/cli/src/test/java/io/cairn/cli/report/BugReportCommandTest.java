@@ -83,8 +83,8 @@ class BugReportCommandTest {
               "{\"id\":\"c1\",\"members\":" + members + "}")
           .record("GET /api/v1/replica", 200, "{\"id\":\"c1\"}")
           .record("GET /api/v1/redacted/replica", 200, "{}")
-          .record("GET /api/v1/replica/log", 200, "{\"text\":\"c1\"}")
-          .record("GET /api/v1/members/c2/log", 200, "{\"text\":\"c2\"}");
+          .record("GET /api/v1/redacted/replica/log", 200, "{\"text\":\"c1\"}")
+          .record("GET /api/v1/redacted/members/c2/log", 200, "{\"text\":\"c2\"}");
       assertEquals(ExitCode.OK, run(api, file), out::toString);
     }
     try (ZipFile zip = new ZipFile(file.toFile())) {
