@@ -143,6 +143,7 @@ public final class JraftReplicatedState implements ReplicatedState {
     this.appender = Daemons.of(id + "-appender", proposer);
     SnapshotFiles snapshots = new SnapshotFiles(snapshotWriter);
     this.fsm = new LogStateMachine(settings, applied, leadership, proposer, snapshots, faults);
+
     StateHashes hashes = new StateHashes();
     applied.subscribe(hashes);
     applied.subscribe(entry -> work.advance());
@@ -157,9 +158,13 @@ public final class JraftReplicatedState implements ReplicatedState {
             settings, new NodeId(GROUP, self()), () -> raftAddresses(fsm.members().members()));
     leadership.subscribe(lookout);
     fsm.explainTermsBy(started -> lookout.explained(started, state(), members().members()));
+    fsm.explainHandoversTo(this::explainHandover);
     this.unreadable =
         new UnreadableSnapshot(
-            this::transferLeadership,
+            () -> {
+              explainHandover("because it cannot read its snapshot");
+              return transferLeadership();
+            },
             () -> {
               var unused = snapshot();
             },

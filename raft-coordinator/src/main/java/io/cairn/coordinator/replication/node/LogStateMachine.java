@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,6 +76,7 @@ final class LogStateMachine extends StateMachineAdapter {
   private boolean closing;
   private @Nullable RaftException early;
   private volatile @Nullable Refusal refusal;
+  private volatile Consumer<String> explainHandover = reason -> {};
 
   LogStateMachine(
       ReplicationSettings settings,
@@ -352,9 +354,15 @@ final class LogStateMachine extends StateMachineAdapter {
     }
   }
 
+  /** Sets who learns why jraft hands the leadership over, as it does by itself after an error. */
+  void explainHandoversTo(Consumer<String> listener) {
+    explainHandover = listener;
+  }
+
   private void halt(RaftException error) {
     String what = String.valueOf(error.getStatus().getErrorMsg());
     if (error.getStatus().getCode() == RaftError.EIO.getNumber()) {
+      explainHandover.accept("because it is sick: its disk fails or is full");
       String disk = DiskSpace.describe(settings.directory());
       faults.diskFailed(
           "the Raft log, vote or snapshot cannot be written ("
@@ -364,6 +372,7 @@ final class LogStateMachine extends StateMachineAdapter {
               + "); fix the disk, then start again",
           error);
     } else {
+      explainHandover.accept("because its Raft node has failed");
       faults.halt("the Raft node failed: " + error.getStatus(), error);
     }
   }
