@@ -1,6 +1,8 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.member.Exclusion;
 import io.cairn.coordinator.checkpoint.member.Symptom;
+import io.cairn.coordinator.checkpoint.rules.ExclusionRules;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -74,7 +76,7 @@ final class Examiner {
               agent.id().value(),
               reported.probes(),
               reported.diskFull(),
-              agent.isExcluded(),
+              ExclusionRules.isCurrent(agent.exclusion(Exclusion.ALL_JOBS), view.elapsedMillis()),
               stalls.getOrDefault(agent.id(), Map.of())));
     }
     List<Evidence.Failures> failures = new ArrayList<>();

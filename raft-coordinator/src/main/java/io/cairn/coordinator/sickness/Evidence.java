@@ -27,7 +27,7 @@ public record Evidence(
    *
    * @param probes the results of its own probes
    * @param full whether its disk is nearly full
-   * @param excluded whether it is excluded for all jobs
+   * @param excluded whether it is excluded for all jobs, or a user has only just lifted that
    * @param stalls by job id, how long snapshots on its disk have been overdue in the blob store
    */
   public record Member(

@@ -10,20 +10,25 @@ import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.member.Symptom;
 import io.cairn.coordinator.checkpoint.setting.SalvageWait;
 import io.cairn.coordinator.checkpoint.setting.Setting;
+import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.leader.agents.AgentTroubles;
+import io.cairn.coordinator.leader.agents.FailedLinks;
 import io.cairn.coordinator.progress.TaskCounters;
 import io.cairn.coordinator.progress.TaskHealth;
 import io.cairn.coordinator.sickness.FailurePlaces;
 import io.cairn.process.health.Reading;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,6 +141,32 @@ class HealthDutiesTest {
     assertFalse(
         s.apply(new HealthEvent.TasksEvicted(JOB, s.job().attemptNumber(), A2, "")).isAccepted());
     assertEquals(0, s.job().counters().restarts());
+  }
+
+  @Test
+  void theLastLinkToRecoverIsNotBlamedOnThePeerOfAReadmittedAgent() {
+    Set<String> cutOff = new HashSet<>(Set.of("a1", "a3"));
+    s.troubles =
+        new AgentTroubles() {
+          @Override
+          public String trouble(JobId job, CheckpointId checkpoint, int task) {
+            return "";
+          }
+
+          @Override
+          public Map<AgentId, FailedLinks.Link> unreachable(AgentState from, ClusterState now) {
+            return cutOff.contains(from.id().value())
+                ? Map.of(A2, new FailedLinks.Link("a2", 1, 60_000, 0, "cannot connect"))
+                : Map.of();
+          }
+        };
+    pass(20);
+    assertTrue(isBarred());
+
+    s.apply(new HealthEvent.AgentReadmitted("r", A2, "ada"));
+    cutOff.remove("a1");
+    pass(10);
+    s.state.agents().values().forEach(agent -> assertFalse(agent.isExcluded(), agent::toString));
   }
 
   @Test

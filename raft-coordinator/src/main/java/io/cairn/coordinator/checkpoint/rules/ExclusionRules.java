@@ -56,12 +56,15 @@ public final class ExclusionRules {
       return false;
     }
     Exclusion last = agent.exclusion(event.job());
-    boolean spared =
-        last != null
-            && (last.isActive()
-                || (last.status() == Exclusion.Status.LIFTED
-                    && elapsedMillis - last.sinceElapsedMillis() < GRACE_MILLIS));
-    return !spared && !exceedsShare(state, event);
+    return !isCurrent(last, elapsedMillis) && !exceedsShare(state, event);
+  }
+
+  /** Returns whether an exclusion is active, or a user has only just lifted it. */
+  public static boolean isCurrent(@Nullable Exclusion last, long elapsedMillis) {
+    return last != null
+        && (last.isActive()
+            || (last.status() == Exclusion.Status.LIFTED
+                && elapsedMillis - last.sinceElapsedMillis() < GRACE_MILLIS));
   }
 
   private static boolean exceedsShare(ClusterState state, HealthEvent.AgentExcluded event) {
