@@ -32,7 +32,7 @@ final class KeptSlotsCheck {
   private final Map<JobId, Integer> owed = new TreeMap<>();
 
   /** The jobs whose upgrade waits, because a job that has lost an agent got its slots. */
-  private final Set<JobId> overtaken = new TreeSet<>();
+  private final Set<JobId> preempted = new TreeSet<>();
 
   KeptSlotsCheck(World world) {
     this.world = world;
@@ -98,10 +98,10 @@ final class KeptSlotsCheck {
       claimed += slots;
       anyDown |= !job.status().isEnded() && job.attempt() != null && !owed.containsKey(job.id());
       if (!waits(job)) {
-        overtaken.remove(job.id());
+        preempted.remove(job.id());
       }
-      boolean promised = owed.containsKey(job.id()) && !overtaken.contains(job.id());
-      growth += promised ? Math.max(0, targetOf(job) - slots) : 0;
+      boolean reserved = owed.containsKey(job.id()) && !preempted.contains(job.id());
+      growth += reserved ? Math.max(0, targetOf(job) - slots) : 0;
     }
     int capacity = capacity(after);
     if (claimed + growth == capacity) {
@@ -117,7 +117,7 @@ final class KeptSlotsCheck {
     if (anyDown && claimed + growth > capacity) {
       after.jobs().entries().values().stream()
           .filter(KeptSlotsCheck::waits)
-          .forEach(job -> overtaken.add(job.id()));
+          .forEach(job -> preempted.add(job.id()));
     }
     Violation.unless(
         anyDown || claimed + growth <= capacity,
