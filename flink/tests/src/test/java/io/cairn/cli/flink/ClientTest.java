@@ -216,7 +216,7 @@ class ClientTest {
     run(Map.of(), "count");
     assertLinesMatch(
         List.of(
-            "env.java.opts.all has no effect: the job sees the agents' system properties .*",
+            "env.java.opts.all has no effect: the job has the agents' JVM options, .*",
             "the job takes no checkpoints, .* operator 'count' may keep data outside of state. .*"),
         cluster.warnings);
   }

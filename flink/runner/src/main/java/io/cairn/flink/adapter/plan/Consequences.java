@@ -11,6 +11,12 @@ import org.apache.flink.configuration.Configuration;
  * settings tune a part of Flink that does not run.
  */
 public final class Consequences {
+  private static final String USE_A_POOL =
+      "; to give it its own, run it in a pool of agents with --pool (see docs/pools.md)";
+
+  /** The size in the configuration file that Flink ships, which is no wish of the user. */
+  private static final String SHIPPED_PROCESS_SIZE = "1728m";
+
   private static final List<Rule> RULES =
       List.of(
           new Rule(
@@ -18,10 +24,25 @@ public final class Consequences {
               value -> true,
               "the job takes a last checkpoint, so its sinks commit their remaining output"),
           new Rule(
-              "env\\.java\\.opts.*",
-              value -> value.contains("-D"),
-              "the job sees the agents' system properties and time zone; set them in"
-                  + " CAIRN_JAVA_OPTS on the agents"),
+              "env\\.java\\.(opts(?!\\.(client|historyserver|sql-gateway))|default-opts).*",
+              Consequences::hasOwnOption,
+              "the job has the agents' JVM options, system properties and time zone" + USE_A_POOL),
+          new Rule(
+              "containerized\\.(master|taskmanager)\\.env\\..*"
+                  + "|env\\.(java\\.home|(hadoop|hbase)\\.conf\\.dir)"
+                  + "|kubernetes\\.env\\.secretKeyRef",
+              value -> true,
+              "the job has the agents' environment variables" + USE_A_POOL),
+          new Rule(
+              "kubernetes\\.(container\\.image(\\.ref)?"
+                  + "|secrets|pod-template-file.*|.*service-account)",
+              value -> true,
+              "the job has the agents' image, secrets and service account" + USE_A_POOL),
+          new Rule(
+              "taskmanager\\.memory\\."
+                  + "(process|flink|task\\.heap|task\\.off-heap|jvm-metaspace)\\.size",
+              value -> !value.equals(SHIPPED_PROCESS_SIZE),
+              "the job shares the agents' memory" + USE_A_POOL),
           new Rule(
               "security\\.(kerberos|delegation)\\..*",
               value -> true,
@@ -56,5 +77,12 @@ public final class Consequences {
           .ifPresent(key -> lines.add(key + " has no effect: " + rule.consequence()));
     }
     return lines;
+  }
+
+  /** The configuration file that Flink ships has only options that open the JDK's modules. */
+  private static boolean hasOwnOption(String options) {
+    return !options
+        .replaceAll("--add-(opens|exports)[= ]\\S+|-XX:\\+IgnoreUnrecognizedVMOptions", "")
+        .isBlank();
   }
 }

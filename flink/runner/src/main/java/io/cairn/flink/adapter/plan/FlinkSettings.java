@@ -44,41 +44,6 @@ public final class FlinkSettings {
   private static final int MAX_CONCURRENT = 4;
   private static final int MAX_DOUBLINGS = 20;
 
-  /** A setting is ignored if its key is one of these, or begins with one and a dot. */
-  private static final List<String> IGNORED =
-      List.of(
-          "blob",
-          "classloader",
-          "cluster",
-          "env",
-          "execution.batch",
-          "execution.checkpointing",
-          "execution.job-status-changed-listeners",
-          "execution.savepoint-restore-mode",
-          "execution.state-recovery",
-          "external-resources",
-          "heartbeat",
-          "high-availability",
-          "historyserver",
-          "jobmanager",
-          "kubernetes",
-          "metrics",
-          "pekko",
-          "pipeline.jobvertex-parallelism-overrides",
-          "queryable-state",
-          "resourcemanager",
-          "rest",
-          "restart-strategy",
-          "scheduler-mode",
-          "security",
-          "slot",
-          "slotmanager",
-          "state",
-          "taskmanager",
-          "traces",
-          "web",
-          "yarn");
-
   private final Configuration given;
   private final boolean enablesCheckpoints;
   private final boolean takesCheckpoints;
@@ -229,7 +194,7 @@ public final class FlinkSettings {
   List<String> ignored() {
     return given.keySet().stream()
         .filter(key -> !used.contains(key))
-        .filter(key -> IGNORED.stream().anyMatch(part -> (key + ".").startsWith(part + ".")))
+        .filter(IgnoredKeys::contains)
         .sorted()
         .toList();
   }
@@ -237,7 +202,7 @@ public final class FlinkSettings {
   /** Returns the settings that Flink's operators see. They describe what Cairn really does. */
   Configuration forOperators() {
     Configuration seen = new Configuration(given);
-    ignored().forEach(seen::removeKey);
+    ignored().stream().filter(IgnoredKeys::isRemoved).forEach(seen::removeKey);
     if (!takesCheckpoints) {
       seen.removeConfig(CheckpointingOptions.CHECKPOINTING_INTERVAL);
     } else if (!enablesCheckpoints) {
