@@ -4,12 +4,19 @@ import io.cairn.api.bare.BareContext;
 import io.cairn.api.bare.BarrierKind;
 import io.cairn.flink.adapter.control.Announcement;
 import io.cairn.flink.adapter.control.ControlClient;
-import io.cairn.flink.adapter.operatorstate.SubtaskOperatorState;
+import io.cairn.flink.adapter.lifecycle.LifecycleEffect;
+import io.cairn.flink.adapter.lifecycle.LifecycleEvent;
+import io.cairn.flink.adapter.lifecycle.LifecycleRules;
+import io.cairn.flink.adapter.lifecycle.LifecycleState;
+import io.cairn.flink.adapter.lifecycle.LifecycleState.Activity;
+import io.cairn.flink.adapter.lifecycle.LifecycleState.Origin;
+import io.cairn.flink.adapter.lifecycle.LifecycleState.Phase;
 import io.cairn.flink.adapter.plan.Plan;
 import io.cairn.flink.adapter.plan.Vertex;
 import io.cairn.flink.adapter.plugin.FileSystems;
 import io.cairn.flink.adapter.secret.Secrets;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,52 +27,16 @@ import org.apache.flink.runtime.checkpoint.TaskStateSnapshot;
 import org.apache.flink.runtime.io.network.api.StopMode;
 import org.apache.flink.runtime.jobgraph.OperatorID;
 import org.apache.flink.runtime.operators.coordination.OperatorEvent;
-import org.apache.flink.util.ExceptionUtils;
-import org.apache.flink.util.IOUtils;
 import org.apache.flink.util.SerializedValue;
-import org.apache.flink.util.StateMigrationException;
+import org.apache.flink.util.function.RunnableWithException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one subtask from its restore to its end. Only the task's thread may use it, except for
+ * Takes one subtask from its restore to its end. This class reports what happens to {@link
+ * LifecycleRules}, and carries out their decisions. Only the task's thread may use it, except for
  * {@link #receiveReply} with the calls that it causes.
- *
- * <p>A subtask ends in three steps, as in Flink, and it may do so while the rest of its job runs
- * on. The Cairn task that runs the subtask stays alive, and keeps passing barriers.
- *
- * <ol>
- *   <li>When the subtask's input has ended, its operators <em>finish</em>, and it sends the end of
- *       data.
- *   <li>When a later checkpoint has completed, its operators have committed. Once all its senders
- *       have sent the end of partition, the subtask has nothing more to emit. It then sends the end
- *       of partition itself.
- *   <li>Its operators are <em>closed</em>. If the job goes on, closing waits for the next snapshot,
- *       so that the state which stays in later checkpoints has nothing left to commit.
- * </ol>
- *
- * <p>A job that takes no checkpoints skips the waits for them. A job that stops with a savepoint
- * skips the first step.
- *
- * <p>A vertex whose subtasks were all closed is not opened after a restore. A vertex whose subtasks
- * had all finished is opened only to commit. In any other vertex, all subtasks run after a restore,
- * because a reader that had finished can get new splits. Unlike Flink, Cairn does not finish
- * operators a second time if they have seen no new record, so what they emit at their end is
- * emitted once.
  */
 final class Lifecycle implements ControlClient.Listener {
-  private static final long NO_CHECKPOINT = Long.MAX_VALUE;
-
-  private enum Phase {
-    /**
-     * The subtask waits for its part of the redistributed operator state. That part comes from the
-     * control task, which stands in for Flink's JobManager.
-     */
-    RESTORING,
-    RUNNING,
-    FINISHED,
-    CLOSED
-  }
-
   private final Wiring wiring;
   private final BareContext context;
   private final ControlClient control;
@@ -73,46 +44,26 @@ final class Lifecycle implements ControlClient.Listener {
   private final ClassLoader loader;
   private final Configuration jobSettings;
   private final SubtaskRestore restore;
-  private final SubtaskOperatorState state;
   private final EarlyMessages early = new EarlyMessages();
-  private final boolean isSource;
   private final Gauges gauges;
+  private LifecycleState state;
 
-  private Phase phase = Phase.RESTORING;
-  private @Nullable Mailbox mailbox;
+  /** The operator state, from its arrival until the operators have opened. */
+  private Optional<JobManagerTaskRestore> restored = Optional.empty();
+
+  /** The operators, from the beginning of their opening until they are closed. */
+  private @Nullable OpenChain chain;
+
   private volatile @Nullable ControlMail mail;
-  private @Nullable SubtaskEnvironment environment;
-  private @Nullable SteppedStreamTask task;
-  private @Nullable NetworkInputs inputs;
-
-  /** Whether the operators of this subtask had finished before the restored checkpoint. */
-  private boolean hadFinished;
-
-  /** Whether all subtasks of the vertex had finished before the restored checkpoint. */
-  private boolean vertexHadFinished;
 
   /** Whether checkpoints hold the job's state. Savepoints always do. */
   private boolean checkpointed;
 
-  /** Whether a message has arrived since the last call of {@link #work}. */
-  private boolean received;
+  /**
+   * The checkpoint of the newest cut, if it holds state. The control task may abort it any time.
+   */
+  private Optional<Announcement> cutting = Optional.empty();
 
-  /** Whether all subtasks of the job are open. */
-  private boolean started;
-
-  private BarrierKind lastKind = BarrierKind.CONTINUE;
-  private long lastBarrier;
-  private boolean suspended;
-
-  /** The first checkpoint after the operators have finished. */
-  private long firstFinalCheckpoint = NO_CHECKPOINT;
-
-  /** The savepoint with which the job stops. */
-  private long stopsWith = NO_CHECKPOINT;
-
-  private boolean committed;
-  private int openPartitions;
-  private boolean partitionEnded;
   private long finalWatermarkMillis = Long.MIN_VALUE;
 
   Lifecycle(
@@ -130,11 +81,59 @@ final class Lifecycle implements ControlClient.Listener {
     jobSettings = ChainSettings.ofJob(plan.jobConfiguration(), secrets);
     FileSystems.initializeOnce(jobSettings, loader, context);
     restore = new SubtaskRestore(plan, vertex, context, loader);
-    state = restore.state();
     control = new ControlClient(context, loader, this);
     wiring = Wiring.of(plan, vertex, context, control);
-    isSource = plan.isSource(vertex);
-    openPartitions = wiring.inputChannels();
+    state = LifecycleState.initial(plan.takesCheckpoints(), wiring.inputChannels());
+  }
+
+  private void on(LifecycleEvent event) throws Exception {
+    LifecycleRules.Step step = LifecycleRules.apply(state, event);
+    state = step.next();
+    for (LifecycleEffect effect : step.effects()) {
+      actionOf(effect, event.checkpointId()).run();
+    }
+    context.wake();
+  }
+
+  private RunnableWithException actionOf(LifecycleEffect effect, long checkpointId) {
+    List<PartitionWriter> writers = wiring.writers();
+    return switch (effect) {
+      case OPEN -> () -> openOperators(false);
+      case OPEN_TO_COMMIT -> () -> openOperators(true);
+      case SEND_MAX_WATERMARK -> this::sendMaxWatermark;
+      case SEND_END_OF_DATA -> () -> writers.forEach(one -> one.notifyEndOfData(StopMode.DRAIN));
+      case STOP_OPERATORS -> task()::stopOperators;
+      case FINISH -> () -> task().finish(false);
+      case FINISH_WITHOUT_RESULTS -> () -> task().finish(true);
+      case REPORT_END_OF_INPUT -> this::reportEndOfInput;
+      case DELIVER_MAIL -> () -> deliverMail(checkpointId);
+      case PREPARE_INPUT -> task().input()::beforeBarrier;
+      case DRAIN_INPUT -> task().input()::drain;
+      case STOP_INPUT -> () -> task().input().stop(() -> control.announcement().isEmpty());
+      case REFUSE_BARRIER ->
+          throw new IllegalStateException("the job's last barrier has preceded the end of data");
+      case SAVE_NOTHING -> restore.state()::clear;
+      case SAVE_RUNNING -> () -> saveState(false);
+      case SAVE_FINISHED -> () -> saveState(true);
+      case SAVE_CLOSED -> restore.state()::closed;
+      case TAKE_SNAPSHOT -> this::takeSnapshot;
+      case PAUSE_INPUT -> this::pauseInput;
+      case RESUME_INPUT -> task().input()::resume;
+      case COMMIT -> () -> task().completed(control.checkpointId(checkpointId));
+      case FORGET -> () -> task().forget(control.checkpointId(checkpointId));
+      case SEND_END_OF_PARTITION -> () -> writers.forEach(PartitionWriter::finish);
+      case CLOSE_FINISHED -> () -> closeOperators(true);
+      case CLOSE_STOPPED -> () -> closeOperators(false);
+      case REPORT_CLOSED -> control::operatorsClosed;
+    };
+  }
+
+  private OpenChain chain() {
+    return Objects.requireNonNull(chain, "the operators are not open");
+  }
+
+  private SteppedStreamTask task() {
+    return chain().task();
   }
 
   void offerState() throws IOException {
@@ -144,44 +143,40 @@ final class Lifecycle implements ControlClient.Listener {
   @Override
   public void open(byte[] share, OptionalLong restoredId, boolean hasState) throws Exception {
     checkpointed = hasState || wiring.plan().takesCheckpoints();
-    TaskStateSnapshot restored = restore.complete(share, restoredId, hasState);
-    if (restored != null && restored.isTaskDeployedAsFinished()) {
-      vertexHadFinished = true;
-      phase = Phase.CLOSED;
-      control.operatorsClosed();
-    } else {
-      hadFinished = restored != null && restored.isTaskFinished();
-      vertexHadFinished = state.hadAllFinished() || context.isRestoredAfterEnd();
-      openOperators(
-          Optional.ofNullable(restored)
-              .map(all -> new JobManagerTaskRestore(restoredId.orElseThrow(), all)));
-      phase = Phase.RUNNING;
+    TaskStateSnapshot snapshot = restore.complete(share, restoredId, hasState);
+    Origin origin = originOf(snapshot);
+    if (snapshot != null && origin != Origin.ALL_CLOSED) {
+      restored = Optional.of(new JobManagerTaskRestore(restoredId.orElseThrow(), snapshot));
     }
+    on(new LifecycleEvent.Restored(origin));
+    restored = Optional.empty();
     for (EarlyMessages.Message next = early.poll(); next != null; next = early.poll()) {
       receive(next.inputEdge(), next.sender(), next.bytes(), 0, next.bytes().length);
     }
     control.ready();
   }
 
-  private void openOperators(Optional<JobManagerTaskRestore> restored) throws Exception {
+  private Origin originOf(@Nullable TaskStateSnapshot snapshot) {
+    if (snapshot != null && snapshot.isTaskDeployedAsFinished()) {
+      return Origin.ALL_CLOSED;
+    }
+    if (restore.state().hadAllFinished() || context.isRestoredAfterEnd()) {
+      return Origin.ALL_FINISHED;
+    }
+    return snapshot != null && snapshot.isTaskFinished() ? Origin.FINISHED : Origin.UNFINISHED;
+  }
+
+  private void openOperators(boolean onlyToCommit) throws Exception {
     Configuration operators = secrets.resolveVertex(wiring.vertex().configuration());
     ChainSettings settings = ChainSettings.of(jobSettings, operators, wiring.writers(), loader);
-    environment = new SubtaskEnvironment(wiring, settings, new RestoredState(restored), loader);
-    mailbox = environment.mailbox();
-    gauges.opening(mailbox.calls());
-    task = SteppedStreamTask.create(environment);
-    try {
-      task.open(vertexHadFinished);
-    } catch (Exception e) {
-      // Flink wraps the reason why state does not fit in several exceptions that say nothing.
-      throw ExceptionUtils.findThrowable(e, StateMigrationException.class)
-          .map(Exception.class::cast)
-          .orElse(e);
-    }
-    mail = new ControlMail(mailbox, task, control);
+    var environment = new SubtaskEnvironment(wiring, settings, new RestoredState(restored), loader);
+    gauges.opening(environment.mailbox().calls());
+    chain = OpenChain.create(environment);
+    chain.open(onlyToCommit);
+    SteppedStreamTask task = task();
+    mail = new ControlMail(environment.mailbox(), task, control);
     eventsArrived();
-
-    inputs = task.input() instanceof NetworkInputs network ? network : null;
+    NetworkInputs inputs = chain.inputs();
     gauges.opened(
         task.input(),
         task.endpoints(),
@@ -191,29 +186,17 @@ final class Lifecycle implements ControlClient.Listener {
 
   @Override
   public void go() throws Exception {
-    started = true;
-    if (vertexHadFinished) {
-      repeatEnd();
-    }
-    context.wake();
+    on(new LifecycleEvent.Started());
   }
 
-  /**
-   * Sends the maximum watermark and the end of data for a vertex that had finished before the
-   * restored checkpoint. The receivers got both in an earlier attempt, but do not remember them.
-   */
-  private void repeatEnd() throws Exception {
+  private void sendMaxWatermark() throws IOException {
     for (PartitionWriter writer : wiring.writers()) {
       writer.emitMaxWatermark();
     }
-    if (task == null) {
-      wiring.writers().forEach(writer -> writer.notifyEndOfData(StopMode.DRAIN));
-      wiring.writers().forEach(PartitionWriter::finish);
-    } else {
-      task.stopOperators();
-      phase = Phase.FINISHED;
-    }
-    if (isSource) {
+  }
+
+  private void reportEndOfInput() {
+    if (wiring.plan().isSource(wiring.vertex())) {
       control.endOfInput();
     }
   }
@@ -221,8 +204,8 @@ final class Lifecycle implements ControlClient.Listener {
   @Override
   public void handleEvent(OperatorID operator, SerializedValue<OperatorEvent> event)
       throws Exception {
-    if (task != null) {
-      task.handleEvent(operator, event);
+    if (chain != null) {
+      task().handleEvent(operator, event);
     }
   }
 
@@ -250,251 +233,145 @@ final class Lifecycle implements ControlClient.Listener {
     control.receiveReply(message);
   }
 
-  /** While timers are interrupted, input is read only to reach a checkpoint's barrier. */
   boolean acceptsInput() {
-    return mailbox == null
-        || !mailbox.hasRemainingTimers()
-        || suspended
-        || (mailbox.timersYield() && control.awaitsBarrier());
-  }
-
-  private boolean runsMail() {
-    return started && !suspended && mailbox != null && mailbox.mayRun();
+    return chain == null || chain.acceptsInput() || state.activity() == Activity.SUSPENDED;
   }
 
   void receive(int inputEdge, int sender, byte[] bytes, int offset, int length) throws Exception {
-    received = true;
-    // A record may arrive before the message that the job has started or resumed.
-    boolean isRecord = inputEdge != ControlClient.EDGE && bytes[offset] >= 0;
-    if (task != null && (runsMail() || (isRecord && mailbox != null && mailbox.mayRun()))) {
-      task.runMail();
+    boolean isElement = inputEdge != ControlClient.EDGE && bytes[offset] >= 0;
+    NetworkInputs inputs = null;
+    if (chain != null) {
+      // A record may arrive before the message that the job has started or resumed.
+      chain.beforeMessage(isElement || state.works());
+      inputs = chain.inputs();
     }
     if (inputEdge == ControlClient.EDGE) {
       control.receive(bytes, offset, length);
-    } else if (inputs != null && isRecord) {
+    } else if (inputs != null && isElement) {
       inputs.receive(Wiring.gateOf(inputEdge), sender, bytes, offset, length);
-    } else if (phase == Phase.RESTORING) {
+    } else if (state.phase() == Phase.RESTORING) {
       early.add(inputEdge, sender, bytes, offset, length);
     } else if (inputs == null) {
       wiring.checkNoRecord(bytes[offset]);
     } else if (bytes[offset] == EndMessage.END_OF_DATA) {
-      Objects.requireNonNull(mailbox).completeTimers();
       inputs.endChannel(Wiring.gateOf(inputEdge));
-      finishIfEnded();
+      noticeEndOfInput();
     } else {
-      openPartitions--;
-      endPartitionIfDue();
+      on(new LifecycleEvent.PartitionEnded());
     }
   }
 
   boolean work(int budget) throws Exception {
-    boolean reachesForBarrier = received && control.awaitsBarrier();
-    received = false;
-    if (!started || suspended || task == null) {
+    if (!state.works()) {
       control.deliverEvents();
     }
-    if (task == null || mailbox == null || suspended) {
+    if (chain == null || state.activity() == Activity.SUSPENDED) {
       return false;
     }
-    boolean more = runsMail() && task.work(budget, phase == Phase.RUNNING);
-    if (mailbox.hasRemainingTimers()) {
-      mailbox.checkFailure();
-      if (!reachesForBarrier) {
-        mailbox.continueTimers();
-      }
+    boolean more = state.works() && chain.work(budget, state.phase() == Phase.RUNNING);
+    if (chain.continueTimers()) {
       return true;
     }
-    if (started) {
-      finishIfEnded();
+    if (state.works()) {
+      noticeEndOfInput();
     }
     return more;
   }
 
   void backpressured() throws Exception {
-    if (task != null) {
-      task.backpressured(runsMail());
+    if (chain != null) {
+      chain.backpressured(state.works());
     }
   }
 
-  private void finishIfEnded() throws Exception {
-    if (phase != Phase.RUNNING || vertexHadFinished || task == null || !task.input().hasEnded()) {
-      return;
+  private void noticeEndOfInput() throws Exception {
+    if (state.phase() == Phase.RUNNING && task().input().hasEnded()) {
+      on(new LifecycleEvent.InputEnded(chain().isUnchanged()));
     }
-    // Operators that had finished before the restore and have seen no new record do not finish
-    // twice. An operator with several inputs is the exception: since the restore, it has already
-    // been told of the end of every input but the last.
-    boolean again =
-        hadFinished && !task.input().hasEmitted() && (inputs == null || inputs.inputCount() == 1);
-    task.finish(again);
-    phase = Phase.FINISHED;
-    if (isSource) {
-      control.endOfInput();
-    }
-    committed = !wiring.plan().takesCheckpoints();
-    endPartitionIfDue();
   }
 
   void beforeBarrier(long checkpointId, BarrierKind kind) throws Exception {
-    resume();
-    lastBarrier = checkpointId;
-    lastKind = kind;
+    on(new LifecycleEvent.BarrierArrived(checkpointId, kind));
+    noticeEndOfInput();
+    boolean savepoint = control.announcement().filter(Announcement::savepoint).isPresent();
+    on(new LifecycleEvent.InputPrepared(savepoint));
+    if (chain == null) {
+      cut();
+    } else {
+      task().exclusively(this::cut);
+    }
+  }
+
+  private void deliverMail(long checkpointId) throws Exception {
     control.barrierArrived(checkpointId);
-    boolean stops =
-        kind == BarrierKind.SUSPEND
-            && control.announcement().filter(Announcement::savepoint).isPresent();
-    stopsWith = stops ? checkpointId : NO_CHECKPOINT;
-    if (task != null) {
-      prepareInput(task, kind);
-    }
-    if (phase == Phase.FINISHED) {
-      firstFinalCheckpoint = Math.min(firstFinalCheckpoint, checkpointId);
-    } else if (phase != Phase.CLOSED && kind == BarrierKind.END_OF_INPUT) {
-      throw new IllegalStateException("the job's last barrier has preceded the end of data");
-    }
-    SteppedStreamTask open = task;
-    if (open == null) {
-      cut(kind);
-    } else {
-      open.exclusively(() -> cut(kind));
+    if (chain != null) {
+      task().runMail();
     }
   }
 
-  private void prepareInput(SteppedStreamTask running, BarrierKind kind) throws Exception {
-    running.runMail();
-    if (phase == Phase.RUNNING) {
-      running.input().beforeBarrier();
-      if (kind == BarrierKind.END_OF_INPUT) {
-        running.input().drain();
-      }
-      finishIfEnded();
-    }
-    if (phase == Phase.RUNNING && stopsWith != NO_CHECKPOINT) {
-      running.input().stop(() -> control.announcement().isEmpty());
-    }
+  /** As on Flink, the operators take no snapshot if the checkpoint is aborted. */
+  private void cut() throws Exception {
+    cutting = control.announcement().filter(one -> checkpointed || one.savepoint());
+    on(new LifecycleEvent.Cut(cutting.isPresent()));
   }
 
-  /** Takes the snapshot. As on Flink, the operators take none if the checkpoint is aborted. */
-  private void cut(BarrierKind kind) throws Exception {
-    Optional<Announcement> checkpoint = control.announcement();
-    if (checkpoint.isEmpty() || !(checkpointed || checkpoint.get().savepoint())) {
-      state.clear();
-    } else if (task == null) {
-      state.closed();
-    } else {
-      // A new job may continue from the savepoint of a drained one, so the job's last snapshot does
-      // not say that the operators have finished. If the same job restores that snapshot,
-      // isRestoredAfterEnd() tells it that the operators have finished.
-      boolean finished = phase == Phase.FINISHED && kind != BarrierKind.END_OF_INPUT;
-      state.save(task.snapshot(checkpoint.get(), finished));
-      if (partitionEnded) {
-        closeOperators();
-        state.closed();
-      }
-    }
+  private void saveState(boolean finished) throws Exception {
+    restore.state().save(task().snapshot(cutting.orElseThrow(), finished));
+  }
+
+  private void takeSnapshot() throws Exception {
     control.barrierPassed(restore.nextOffer());
     context.takeSnapshot();
-    suspended = kind == BarrierKind.SUSPEND;
-    if (suspended && task != null) {
-      task.input().pause();
-      task.holdBack(true);
-    }
   }
 
-  private void resume() throws Exception {
-    if (suspended && task != null) {
-      task.input().resume();
-    }
-    suspended = false;
-    context.wake();
+  private void pauseInput() {
+    task().input().pause();
+    task().holdBack(true);
   }
 
   void completed(long checkpointId) throws Exception {
-    if (task != null) {
-      task.completed(control.checkpointId(checkpointId));
-      committed |= checkpointId >= firstFinalCheckpoint || checkpointId == stopsWith;
-      endPartitionIfDue();
-    }
+    on(new LifecycleEvent.Completed(checkpointId));
   }
 
-  /** The operators hear of an aborted checkpoint from the control task. */
   void aborted(long checkpointId) throws Exception {
-    if (task != null) {
-      task.forget(control.checkpointId(checkpointId));
-    }
-    if (checkpointId == lastBarrier) {
-      resume();
-    }
-  }
-
-  private void endPartitionIfDue() throws Exception {
-    if (!committed || openPartitions > 0 || task == null) {
-      return;
-    }
-    if (!partitionEnded) {
-      partitionEnded = true;
-      wiring.writers().forEach(PartitionWriter::finish);
-    }
-    if (lastKind != BarrierKind.CONTINUE || !wiring.plan().takesCheckpoints()) {
-      closeOperators();
-    }
+    on(new LifecycleEvent.Aborted(checkpointId));
   }
 
   /**
    * Closes the operators while an error can still fail the job, because some operators write their
    * last output when they close.
    */
-  private void closeOperators() throws Exception {
-    SteppedStreamTask closing = Objects.requireNonNull(task);
-    finalWatermarkMillis = closing.watermarkMillis();
-    closing.close(phase == Phase.FINISHED);
-    control.operatorsClosed();
-    task = null;
-    mailbox = null;
+  private void closeOperators(boolean finished) throws Exception {
+    OpenChain closing = chain();
+    finalWatermarkMillis = closing.task().watermarkMillis();
+    closing.task().close(finished);
+    chain = null;
     mail = null;
-    inputs = null;
     gauges.closed();
-    phase = Phase.CLOSED;
-    closeEnvironment();
+    closing.release();
   }
 
   boolean isFinished() {
-    boolean done = phase == Phase.CLOSED || (phase != Phase.RESTORING && !committed);
-    if (done) {
+    if (state.isSettled()) {
       control.finished();
     }
-    return done;
+    return state.isSettled();
   }
 
   long watermarkMillis() {
-    return task == null || phase == Phase.RESTORING ? finalWatermarkMillis : task.watermarkMillis();
+    return state.isOpen() ? task().watermarkMillis() : finalWatermarkMillis;
   }
 
   /** A subtask that runs no mail does not take its answers, so its calls only seem to be open. */
   double callShare() {
-    return started && !suspended && task != null
-        ? Math.max(gauges.calls().share(), task.input().share())
-        : 0;
+    return state.works() ? Math.max(gauges.calls().share(), task().input().share()) : 0;
   }
 
   void close() throws Exception {
     control.close();
     wiring.writers().forEach(PartitionWriter::close);
-    // The task is stopped by an interrupt, which must not break off the closing of the operators.
-    boolean interrupted = Thread.interrupted();
-    try {
-      IOUtils.closeAll(task == null ? null : task::abort, this::closeEnvironment);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  private void closeEnvironment() throws Exception {
-    SubtaskEnvironment closing = environment;
-    environment = null;
-    if (closing != null) {
-      closing.close();
+    if (chain != null) {
+      chain.abort();
     }
   }
 }

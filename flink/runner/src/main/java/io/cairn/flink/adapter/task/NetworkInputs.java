@@ -182,6 +182,7 @@ final class NetworkInputs implements ChainInput {
 
   /** Handles the end of data on one channel. */
   void endChannel(int gate) throws Exception {
+    mailbox.completeTimers();
     InputPort port = portOfGate[gate];
     if (port.endChannel()) {
       lastInput = ports.indexOf(port) + 1;
