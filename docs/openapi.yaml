@@ -1914,6 +1914,7 @@ components:
         running: {type: array, items: {$ref: "#/components/schemas/Id"}}
         counts: {$ref: "#/components/schemas/Counts"}
         checkpointing: {$ref: "#/components/schemas/Checkpointing"}
+        beginsAgain: {type: boolean, description: "Whether the job takes no checkpoints, and loses its state when it is moved, rescaled or upgraded. It is absent if not"}
         pace:
           type: object
           description: The checkpoint interval and its consequences. It is absent while the job takes no periodic checkpoints
@@ -2093,6 +2094,7 @@ components:
       required: [operators, edges]
       properties:
         keyGroups: {type: integer, minimum: 1, default: 128}
+        beginsAgain: {type: boolean, description: "Whether only savepoints hold the state of a job that starts without state; from format level 14 on"}
         operators:
           type: array
           items:

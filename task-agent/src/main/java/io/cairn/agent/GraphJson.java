@@ -42,6 +42,9 @@ public final class GraphJson {
             .put("slotGroup", bare.traits().slotGroup())
             .put("assignsState", bare.traits().assignsState())
             .put("outlivesOthers", bare.traits().outlivesOthers());
+        if (bare.traits().beginsAgain()) {
+          json.put("beginsAgain", true);
+        }
         if (!bare.traits().description().isBlank()) {
           operator.put("description", bare.traits().description());
         }

@@ -52,9 +52,7 @@ public final class FlinkJob implements Job {
         graph
             .add(Plan.CONTROL_ID, 1, () -> new ControlTask(plan, loader))
             .keepParallelism()
-            .traits(
-                new BareTraits(
-                    plan.slotGroup(plan.vertices().get(0)), true, plan.restartsRegions(), ""));
+            .traits(controlTraits(plan));
     List<BareGraph.Node> nodes = new ArrayList<>();
     for (Vertex vertex : plan.vertices()) {
       BareGraph.Node node =
@@ -72,6 +70,15 @@ public final class FlinkJob implements Job {
       } else {
         graph.connect(nodes.get(edge.from()), nodes.get(edge.to()));
       }
+    }
+  }
+
+  private static BareTraits controlTraits(Plan plan) {
+    int slotGroup = plan.slotGroup(plan.vertices().get(0));
+    try {
+      return new BareTraits(slotGroup, true, plan.restartsRegions(), "", plan.beginsAgain());
+    } catch (NoSuchMethodError e) { // The agent is of release 0.5.0.
+      return new BareTraits(slotGroup, true, plan.restartsRegions(), "");
     }
   }
 

@@ -13,7 +13,8 @@ public final class GraphInfos {
     return new GraphInfo(
         graph.operators().stream().map(GraphInfos::operator).toList(),
         edges(graph),
-        graph.keyGroups());
+        graph.keyGroups(),
+        graph.beginsAgain());
   }
 
   public static GraphInfo.Operator operator(OperatorNode node) {

@@ -158,7 +158,7 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
 
   private static Function<JobState, Number> ofLast(Function<CheckpointState, Number> metric) {
     return job -> {
-      CheckpointState last = job.checkpoint(job.newestCompleted());
+      CheckpointState last = job.checkpoint(job.newestWithState());
       return last == null ? -1 : metric.apply(last);
     };
   }

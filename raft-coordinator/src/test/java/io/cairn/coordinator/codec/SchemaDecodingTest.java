@@ -242,7 +242,8 @@ class SchemaDecodingTest {
     Attempt attempt = new Attempt(1);
     CheckpointId checkpoint = new CheckpointId(1);
     OperatorNode fixed =
-        new OperatorNode("read", OperatorNode.Kind.SOURCE, 1, true, 0, 1, true, true, "Source");
+        new OperatorNode(
+            "read", OperatorNode.Kind.SOURCE, 1, true, 0, 1, true, true, "Source", false);
     JobGraph graph = new JobGraph(List.of(fixed), List.of(), 8);
     JobGraph withSideOutput =
         new JobGraph(

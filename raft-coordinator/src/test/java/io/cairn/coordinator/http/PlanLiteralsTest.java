@@ -11,7 +11,7 @@ class PlanLiteralsTest {
   private static String shown(Audience audience, String description) {
     OperatorNode node =
         new OperatorNode(
-            "calc", OperatorNode.Kind.TRANSFORM, 1, false, 0, 0, false, false, description);
+            "calc", OperatorNode.Kind.TRANSFORM, 1, false, 0, 0, false, false, description, false);
     String json = audience.shown(Reply.ok(GraphInfos.operator(node))).body();
     return Answers.read(json, GraphInfo.Operator.class).description();
   }
@@ -26,7 +26,8 @@ class PlanLiteralsTest {
         Calc(select=[ada's, 'salt' AS s])
         Calc(select=[id], where=[SEARCH(name, Sarg[_UTF-16LE'ada'])])
         GroupAggregate(groupBy=[$f0], select=[$f0, COUNT(*) AS EXPR$1])
-        Calc(select=[id], where=[(card = 4111""";
+        Calc(select=[id], where=[(card = 4111\
+        """;
     assertEquals(
         """
         Source: ada's orders[1] -> Calc[2]
@@ -35,7 +36,8 @@ class PlanLiteralsTest {
         Calc(select=[ada…
         Calc(select=[id], where=[SEARCH(name, Sarg[…
         GroupAggregate(groupBy=[$f0], select=[$f0, COUNT(*) AS EXPR$1])
-        Calc(select=[id], where=[(card = …""",
+        Calc(select=[id], where=[(card = …\
+        """,
         shown(Audience.VIEWER, plan));
     assertEquals(plan, shown(Audience.OPERATOR, plan));
   }

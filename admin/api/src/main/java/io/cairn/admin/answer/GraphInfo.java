@@ -10,9 +10,23 @@ import java.util.List;
  * The graph of a job, as it is submitted and as {@code POST /plans} returns it.
  *
  * @param keyGroups the number of key groups; 0 in a submission selects the cluster's default
+ * @param beginsAgain whether only savepoints hold the state of a job that starts without state
  */
 public record GraphInfo(
-    List<Operator> operators, List<Edge> edges, @JsonInclude(NON_DEFAULT) int keyGroups) {
+    List<Operator> operators,
+    List<Edge> edges,
+    @JsonInclude(NON_DEFAULT) int keyGroups,
+    @JsonInclude(NON_DEFAULT) boolean beginsAgain) {
+  /** Creates the graph of a job whose checkpoints hold its state. */
+  public GraphInfo(List<Operator> operators, List<Edge> edges, int keyGroups) {
+    this(operators, edges, keyGroups, false);
+  }
+
+  /** Returns a copy with other operators. */
+  public GraphInfo withOperators(List<Operator> others) {
+    return new GraphInfo(others, edges, keyGroups, beginsAgain);
+  }
+
   /**
    * An operator.
    *

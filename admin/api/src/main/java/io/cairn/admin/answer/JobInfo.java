@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *     there is none
  * @param running the ids of the unfinished checkpoints, ascending
  * @param checkpointing whether periodic checkpoints are ON, OFF or PAUSED
+ * @param beginsAgain whether the job takes no checkpoints, so that a restart, a rescale, an upgrade
+ *     or a move to other agents makes it begin again without its state
  * @param pace how often periodic checkpoints are due, and why; absent if none are taken
  * @param origin the savepoint or checkpoint that the job started from; absent if the job started
  *     without state. If that checkpoint belongs to another cluster, the origin also names that
@@ -72,6 +74,7 @@ public record JobInfo(
     List<Long> running,
     CheckpointCounts counts,
     String checkpointing,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean beginsAgain,
     @JsonInclude(NON_NULL) @Nullable Pace pace,
     @JsonInclude(NON_NULL) @Nullable Origin origin,
     @JsonInclude(NON_NULL) @Nullable Rescale rescale,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.cairn.admin.answer.AgentInfo;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.client.WaitOption;
 import io.cairn.process.ExitCode;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class AgentDrainCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private AdminOptions admin = new AdminOptions();
   @Mixin private WaitOption bound = new WaitOption();
+  @Mixin private Confirmation confirmation = new Confirmation();
 
   @Parameters(paramLabel = "ID", description = "The agent's id, as 'agent list' shows it.")
   private String id = "";
@@ -51,6 +53,10 @@ public final class AgentDrainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     String agent = AdminOptions.segment("agent's id", id);
+    if (!undo) {
+      StateLoss.announce(
+          spec, confirmation, "the drain", admin.ask(client -> StateLoss.on(client, agent)));
+    }
     admin.ask(client -> undo ? client.undrainAgent(agent) : client.drainAgent(agent));
     Optional<AgentInfo> now =
         wait && !undo

@@ -142,6 +142,9 @@ final class JobApplication {
     ObjectNode result = change.json().put("job", name).put("dryRun", options.dryRun());
     steps.say(List.of(name + ": " + headline(change.action(), old)));
     steps.say(change.lines());
+    if (old != null && old.job().beginsAgain() && change.action() == Action.RESCALE) {
+      steps.warn(List.of(StateLoss.warning(old.job(), "the rescale")), result);
+    }
     boolean newCode = change.action() == Action.SUBMIT || change.action() == Action.UPGRADE;
     try {
       JobRequest request = request(name, change);

@@ -8,6 +8,7 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.MoveInfo;
 import io.cairn.cli.CliException;
 import io.cairn.cli.client.AdminOptions;
+import io.cairn.cli.client.Confirmation;
 import io.cairn.cli.client.WaitOption;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ final class JobRescaleCommand implements Callable<Integer> {
 
   @Mixin private AdminOptions admin = new AdminOptions();
   @Mixin private WaitOption wait = new WaitOption();
+  @Mixin private Confirmation confirmation = new Confirmation();
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "JOB", description = "The job's name or id.")
@@ -82,6 +84,10 @@ final class JobRescaleCommand implements Callable<Integer> {
       throw new CliException(ExitCode.USAGE, "give --parallelism N, or --operator OPERATOR=N");
     }
     OptionalInt others = parallelism == null ? OptionalInt.empty() : OptionalInt.of(parallelism);
+    JobInfo before = admin.askJob(job, JobClient::info);
+    if (!isAsWanted(before.operators())) {
+      StateLoss.announce(spec, confirmation, "the rescale", List.of(before));
+    }
     Accepted answer = admin.askJob(job, client -> client.rescale(others, operators));
     if (noWait) {
       admin.show(spec, answer, a -> List.of("told " + job + " to rescale"));

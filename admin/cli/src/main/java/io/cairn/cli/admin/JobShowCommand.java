@@ -113,6 +113,9 @@ final class JobShowCommand implements Callable<Integer> {
             + counts.inProgress()
             + " in progress; periodic "
             + job.checkpointing());
+    if (job.beginsAgain()) {
+      lines.add("takes no checkpoints: it begins again after a restart, a rescale or a drain");
+    }
     if (job.pace() != null) {
       lines.add(job.pace().reason());
     }

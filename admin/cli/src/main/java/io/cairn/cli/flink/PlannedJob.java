@@ -11,8 +11,10 @@ import java.util.Map;
  * @param jar the job's own jar, which contains the plan
  * @param libraries Flink, the program and its connectors
  * @param plan a file with a copy of the plan
+ * @param periodic whether the program takes periodic checkpoints
  */
-public record PlannedJob(Path jar, String entryClass, List<Path> libraries, Path plan) {
+public record PlannedJob(
+    Path jar, String entryClass, List<Path> libraries, Path plan, boolean periodic) {
   /**
    * Returns the arguments that make the entry class read this plan instead of the one in its jar.
    */

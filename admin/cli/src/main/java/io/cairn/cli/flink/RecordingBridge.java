@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,8 @@ public final class RecordingBridge {
             FlinkJars.ENTRY_CLASS,
             jars.forAgents(added),
             // The plan is the only resource of a job.
-            Files.write(directory.resolve("plan"), resources.values().iterator().next()));
+            Files.write(directory.resolve("plan"), resources.values().iterator().next()),
+            !Objects.equals(policy.get("intervalMillis"), 0L));
     return 1;
   }
 

@@ -159,7 +159,7 @@ public record JobSubmission(
       if (refused.isRefusal()
           && String.valueOf(refused.getMessage()).contains("is not a known field")
           && !plain.equals(request)) {
-        return client.submit(plain);
+        return post(client, plain, needed);
       }
       throw refused;
     }
@@ -193,7 +193,9 @@ public record JobSubmission(
     return new JobRequest(
         request.name(),
         request.code(),
-        new GraphInfo(operators, edges, graph.keyGroups()),
+        // Release 0.5.0 knows the traits, so the first retry lacks only the mark beginsAgain.
+        new GraphInfo(
+            graph.beginsAgain() ? graph.operators() : operators, edges, graph.keyGroups()),
         settings,
         request.restore());
   }

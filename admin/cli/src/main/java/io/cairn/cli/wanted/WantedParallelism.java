@@ -87,7 +87,7 @@ public record WantedParallelism(
       }
       operators.add(operator.withParallelism(wanted));
     }
-    return new GraphInfo(operators, defined.edges(), defined.keyGroups());
+    return defined.withOperators(operators);
   }
 
   private static OptionalInt highest(Map<String, Integer> values, Set<String> group) {

@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.CairnMain;
@@ -68,7 +69,7 @@ class JobVerbsTest {
   void rescaleWaitsUntilTheJobHasWhatWasWanted() {
     assertEquals(
         ExitCode.OK, run("job", "rescale", "count", "--parallelism", "4", "--operator", "write=2"));
-    String asked = api.asked().get(0);
+    String asked = api.asked().get(1);
     assertTrue(asked.contains("\"parallelism\":4,\"operators\":{\"write\":2}"), asked);
     assertEquals("job-7 count is RUNNING in attempt 2: read 4, write 2\n", out.toString());
   }
@@ -120,12 +121,12 @@ class JobVerbsTest {
             "GET " + PATH + "/logs?limit=1000",
             200,
             """
-        {"lines":[{"agent":"a1","level":"ERROR","text":"oldest"},
-                  {"agent":"a1","level":"WARN","text":"slow"},
-                  {"agent":"a1","level":"INFO","text":"chatter","leftOut":7},
-                  {"agent":"a1","level":"ERROR","text":"refused"},
-                  {"agent":"a1","level":"INFO","text":"chatter"}]}
-        """);
+            {"lines":[{"agent":"a1","level":"ERROR","text":"oldest"},
+                      {"agent":"a1","level":"WARN","text":"slow"},
+                      {"agent":"a1","level":"INFO","text":"chatter","leftOut":7},
+                      {"agent":"a1","level":"ERROR","text":"refused"},
+                      {"agent":"a1","level":"INFO","text":"chatter"}]}
+            """);
     assertEquals(ExitCode.OK, run("job", "logs", "count", "--level", "warn", "--limit", "2"));
     assertEquals(
         "WARN   slow\n(7 lines from this agent were dropped here)\nERROR  refused\n",
@@ -142,7 +143,23 @@ class JobVerbsTest {
   }
 
   @Test
+  void aMoveSaysBeforehandWhichJobsBeginAgain() {
+    String job = JOB.replace("\"ON\",", "\"ON\",\"beginsAgain\":true,");
+    api.record("GET " + PATH, 200, job)
+        .record("GET /api/v1/jobs/7", 200, job)
+        .record("GET /api/v1/jobs", 200, "{\"jobs\":[" + job + "]}");
+    // The cluster refuses these drains, so a warning has come before the request.
+    run("agent", "drain", "a2");
+    assertFalse(err.toString().contains("begins again"), err.toString());
+    run("agent", "drain", "a1");
+    assertTrue(err.toString().contains("without its state after the drain"), err.toString());
+    run("job", "rescale", "count", "--parallelism", "8");
+    assertTrue(err.toString().contains("without its state after the rescale"), err.toString());
+  }
+
+  @Test
   void drainCountsTasksAndFallsBackToSlots() {
+    api.record("GET /api/v1/jobs", 200, "{\"jobs\":[]}");
     api.record("POST /api/v1/agents/a1/drain", 200, "{}");
     api.record(
         "GET /api/v1/agents", 200, "{\"agents\":[{\"id\":\"a1\",\"usedSlots\":2,\"tasks\":5}]}");

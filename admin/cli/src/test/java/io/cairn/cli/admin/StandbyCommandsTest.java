@@ -23,7 +23,8 @@ class StandbyCommandsTest {
   private static final String MOVE =
       """
       "move":{"kind":"DRAIN","fits":true,"targets":["a2","a3"],"missingBytes":256,
-              "totalBytes":1024,"trouble":""}""";
+              "totalBytes":1024,"trouble":""}\
+      """;
   private static final String COPYING = "copying state to a2, a3: 768 B of 1.0 KiB (75 %)";
   private static final String COPIES = "GET /api/v1/copies";
 
@@ -35,6 +36,7 @@ class StandbyCommandsTest {
   void start() throws Exception {
     api = new RecordedApi().record("POST /api/v1/agents/a1/drain", 200, "{}");
     api.record("GET /api/v1/agents", 200, agents(0));
+    api.record("GET /api/v1/jobs", 200, "{\"jobs\":[]}");
   }
 
   @AfterEach
@@ -57,21 +59,22 @@ class StandbyCommandsTest {
 
   private static String job(String state, String more) {
     return """
-        {"id":7,"name":"count","state":"%s","attempt":1,"checkpointing":"ON",
-         "operators":[{"id":"read","parallelism":2}],
-         "placement":[{"task":0,"operator":"read","instance":0,"agent":"a1","phase":"RUNNING"}],
-         %s}"""
+    {"id":7,"name":"count","state":"%s","attempt":1,"checkpointing":"ON",
+     "operators":[{"id":"read","parallelism":2}],
+     "placement":[{"task":0,"operator":"read","instance":0,"agent":"a1","phase":"RUNNING"}],
+     %s}\
+    """
         .formatted(state, more);
   }
 
   private static String standby(boolean known, int copying, int missing) {
     return """
-        "standby":{"known":%b,"inStep":false,"missingBytes":%d,
-          "counts":{"inStep":1,"copying":%d,"behind":0,"missing":%d},
-          "tasks":[{"task":"read/1","owner":"a1","agent":"a3","zone":"west","state":"COPYING",
-                    "behindMillis":12000,"missingBytes":2048,"trouble":""},
-                   {"task":"read/0","owner":"a1","agent":"a2","state":"IN_STEP","sameZone":true}]}
-        """
+    "standby":{"known":%b,"inStep":false,"missingBytes":%d,
+      "counts":{"inStep":1,"copying":%d,"behind":0,"missing":%d},
+      "tasks":[{"task":"read/1","owner":"a1","agent":"a3","zone":"west","state":"COPYING",
+                "behindMillis":12000,"missingBytes":2048,"trouble":""},
+               {"task":"read/0","owner":"a1","agent":"a2","state":"IN_STEP","sameZone":true}]}
+    """
         .formatted(known, 2_048 * copying, copying, missing);
   }
 
@@ -149,6 +152,7 @@ class StandbyCommandsTest {
     api.record("POST /api/v1/jobs/count/rescale", 200, "{}");
     api.recordInTurn(
         "GET /api/v1/jobs/count",
+        job("RUNNING", "\"reason\":\"\""),
         job("RUNNING", rescale + MOVE),
         job("RUNNING", rescale + MOVE.replace("256", "128")),
         job("RUNNING", "\"reason\":\"\""));

@@ -49,7 +49,8 @@ final class LoadedFlinkJob implements TestedJob {
   public JobSubmission submission(
       String name, Map<String, String> arguments, JobSubmission.Policy policy) {
     PlannedJob planned = program.plan(arguments);
-    return new JobSubmission(planned.jar(), planned.entryClass(), name, arguments, policy)
+    JobSubmission.Policy fitting = planned.periodic() ? policy : policy.with("intervalMillis", 0);
+    return new JobSubmission(planned.jar(), planned.entryClass(), name, arguments, fitting)
         .withLibraries(planned.libraries());
   }
 

@@ -81,9 +81,9 @@ final class WithoutCheckpointsTest {
   }
 
   @Test
-  void anyOtherJobContinuesUnlessItAsksForFlinksDefaults() throws Exception {
+  void anyOtherJobContinuesEvenIfItAsksForFlinksDefaults() throws Exception {
     FlinkProgram program = counting(WithoutCheckpointsTest::observe);
     assertEquals(0, repeatedBy(program, true));
-    assertTrue(repeatedBy(program.with("cairn.flink-defaults", "true"), true) >= 10);
+    assertEquals(0, repeatedBy(program.with("cairn.flink-defaults", "true"), true));
   }
 }

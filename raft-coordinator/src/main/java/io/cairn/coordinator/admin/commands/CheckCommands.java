@@ -66,7 +66,7 @@ public final class CheckCommands {
   /** Answers with the refusal that the real request would get, or with each operator's result. */
   public CompletableFuture<Reply> check(Call call, JobStarts starts) {
     Submission wanted = JobCommands.checked(() -> Body.of(call).as(Submission.class));
-    JobSpec spec = JobCommands.checked(wanted::spec);
+    JobSpec spec = FormatGate.forLevelOf(replica.state(), JobCommands.checked(wanted::spec));
     return route.workOnLeader(
         call,
         term ->

@@ -5,7 +5,9 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
@@ -73,6 +75,15 @@ final class FormatGate {
    */
   static CompletableFuture<Event> fitted(ReplicatedState replica, Event.SubmitJob submit) {
     JobGraph graph = submit.spec().graph();
+    if (graph.beginsAgain()) {
+      var unmarked =
+          new Event.SubmitJob(
+              submit.requestId(), submit.spec().withGraph(graph.keepingState()), submit.restore());
+      // Both waits for the level run at the same time.
+      return open(replica, submit)
+          .handle((level, refusal) -> refusal == null)
+          .thenCombine(fitted(replica, unmarked), (open, older) -> open ? submit : older);
+    }
     List<OperatorNode> bare = graph.operators().stream().map(OperatorNode::withoutTraits).toList();
     if (!bare.equals(graph.operators())) {
       JobSpec older = submit.spec().withGraph(new JobGraph(bare, graph.edges(), graph.keyGroups()));
@@ -101,6 +112,13 @@ final class FormatGate {
     }
     return open(replica, submit)
         .handle((level, refusal) -> refusal == null ? submit : withoutDetails);
+  }
+
+  /** Returns a new version without the mark that it begins again, if the level lacks that mark. */
+  static JobSpec forLevelOf(ClusterState state, JobSpec spec) {
+    return state.hasLevel(RuleLevel.BEGINS_AGAIN)
+        ? spec
+        : spec.withGraph(spec.graph().keepingState());
   }
 
   private static CompletableFuture<Integer> await(

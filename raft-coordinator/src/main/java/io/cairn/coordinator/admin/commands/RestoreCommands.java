@@ -100,6 +100,9 @@ public final class RestoreCommands {
       ForeignReader.Found found =
           wish.job().isEmpty() ? reader.find(wish.older()) : reader.findByName(wish.job());
       JobSpec stored = found.metadata().spec();
+      if (found.metadata().kind().isSavepoint()) {
+        stored = stored.withGraph(stored.graph().keepingState());
+      }
       JobSpec named = wish.name().isEmpty() ? stored : stored.withName(wish.name());
       fetchJar(foreign, place, named.jarSha256());
       JobSpec spec = named.withLibraries(fetchLibraries(foreign, place, named.libraries()));

@@ -13,6 +13,7 @@ import io.cairn.coordinator.http.Body.OptionalField;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,7 @@ record Submission(
       boolean assignsState,
       boolean outlivesOthers,
       @OptionalField String description) {
-    OperatorNode checked() {
+    OperatorNode checked(boolean beginsAgain) {
       OperatorNode node =
           new OperatorNode(
               id,
@@ -67,7 +68,8 @@ record Submission(
               slotGroup,
               assignsState,
               outlivesOthers,
-              description);
+              description,
+              beginsAgain);
       node.checkMaximum(parallelism);
       return node;
     }
@@ -76,10 +78,13 @@ record Submission(
   record Graph(
       List<GraphOperator> operators,
       List<GraphEdge> edges,
-      @OptionalField @Nullable Integer keyGroups) {
+      @OptionalField @Nullable Integer keyGroups,
+      boolean beginsAgain) {
     JobGraph checked() {
       return new JobGraph(
-          operators.stream().map(GraphOperator::checked).toList(),
+          IntStream.range(0, operators.size())
+              .mapToObj(index -> operators.get(index).checked(beginsAgain && index == 0))
+              .toList(),
           edges.stream().map(GraphEdge::checked).toList(),
           keyGroups == null ? DEFAULT_KEY_GROUPS : keyGroups);
     }

@@ -50,7 +50,7 @@ public final class UpgradeCommands {
               old.policy(),
               LibraryCommands.Named.checked(libraries));
       return new UpgradeRequest(
-          spec,
+          FormatGate.forLevelOf(state, spec),
           dropped(restore),
           new TreeMap<>(CheckpointingCommands.settings("policy", policy)),
           timeoutMillis == null ? UpgradeRequest.DEFAULT_TIMEOUT_MILLIS : timeoutMillis,

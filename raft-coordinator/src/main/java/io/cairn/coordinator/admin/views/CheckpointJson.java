@@ -45,6 +45,9 @@ final class CheckpointJson {
       if (rows.size() == limit) {
         break;
       }
+      if (checkpoint.wasCompleted() && !job.holdsState(checkpoint)) {
+        continue;
+      }
       Inputs inputs = Inputs.of(job, checkpoint, false);
       rows.add(
           isSettled(checkpoint)

@@ -38,7 +38,7 @@ final class CheckpointSummary {
   static CheckpointHistory.Summary of(JobState job) {
     List<CheckpointState> completed = new ArrayList<>();
     for (CheckpointState checkpoint : job.checkpoints().values()) {
-      if (checkpoint.wasCompleted()) {
+      if (checkpoint.wasCompleted() && job.holdsState(checkpoint)) {
         completed.add(checkpoint);
       }
     }

@@ -193,7 +193,7 @@ public final class EventStream implements AutoCloseable {
           job.spec().name(),
           job.status().name(),
           job.attemptNumber().value(),
-          job.newestCompleted().value(),
+          job.newestWithState().value(),
           job.unfinished().stream().map(Observed::progress).toList());
     }
 

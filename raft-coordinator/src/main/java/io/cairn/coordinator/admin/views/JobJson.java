@@ -102,7 +102,7 @@ final class JobJson {
     return new JobInfo.Scaling(
         policy.get(Setting.MIN_PARALLELISM),
         policy.get(Setting.MAX_PARALLELISM),
-        policy.get(Setting.SCALING_ADVICE_ONLY) == 1,
+        policy.get(Setting.SCALING_ADVICE_ONLY) == 1 || job.spec().graph().beginsAgain(),
         reason.isEmpty() ? "measuring the load" : reason);
   }
 
@@ -188,11 +188,12 @@ final class JobJson {
         FailureJson.failing(job, inputs.failing()),
         inputs.placement() == null ? List.of() : FailureJson.history(job),
         waitsFor(state, job),
-        job.newestCompleted().value(),
+        job.newestWithState().value(),
         completedAt(job),
         job.unfinished().stream().map((CheckpointState c) -> c.id().value()).toList(),
         counts(job),
         job.schedule().mode().name(),
+        job.spec().graph().beginsAgain(),
         pace(job, state == null ? 0 : state.elapsedMillis()),
         origin(job),
         rescale(job),
@@ -211,7 +212,7 @@ final class JobJson {
   }
 
   private static @Nullable Long completedAt(JobState job) {
-    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    CheckpointState newest = job.checkpoint(job.newestWithState());
     return newest == null ? null : newest.requestedWallMillis() + newest.durationMillis();
   }
 

@@ -102,6 +102,22 @@ public record JobGraph(
     return operators.get(0).assignsState();
   }
 
+  /**
+   * Returns whether only savepoints hold the job's state, so that each attempt begins again without
+   * it. That is so for a Flink job without checkpoints whose restore might not be exact.
+   */
+  public boolean beginsAgain() {
+    return operators.get(0).beginsAgain();
+  }
+
+  /** Returns the same graph without the mark {@link #beginsAgain}. */
+  public JobGraph keepingState() {
+    return beginsAgain()
+        ? new JobGraph(
+            operators.stream().map(each -> each.withBeginsAgain(false)).toList(), edges, keyGroups)
+        : this;
+  }
+
   /** Returns whether task 0 keeps running while the failover regions that it sends to restart. */
   public boolean hasOutlivingTask() {
     OperatorNode first = operators.get(0);

@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  * @param outlivesOthers whether its one task keeps running while the failover regions that it sends
  *     to restart. It counts only for the first operator.
  * @param description a title for people, followed by any lines of details; it may be empty
+ * @param beginsAgain see {@link JobGraph#beginsAgain}. It counts only for the first operator.
  */
 @Editable
 public record OperatorNode(
@@ -39,7 +40,9 @@ public record OperatorNode(
     @Field(value = 8, level = RuleLevel.OPERATOR_TRAITS, feature = "a control task")
         boolean outlivesOthers,
     @Field(value = 9, level = RuleLevel.OPERATOR_TRAITS, feature = "an operator's description")
-        String description)
+        String description,
+    @Field(value = 10, level = RuleLevel.BEGINS_AGAIN, feature = "a job without checkpoints")
+        boolean beginsAgain)
     implements OperatorNodeEdit.With {
   public static final Pattern SYNTAX = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
 
@@ -70,7 +73,7 @@ public record OperatorNode(
 
   /** Creates an operator that has a slot for each task, and no description. */
   public OperatorNode(String id, Kind kind, int parallelism, boolean fixed, int maxParallelism) {
-    this(id, kind, parallelism, fixed, maxParallelism, 0, false, false, "");
+    this(id, kind, parallelism, fixed, maxParallelism, 0, false, false, "", false);
   }
 
   /** Returns a copy without what needs format level {@value RuleLevel#OPERATOR_TRAITS}. */
@@ -86,6 +89,9 @@ public record OperatorNode(
     }
     if (!equals(withoutTraits())) {
       hash.add("traits").add(slotGroup).add(assignsState).add(outlivesOthers).add(description);
+    }
+    if (beginsAgain) {
+      hash.add("begins again");
     }
   }
 

@@ -126,6 +126,9 @@ public final class CheckpointRules {
     if (job.status() != needed && !stopsNow) {
       return "a " + kind + " checkpoint needs the job " + needed + ", it is " + job.status();
     }
+    if (kind == CheckpointKind.MANUAL && job.spec().graph().beginsAgain()) {
+      return WithoutCheckpoints.NO_CHECKPOINT;
+    }
     if (kind.isCut() && JobChange.cutBy(state, job, kind) == null) {
       return "the job waits for no change that needs a " + kind + " checkpoint";
     }

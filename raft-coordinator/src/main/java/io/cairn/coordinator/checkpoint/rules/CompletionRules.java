@@ -36,7 +36,8 @@ final class CompletionRules {
             .with(completed)
             .withNewestCompleted(completed.id())
             .withSavepoints(job.savepoints().withoutForeignHandles())
-            .withCounters(job.counters().plusCompleted())
+            .withCounters(
+                job.holdsState(completed) ? job.counters().plusCompleted() : job.counters())
             .withBudget(new RestartBudget(0, job.budget().notBeforeElapsedMillis()));
     ClusterState next = state.with(Retention.releaseIfUnpinned(decided, open.base()));
     String why = "checkpoint " + completed.id() + " completed";

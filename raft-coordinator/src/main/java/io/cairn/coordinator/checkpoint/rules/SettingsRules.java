@@ -43,6 +43,10 @@ final class SettingsRules {
     if (differences.isEmpty()) {
       return Verdict.accepted(state);
     }
+    Verdict refusal = WithoutCheckpoints.refusal(state, job.spec().graph(), wanted.policy());
+    if (refusal != null) {
+      return refusal;
+    }
     boolean begins =
         job.schedule().mode() != CheckpointSchedule.Mode.ON
             && wanted.mode() == CheckpointSchedule.Mode.ON;

@@ -37,11 +37,16 @@ public final class SubmitRules {
 
   /** Creates a job whose name is free. */
   static Verdict start(
-      ClusterState state, JobSpec spec, RestoreRules.Resolved from, VersionHistory history) {
+      ClusterState state, JobSpec wanted, RestoreRules.Resolved from, VersionHistory history) {
     if (from.isRefused()) {
       return Verdict.rejected(state, from.code(), from.why());
     }
     RestoreOrigin origin = from.origin();
+    JobSpec spec = WithoutCheckpoints.fitted(state, wanted, origin);
+    Verdict refusal = WithoutCheckpoints.refusal(state, spec.graph(), spec.policy());
+    if (refusal != null) {
+      return refusal;
+    }
     ClusterState room =
         Forgetting.makeRoom(state, spec.name(), origin == null ? null : origin.job());
     if (room == null) {

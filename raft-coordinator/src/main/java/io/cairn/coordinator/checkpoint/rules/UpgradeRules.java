@@ -38,8 +38,9 @@ final class UpgradeRules {
 
   static Verdict upgrade(ClusterState state, Event.UpgradeJob event) {
     JobState job = state.existing(event.job());
-    UpgradeRequest request = event.to();
+    UpgradeRequest request = WithoutCheckpoints.fitted(job, event.to());
     Verdict refusal = refusal(state, job, request);
+    refusal = refusal == null ? WithoutCheckpoints.refusal(state, job, event.to()) : refusal;
     if (refusal != null) {
       return refusal;
     }

@@ -114,6 +114,19 @@ public record JobState(
     return versions.graphOf(number, scale(), spec.graph());
   }
 
+  /** Returns false for a checkpoint that has only served to move or end a job that begins again. */
+  public boolean holdsState(CheckpointState checkpoint) {
+    FormerVersion version = versions.of(checkpoint.attempt());
+    return checkpoint.kind().isSavepoint()
+        || !(version == null ? spec : version.spec()).graph().beginsAgain();
+  }
+
+  /** Returns the newest completed checkpoint as users see it, which is NONE if it holds nothing. */
+  public CheckpointId newestWithState() {
+    CheckpointState newest = checkpoint(newestCompleted);
+    return newest == null || holdsState(newest) ? newestCompleted : CheckpointId.NONE;
+  }
+
   /** Returns the specification of the version that took a checkpoint, with the parallelism then. */
   public JobSpec specOf(CheckpointState checkpoint) {
     FormerVersion version = versions.of(checkpoint.attempt());

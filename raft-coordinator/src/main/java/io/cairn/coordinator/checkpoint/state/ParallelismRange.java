@@ -74,7 +74,9 @@ public final class ParallelismRange {
 
   /** Returns whether the leader may change the job's parallelism by itself. */
   public static boolean isElastic(JobState job) {
-    return job.policy().isScaled() && job.policy().get(Setting.SCALING_ADVICE_ONLY) == 0;
+    return job.policy().isScaled()
+        && job.policy().get(Setting.SCALING_ADVICE_ONLY) == 0
+        && !job.spec().graph().beginsAgain();
   }
 
   /**

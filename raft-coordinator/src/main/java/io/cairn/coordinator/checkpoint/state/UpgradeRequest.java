@@ -82,6 +82,11 @@ public record UpgradeRequest(
     return new UpgradeRequest(other, dropped, settings, timeoutMillis, who, probationMillis, step);
   }
 
+  /** Returns the same request with other operators and states to discard. */
+  public UpgradeRequest withDropped(List<String> other) {
+    return new UpgradeRequest(spec, other, settings, timeoutMillis, who, probationMillis, step);
+  }
+
   /** Returns whether the new version loses all or some of an operator's state. */
   public boolean dropsStateOf(String operator) {
     return dropped.stream().anyMatch(each -> RestoreWish.operatorOf(each).equals(operator));

@@ -67,7 +67,7 @@ public record VersionHistory(@Field(1) List<PreviousVersion> previous) {
             present(),
             spec,
             job.id(),
-            cut,
+            taken == null || job.holdsState(taken) ? cut : CheckpointId.NONE,
             writer == null ? new TreeSet<>() : writer.dropped(),
             state.wallMillis(),
             state.elapsedMillis(),

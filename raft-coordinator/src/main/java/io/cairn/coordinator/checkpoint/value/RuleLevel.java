@@ -44,6 +44,9 @@ public final class RuleLevel {
   /** A job that keeps killing its agents is held. */
   public static final int AGENT_KILLS = 13;
 
+  /** A job may say that its checkpoints hold no state. */
+  public static final int BEGINS_AGAIN = 14;
+
   /** Sick agents are excluded, and their tasks are evicted. */
   public static final int EXCLUSIONS = 14;
 

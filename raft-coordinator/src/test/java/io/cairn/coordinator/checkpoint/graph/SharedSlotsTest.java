@@ -21,7 +21,8 @@ final class SharedSlotsTest {
     List<OperatorNode> operators = new ArrayList<>();
     List<Edge> edges = new ArrayList<>();
     operators.add(
-        new OperatorNode("control", OperatorNode.Kind.SOURCE, 1, true, 0, 1, true, true, ""));
+        new OperatorNode(
+            "control", OperatorNode.Kind.SOURCE, 1, true, 0, 1, true, true, "", false));
     for (int i = 0; i < parallelisms.length; i++) {
       operators.add(
           new OperatorNode(
@@ -33,7 +34,8 @@ final class SharedSlotsTest {
               1,
               false,
               false,
-              ""));
+              "",
+              false));
       edges.add(new Edge("control", "o" + i, Edge.Partitioning.HASH));
       if (i > 0) {
         edges.add(new Edge("o" + (i - 1), "o" + i, between, true, ""));

@@ -106,8 +106,8 @@ public final class CairnExecutor implements PipelineExecutor {
   }
 
   private static String withoutCheckpoints(String why) {
-    return ("the job takes no checkpoints, as on Flink, because %s. A restart, a rescale or the"
-            + " drain of an agent makes it begin again; to avoid that, set"
+    return ("the job takes no checkpoints, as on Flink, because %s. A restart, a rescale, an"
+            + " upgrade or the drain of an agent makes it begin again; to avoid that, set"
             + " execution.checkpointing.interval")
         .formatted(why);
   }

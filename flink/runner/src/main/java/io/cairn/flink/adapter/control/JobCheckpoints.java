@@ -60,7 +60,7 @@ final class JobCheckpoints {
   /**
    * Begins without a running checkpoint.
    *
-   * @param enabled whether checkpoints hold the job's state. Savepoints always do.
+   * @param enabled whether the job takes checkpoints, or has started with state
    */
   JobCheckpoints(Parts job, CheckpointIds ids, boolean enabled) {
     this.job = job;
@@ -100,19 +100,24 @@ final class JobCheckpoints {
       ids.begin(checkpointId);
       // As on Flink, nobody hears of the end of a savepoint after which the job goes on.
       boolean savepoint = job.context().isSavepoint(checkpointId);
-      if (savepoint ? kind == BarrierKind.SUSPEND : enabled) {
+      if (savepoint ? kind == BarrierKind.SUSPEND : holdsState(checkpointId, kind)) {
         told.add(checkpointId);
       }
     }
-    if (!holdsState(checkpointId)) {
+    if (!holdsState(checkpointId, kind)) {
       return true;
     }
     job.coordinators().withFailedSnapshot().ifPresent(failed -> decline(checkpointId, failed));
     return preparing == checkpointId && job.coordinators().takeSnapshots(ids.flinkId(checkpointId));
   }
 
-  private boolean holdsState(long checkpointId) {
-    return enabled || job.context().isSavepoint(checkpointId);
+  /**
+   * A job without checkpoints keeps its state where that is exact, but ends as it does on Flink.
+   */
+  private boolean holdsState(long checkpointId, BarrierKind kind) {
+    return enabled
+        || job.context().isSavepoint(checkpointId)
+        || (!job.plan().beginsAgain() && kind != BarrierKind.END_OF_INPUT);
   }
 
   private void decline(long checkpointId, HostedCoordinator failed) {
@@ -133,15 +138,16 @@ final class JobCheckpoints {
   Optional<ControlState> announce(long checkpointId, BarrierKind kind, Optional<String> origin) {
     long flinkId = ids.flinkId(checkpointId);
     Optional<ControlState> state = Optional.empty();
-    if (holdsState(checkpointId)) {
+    if (holdsState(checkpointId, kind)) {
       List<Chain> chains = Chain.allOf(job.plan());
       state =
           Optional.of(
               new ControlState(
                   flinkId, ids.offset(), origin, chains, job.coordinators().snapshots()));
     }
-    var announcement =
-        new Announcement(flinkId, beganMillis, job.context().isSavepoint(checkpointId));
+    boolean savepoint = job.context().isSavepoint(checkpointId);
+    boolean cut = kind == BarrierKind.SUSPEND && !savepoint;
+    var announcement = new Announcement(flinkId, beganMillis, savepoint, state.isPresent(), cut);
     post(Message.of(Kind.CHECKPOINT, checkpointId, announcement.encode()));
     job.coordinators().releaseEvents();
     preparing = NONE;

@@ -7,9 +7,11 @@ import io.cairn.api.bare.BareOperator;
 import io.cairn.api.bare.StoredJob;
 import io.cairn.flink.adapter.control.ControlState.Chain;
 import io.cairn.flink.adapter.control.StateClaims.Claim;
+import io.cairn.flink.adapter.operatorstate.SnapshotSlot;
 import io.cairn.flink.adapter.operatorstate.StoredSubtask;
 import io.cairn.flink.adapter.plan.ChainedOperator;
 import io.cairn.flink.adapter.plan.Plan;
+import io.cairn.flink.adapter.plan.Vertex;
 import io.cairn.flink.adapter.state.StoredKeyedState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,12 +40,25 @@ final class UpgradeCheck {
 
   /** Implements {@link BareOperator#preflight}. */
   static Optional<String> run(Plan plan, BareCheck check, ClassLoader loader) throws IOException {
+    for (Vertex vertex : plan.vertices()) {
+      for (ChainedOperator operator : vertex.operators()) {
+        if (plan.writesAtOnce(operator)) {
+          check.report(
+              CheckFinding.writesAtOnce(
+                  "'%s' writes at once, so its output stays if the version is rolled back"
+                      .formatted(operator.name())));
+        }
+      }
+    }
     StoredJob outline = check.outline();
     if (outline.parallelism(Plan.CONTROL_ID) == 0) {
-      return Optional.of("the job starts without state");
+      return Optional.of("there is no stored state to check");
     }
     Optional<StoredLayout> layout;
     try (StoredJob.Task control = outline.open(Plan.CONTROL_ID, 0)) {
+      if (SnapshotSlot.readSmall(control).filter(bytes -> bytes.length == 0).isPresent()) {
+        return Optional.of("the job begins again, because the old version has stored no state");
+      }
       layout = StoredLayout.read(control);
     }
     return layout.isEmpty()

@@ -3,6 +3,7 @@ package io.cairn.flink.adapter.plan;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
+import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -99,9 +100,9 @@ public final class ExactRestore {
   }
 
   private static Optional<String> doubt(StreamGraph graph, StreamNode node) {
-    List<Object> parts = new ArrayList<>();
-    try (ObjectOutputStream walk = new Walk(parts)) {
-      walk.writeObject(node.getOperatorFactory());
+    List<Object> parts;
+    try {
+      parts = partsOf(node.getOperatorFactory());
     } catch (IOException e) {
       return Optional.of("cannot be examined");
     }
@@ -109,10 +110,23 @@ public final class ExactRestore {
         && !followsCommitter(graph, node)) {
       return Optional.of("was built to commit without waiting for checkpoints");
     }
-    return parts.stream().flatMap(part -> doubtAbout(part).stream()).findFirst();
+    return parts.stream()
+        .filter(part -> !(part instanceof Enum))
+        .flatMap(part -> doubtAbout(part).stream())
+        .findFirst();
   }
 
-  /** Collects the objects of which an operator consists, except for plain values. */
+  /**
+   * Returns the objects of which an operator consists, except for plain values other than enums.
+   */
+  static List<Object> partsOf(Serializable operator) throws IOException {
+    List<Object> parts = new ArrayList<>();
+    try (ObjectOutputStream walk = new Walk(parts)) {
+      walk.writeObject(operator);
+    }
+    return parts;
+  }
+
   private static final class Walk extends ObjectOutputStream {
     private final List<Object> parts;
 
@@ -124,7 +138,7 @@ public final class ExactRestore {
 
     @Override
     protected Object replaceObject(Object part) {
-      if (!isConstant(part.getClass())) {
+      if (part instanceof Enum || !isConstant(part.getClass())) {
         parts.add(part);
       }
       return part;

@@ -66,7 +66,7 @@ public final class FlinkSettings {
       set("tolerableFailures", 0);
     }
     enablesCheckpoints = translateCheckpoints();
-    doubt = enablesCheckpoints || hasFlinksDefaults ? Optional.empty() : inexact.get();
+    doubt = enablesCheckpoints ? Optional.empty() : inexact.get();
     takesCheckpoints = enablesCheckpoints || (!hasFlinksDefaults && doubt.isEmpty());
     if (!takesCheckpoints) {
       set("intervalMillis", 0);
@@ -205,6 +205,9 @@ public final class FlinkSettings {
     ignored().stream().filter(IgnoredKeys::isRemoved).forEach(seen::removeKey);
     if (!takesCheckpoints) {
       seen.removeConfig(CheckpointingOptions.CHECKPOINTING_INTERVAL);
+      if (doubt.isEmpty()) {
+        seen.setString(Plan.RESTORES_EXACTLY, "true");
+      }
     } else if (!enablesCheckpoints) {
       seen.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, DEFAULT_INTERVAL);
     }

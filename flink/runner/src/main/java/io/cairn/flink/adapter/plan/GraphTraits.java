@@ -35,8 +35,12 @@ final class GraphTraits {
       settings.setString(Plan.SLOT_GROUP + index, Integer.toString(group));
       nodesOf(vertex, graph, loader)
           .forEach(
-              (id, node) ->
-                  settings.setString(Plan.DESCRIPTION + id.toHexString(), describe(node)));
+              (id, node) -> {
+                settings.setString(Plan.DESCRIPTION + id.toHexString(), describe(node));
+                if (Sinks.writesAtOnce(node)) {
+                  settings.setString(Plan.WRITES_AT_ONCE + id.toHexString(), "true");
+                }
+              });
     }
     // The control task cannot take back the splits of an InputFormat, or resend collected rows.
     if (!ExactRestore.collects(graph)

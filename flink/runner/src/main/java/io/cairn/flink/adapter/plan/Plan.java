@@ -51,6 +51,12 @@ public record Plan(
   /** The key in the job's settings whose value says why the job gets no default checkpoints. */
   static final String NO_CHECKPOINTS = "cairn-runner.no-checkpoints";
 
+  /** The key in the job's settings that says that a job without checkpoints restores exactly. */
+  static final String RESTORES_EXACTLY = "cairn-runner.restores-exactly";
+
+  /** The beginning of the keys in the job's settings that mark a sink without transactions. */
+  static final String WRITES_AT_ONCE = "cairn-runner.writes-at-once.";
+
   /** The key in the job's settings with a larger number of key groups than the vertices need. */
   static final String KEY_GROUPS = "cairn-runner.key-groups";
 
@@ -104,9 +110,19 @@ public record Plan(
     return new Configuration(jobConfiguration);
   }
 
-  /** Returns whether checkpoints hold the job's state. If not, a restart begins without state. */
+  /** Returns whether the operators see checkpoints as enabled. */
   public boolean takesCheckpoints() {
     return jobConfiguration.contains(CheckpointingOptions.CHECKPOINTING_INTERVAL);
+  }
+
+  /** Returns whether only savepoints hold the state of a job that has started without state. */
+  public boolean beginsAgain() {
+    return !takesCheckpoints() && !jobConfiguration.containsKey(RESTORES_EXACTLY);
+  }
+
+  /** Returns whether an operator is a sink whose output does not wait for a checkpoint. */
+  public boolean writesAtOnce(ChainedOperator operator) {
+    return jobConfiguration.containsKey(WRITES_AT_ONCE + operator.id().toHexString());
   }
 
   /** Returns why a job that has not enabled checkpoints does not get Cairn's default ones. */

@@ -56,7 +56,7 @@ final class Lifecycle implements ControlClient.Listener {
 
   private volatile @Nullable ControlMail mail;
 
-  /** Whether checkpoints hold the job's state. Savepoints always do. */
+  /** Whether every checkpoint holds the state. Otherwise its announcement decides. */
   private boolean checkpointed;
 
   /**
@@ -311,7 +311,7 @@ final class Lifecycle implements ControlClient.Listener {
 
   /** As on Flink, the operators take no snapshot if the checkpoint is aborted. */
   private void cut() throws Exception {
-    cutting = control.announcement().filter(one -> checkpointed || one.savepoint());
+    cutting = control.announcement().filter(one -> checkpointed || one.holdsState());
     on(new LifecycleEvent.Cut(cutting.isPresent()));
   }
 

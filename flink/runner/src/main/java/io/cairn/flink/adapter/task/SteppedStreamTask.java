@@ -355,7 +355,11 @@ final class SteppedStreamTask extends StreamTask<Object, StreamOperator<Object>>
    */
   TaskStateSnapshot snapshot(Announcement checkpoint, boolean finished) throws Exception {
     mailbox.checkFailure();
-    operatorChain.prepareSnapshotPreBarrier(checkpoint.flinkId());
+    if (checkpoint.cut()) {
+      OpenFiles.prepareCut(operatorChain, checkpoint.flinkId());
+    } else {
+      operatorChain.prepareSnapshotPreBarrier(checkpoint.flinkId());
+    }
     context.sendBarrier();
     Map<OperatorID, OperatorSnapshotFutures> begun = new HashMap<>();
     operatorChain.snapshotState(

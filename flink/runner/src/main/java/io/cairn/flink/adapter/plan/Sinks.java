@@ -1,0 +1,67 @@
+package io.cairn.flink.adapter.plan;
+
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.flink.api.connector.sink2.SupportsCommitter;
+import org.apache.flink.streaming.api.functions.sink.legacy.SinkFunction;
+import org.apache.flink.streaming.api.graph.StreamNode;
+import org.apache.flink.streaming.api.operators.AbstractUdfStreamOperator;
+import org.apache.flink.streaming.api.operators.SimpleOperatorFactory;
+import org.apache.flink.streaming.api.operators.StreamOperatorFactory;
+import org.apache.flink.streaming.runtime.operators.sink.SinkWriterOperatorFactory;
+
+/** Tells the sinks that commit with a checkpoint from those that write at once. */
+@SuppressWarnings("deprecation") // a job may use what Flink has deprecated
+final class Sinks {
+  /** Matches the sinks that write nowhere. Their packages differ between versions of Flink. */
+  private static final Pattern DISCARDING =
+      Pattern.compile("org\\.apache\\.flink\\..*\\.(DiscardingSink|CollectSinkFunction)");
+
+  /** Matches the sink functions that commit in two phases. */
+  private static final Pattern COMMITTING =
+      Pattern.compile(
+          "org\\.apache\\.flink\\..*\\.(TwoPhaseCommitSinkFunction|StreamingFileSink"
+              + "|JdbcXaSinkFunction)");
+
+  /** The types with which connectors let a job switch their transactions off. */
+  private static final Set<String> GUARANTEES = Set.of("DeliveryGuarantee", "Semantic");
+
+  private Sinks() {}
+
+  /** Returns whether an operator is a sink that is not known to hold its output back. */
+  static boolean writesAtOnce(StreamNode node) {
+    StreamOperatorFactory<?> factory = node.getOperatorFactory();
+    if (factory instanceof SinkWriterOperatorFactory<?, ?> writer) {
+      return writesAtOnce(writer.getSink());
+    }
+    return factory instanceof SimpleOperatorFactory<?> simple
+        && simple.getOperator() instanceof AbstractUdfStreamOperator<?, ?> operator
+        && operator.getUserFunction() instanceof SinkFunction<?> function
+        && writesAtOnce(function);
+  }
+
+  private static boolean writesAtOnce(Serializable sink) {
+    boolean commits = sink instanceof SupportsCommitter;
+    for (Class<?> type = sink.getClass(); type != null; type = type.getSuperclass()) {
+      commits |= COMMITTING.matcher(type.getName()).matches();
+    }
+    return commits
+        ? hasWeakerGuarantee(sink)
+        : !DISCARDING.matcher(sink.getClass().getName()).matches();
+  }
+
+  private static boolean hasWeakerGuarantee(Serializable sink) {
+    try {
+      return ExactRestore.partsOf(sink).stream()
+          .anyMatch(
+              part ->
+                  part instanceof Enum<?> choice
+                      && GUARANTEES.contains(choice.getDeclaringClass().getSimpleName())
+                      && !choice.name().equals("EXACTLY_ONCE"));
+    } catch (IOException e) {
+      return true;
+    }
+  }
+}
