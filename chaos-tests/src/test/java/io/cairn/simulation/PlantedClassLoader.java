@@ -12,7 +12,7 @@ import net.bytebuddy.dynamic.scaffold.TypeValidation;
 import net.bytebuddy.pool.TypePool;
 
 /** Reloads the product and the simulator, with a bug planted in some of their classes. */
-final class PlantedClassLoader extends ClassLoader {
+public final class PlantedClassLoader extends ClassLoader {
   private final Map<String, AsmVisitorWrapper> bugs;
   private final ClassLoader original = PlantedClassLoader.class.getClassLoader();
   private final ClassFileLocator locator = ClassFileLocator.ForClassLoader.of(original);
@@ -24,7 +24,7 @@ final class PlantedClassLoader extends ClassLoader {
    *
    * @param all whether the API of jobs and the stores are reloaded too
    */
-  PlantedClassLoader(Map<String, AsmVisitorWrapper> bugs, boolean all) {
+  public PlantedClassLoader(Map<String, AsmVisitorWrapper> bugs, boolean all) {
     super(PlantedClassLoader.class.getClassLoader());
     this.bugs = Map.copyOf(bugs);
     this.all = all;
