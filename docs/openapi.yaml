@@ -350,12 +350,36 @@ paths:
                     dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids, as OPERATOR/STATE, or as OPERATOR/STATE.COMPONENT in lower case"}
                     returnsTo: {type: integer, format: int64, description: "The previous version to which this code rolls back; needs format level 13"}
                     irreversible: {type: boolean, description: "The check has found that the old code cannot use the new version's state"}
+                    urgent: {type: boolean, description: "A recent checkpoint may replace a cut that takes more than 10 seconds"}
                 timeoutMillis: {type: integer, format: int64, default: 120000, description: "The longest time from the cut to the new version's first checkpoint"}
                 probationMillis: {type: integer, format: int64, default: 30000, description: "How long the new version waits for input before that checkpoint; needs format level 13"}
       responses:
         "200":
           description: The upgrade has begun. The job's field `upgrade` shows how it goes on
           content: {application/json: {schema: {type: object, required: [id], properties: {id: {$ref: "#/components/schemas/Id"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/upgrade/withdraw:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    post:
+      operationId: withdrawUpgrade
+      x-role: operator
+      tags: [jobs]
+      summary: Give up an upgrade that is not done; needs format level 14
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, upgrade]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                who: {$ref: "#/components/schemas/Who"}
+                upgrade: {$ref: "#/components/schemas/Id"}
+      responses:
+        "200":
+          description: The upgrade is ROLLED_BACK
+          content: {application/json: {schema: {type: object}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/rollback:
     parameters: [{$ref: "#/components/parameters/job"}]
@@ -375,9 +399,11 @@ paths:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 who: {$ref: "#/components/schemas/Who"}
                 version: {type: integer, format: int64}
+                timeoutMillis: {type: integer, format: int64, default: 3600000, description: "As in an upgrade"}
+                probationMillis: {type: integer, format: int64, default: 30000, description: "As in an upgrade"}
       responses:
         "200":
-          description: The job that runs the version. It is a new one if the job had ended, or if an earlier job took the cut
+          description: The job that runs the version, which may be a new one. From format level 14 on, its field `upgrade` shows the probation
           content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}/rollback/check:
@@ -2161,6 +2187,8 @@ components:
         present: {type: integer, format: int64, description: "The number of the job's version. Versions are numbered within a name"}
         jarSha256: {type: string}
         returnedTo: {type: integer, format: int64, description: "The version to which the last change rolled back; absent if it was no rollback"}
+        committed: {type: object, additionalProperties: {type: integer, format: int64}, description: "The checkpoint that each sink has confirmed since it last started, or 0"}
+        safeChanges: {type: boolean, description: "Upgrades can be withdrawn, and a return to a cut has a probation"}
         previous:
           type: array
           description: The newest first
@@ -2197,6 +2225,9 @@ components:
         who: {type: string}
         returnsTo: {type: integer, format: int64, description: "The previous version to which it rolls back; absent for a new version"}
         cutGivenUp: {type: boolean, description: "The old version hung, so its newest checkpoint became the cut"}
+        toCut: {type: boolean, description: "The previous version starts from its own cut"}
+        waitsFor: {type: string, description: "The unfinished work that keeps the new version from starting"}
+        stateUnfit: {type: boolean, description: "It was rolled back because the new version could not take over the state"}
         probation:
           type: object
           description: The work of the new version before its first checkpoint; only in STARTING and DONE

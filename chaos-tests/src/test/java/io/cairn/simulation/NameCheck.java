@@ -43,7 +43,7 @@ final class NameCheck {
   /** The histories in which a checkpoint has completed. */
   private final Set<JobId> advanced = new HashSet<>();
 
-  /** The histories in which a user has taken a running job back to a cut. */
+  /** The histories in which a user has gone back to a cut, or has dropped undelivered output. */
   private final Set<Long> repeating = new HashSet<>();
 
   NameCheck(World world) {
@@ -64,6 +64,11 @@ final class NameCheck {
     return repeating.contains(historyOf(job));
   }
 
+  /** A user has accepted that output of this job's history is repeated or lost. */
+  void excuse(long job) {
+    repeating.add(historyOf(job));
+  }
+
   /** Returns the checkpoint from which a job began, or 0. */
   long beginOf(long job) {
     return begins.get(job);
@@ -80,8 +85,8 @@ final class NameCheck {
     if (event instanceof VersionEvent.ReturnToCut back && before.jobs() != after.jobs()) {
       boolean inPlace = after.lastJob() == before.lastJob();
       world.count(inPlace ? "rollback in place" : "rollback as a new job");
-      if (inPlace) {
-        repeating.add(historyOf(back.job().value()));
+      if (inPlace && !before.hasLevel(RuleLevel.SAFE_CHANGES)) {
+        excuse(back.job().value());
       }
     }
     if (after.requests().next() > before.requests().next()) {
@@ -130,7 +135,11 @@ final class NameCheck {
           !advanced.contains(first.id()), "%s is restored from before its output", name);
     }
     RestoreWish wish = event instanceof Event.SubmitJob submit ? submit.restore() : null;
-    if (first == null || wish == null || wish.job() != null || wish.older()) {
+    boolean continues =
+        wish == null
+            ? job.versions().upgrade() != null // It returns to a cut, which may yet fail.
+            : wish.job() == null && !wish.older();
+    if (first == null || !continues) {
       first = job;
     } else {
       world.count("name continued");

@@ -43,6 +43,11 @@ final class Outputs {
     return new Lane(names.historyOf(lane.job()), lane.number(), lane.lanes(), lane.since());
   }
 
+  /** A user has accepted that output of this job is repeated or lost. */
+  void excuse(long job) {
+    names.excuse(job);
+  }
+
   /** A sink has made output durable, but not visible. */
   void prepared(long job, long attempt, Position.Output output) {
     prepared.computeIfAbsent(job, first -> new HashMap<>()).put(output, attempt);

@@ -33,7 +33,9 @@ final class PolicyMoves {
 
   private static void request(World world, JobState old, JobState job) {
     CheckpointId id = job.counters().lastCheckpoint();
-    if (id.equals(old.counters().lastCheckpoint())) {
+    // A return to the cut of another job skips the ids up to that cut.
+    if (id.equals(old.counters().lastCheckpoint())
+        || (job.versions().returning() != null && job.checkpoint(id) == null)) {
       return;
     }
     CheckpointState requested = job.checkpoint(id);

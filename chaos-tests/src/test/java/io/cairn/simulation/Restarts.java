@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -9,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 
 /**
@@ -97,13 +99,16 @@ final class Restarts {
   static void aborted(Faults faults, Event event, JobState job, CheckpointState aborted) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     boolean newestIsRequested = newest != null && newest.kind() != CheckpointKind.PERIODIC;
+    boolean takesStopBack = event instanceof Event.StopJob stop && stop.mode() == StopMode.CONTINUE;
+    boolean cutIsWithdrawn =
+        event instanceof VersionEvent.UpgradeWithdrawn && aborted.kind() == CheckpointKind.UPGRADE;
     boolean byPeople =
         switch (aborted.abort()) {
           case JOB_ENDED -> true;
-          case PERSON -> event instanceof Event.RestartJob || event instanceof Event.StopJob;
+          case PERSON -> event instanceof Event.RestartJob || takesStopBack;
           case NEWER_COMPLETION -> newestIsRequested;
           // Withdrawing a stop restarts a job whose sources have stopped already.
-          case NEWER_ATTEMPT -> newestIsRequested || event instanceof Event.StopJob;
+          case NEWER_ATTEMPT -> newestIsRequested || takesStopBack || cutIsWithdrawn;
           default -> false;
         };
     AbortReason reason = aborted.abort();

@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +40,23 @@ final class Rollbacks {
     return Stream.of(
             "rollback in place",
             "rollback as a new job",
+            "return DONE",
+            "return ROLLED_BACK",
+            "return undone",
+            "upgrade withdrawn at PREPARING",
+            "upgrade withdrawn at CUTTING",
+            "upgrade withdrawn at STARTING",
             "CutExpired",
             "CutGivenUp",
             "OperatorsTried",
             "CheckpointsDeleted")
         .filter(what -> !counts.containsKey(what))
         .toList();
+  }
+
+  /** Returns whether a job that has not ended went back to a cut by the rule of format level 13. */
+  static boolean isWithoutProbation(JobState old, JobState job) {
+    return old != null && job.versions().history().present() > old.versions().history().present();
   }
 
   /** Gives a command every few hundred milliseconds, until the faults cease. */
@@ -57,10 +69,29 @@ final class Rollbacks {
             JobState job = world.chance(0.8) ? jobs.anyUnended() : jobs.any();
             if (job != null && cluster.ledger().state().hasLevel(RuleLevel.ROLLBACK)) {
               people.propose(command(job));
+              if (cluster.ledger().state().hasLevel(RuleLevel.SAFE_CHANGES) && world.chance(0.3)) {
+                withdrawAt(
+                    job.id(),
+                    List.of(UpgradeStep.values())
+                        .get(world.random.nextInt(UpgradeStep.values().length)),
+                    100);
+              }
             }
             start();
           }
         });
+  }
+
+  /** Most steps are short, so the user looks for one every few milliseconds. Some ids are stale. */
+  private void withdrawAt(JobId id, UpgradeStep step, int looks) {
+    JobState job = cluster.ledger().state().job(id);
+    if (job != null && UpgradeStep.of(job) == step) {
+      long number = job.versions().upgrade().id() - (world.chance(0.2) ? 1 : 0);
+      people.propose(
+          new VersionEvent.UpgradeWithdrawn("withdrawal-" + ++requests, id, number, "ada"));
+    } else if (looks > 0 && !cluster.faults().isOver()) {
+      world.after(5 * World.MILLI, cluster.eternal(), () -> withdrawAt(id, step, looks - 1));
+    }
   }
 
   private Event command(JobState job) {
@@ -90,11 +121,7 @@ final class Rollbacks {
               0,
               new TreeMap<>(Map.of(Setting.ROLLBACK_WINDOW_MILLIS, world.delay(0, 3_000))));
       default ->
-          new VersionEvent.ReturnToCut(
-              request,
-              job.id(),
-              previous.get(world.random.nextInt(previous.size())).number(),
-              "ada");
+          returnToCut(request, job, previous.get(world.random.nextInt(previous.size())).number());
     };
   }
 
@@ -114,5 +141,12 @@ final class Rollbacks {
             "ada",
             world.delay(0, 1_500),
             VersionStep.FORWARD));
+  }
+
+  private Event returnToCut(String request, JobState job, long version) {
+    return cluster.ledger().state().hasLevel(RuleLevel.SAFE_CHANGES)
+        ? new VersionEvent.ReturnToCut(
+            request, job.id(), version, "ada", 20_000, world.delay(0, 1_500))
+        : new VersionEvent.ReturnToCut(request, job.id(), version, "ada");
   }
 }

@@ -1,10 +1,12 @@
 package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
@@ -56,8 +58,8 @@ final class SavepointMoves {
       boolean taken = cut.kind() == CheckpointKind.SAVEPOINT && !source.status().isEnded();
       // A job that continues its name from the same savepoint as its predecessor does as that did.
       boolean inherited =
-          event instanceof Event.SubmitJob submit
-              && submit.restore().job() == null
+          (event instanceof VersionEvent.ReturnToCut
+                  || (event instanceof Event.SubmitJob submit && submit.restore().job() == null))
               && leaving.contains(job.spec().name());
       Violation.unless(
           origin.leavesTransactions() == taken || (inherited && origin.leavesTransactions()),
@@ -90,6 +92,12 @@ final class SavepointMoves {
 
   /** Until a job has a checkpoint of its own, it needs the savepoint it was submitted from. */
   private static void mustNotBegin(JobState other, JobState job, CheckpointState deleted) {
+    CutReturn back = other.versions().returning();
+    Violation.unless(
+        back == null || !back.checkpointOf(job.id()).equals(deleted.id()),
+        "checkpoint %s is given up, and %s returns to it",
+        deleted.id(),
+        other.id());
     RestoreOrigin origin = other.savepoints().origin();
     Violation.unless(
         origin == null

@@ -329,7 +329,9 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   void sinkRestores(int lane) {
-    cluster.ledger().outputs().restored(jobId(), attempt(), deploy.getRestoreCheckpoint(), lane);
+    if (!deploy.getKeepLaterTransactions()) {
+      cluster.ledger().outputs().restored(jobId(), attempt(), deploy.getRestoreCheckpoint(), lane);
+    }
   }
 
   void commit(Position.Output output) {

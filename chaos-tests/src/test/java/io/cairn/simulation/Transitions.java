@@ -12,6 +12,8 @@ import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.PreviousVersion;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.HashMap;
@@ -153,12 +155,19 @@ final class Transitions {
         watcher.accept(job, checkpoint);
       }
     }
-    if (event instanceof VersionEvent.ReturnToCut back && old != null && !job.status().isEnded()) {
+    if (event instanceof VersionEvent.ReturnToCut back && Rollbacks.isWithoutProbation(old, job)) {
       newestCompleted.put(
           job.id().value(), old.versions().history().version(back.version()).cut().value());
     }
     Restarts.observe(world, faults, event, old, job);
-    PolicyMoves.observe(world, old, job, new CheckpointId(newestCompleted(job.id().value())));
+    CheckpointId from = new CheckpointId(newestCompleted(job.id().value()));
+    Upgrade upgrade = job.versions().starting();
+    if (upgrade != null && upgrade.toCut() != null) {
+      PreviousVersion target =
+          job.versions().history().version(upgrade.request().step().returnsTo());
+      from = target.job().equals(job.id()) ? target.cut() : CheckpointId.NONE;
+    }
+    PolicyMoves.observe(world, old, job, from);
     stored.condemned(job);
   }
 

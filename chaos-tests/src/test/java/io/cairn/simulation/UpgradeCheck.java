@@ -2,12 +2,20 @@ package io.cairn.simulation;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.PreviousVersion;
+import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
+import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +40,9 @@ final class UpgradeCheck {
 
   /** The jar that each job must have whenever no new version is on trial. */
   private final Map<JobId, String> proven = new HashMap<>();
+
+  /** When the newest upgrade of each job was accepted. */
+  private final Map<JobId, Long> requested = new HashMap<>();
 
   UpgradeCheck(World world, Faults faults, Cuts cuts, Outputs outputs) {
     this.world = world;
@@ -86,23 +97,35 @@ final class UpgradeCheck {
         checkpoint);
   }
 
-  void observe(Event event, @Nullable JobState old, JobState job) {
+  void observe(Event event, ClusterState before, long elapsedMillis, JobState job) {
+    JobState old = before.job(job.id());
     Upgrade now = job.versions().upgrade();
     Upgrade was = old == null ? null : old.versions().upgrade();
     UpgradeStatus from = was == null || was.id() != now.id() ? null : was.status();
     if (now != null && now.status() != from) {
       world.count(UPGRADE + (from == null ? "-" : from) + "->" + now.status());
       world.trace("log", "job %s: upgrade %s %s", job.id(), now.status(), now.reason());
+      if (from == null) {
+        requested.put(job.id(), elapsedMillis);
+      }
       switch (now.status()) {
         case PREPARING -> {}
         case CUTTING -> cutting(job, now);
-        case STARTING -> switched(old, job, now);
+        case STARTING ->
+            switched(
+                job,
+                now,
+                before.hasLevel(RuleLevel.SAFE_CHANGES) && hasWaited(old, now, elapsedMillis));
         case DONE -> done(job, now);
-        case ROLLED_BACK -> rolledBack(event, old, job, now);
+        case ROLLED_BACK -> rolledBack(event, before, job, now);
       }
     }
-    if (event instanceof VersionEvent.ReturnToCut back && old != null && !job.status().isEnded()) {
+    if (event instanceof VersionEvent.ReturnToCut back && Rollbacks.isWithoutProbation(old, job)) {
       proven.put(job.id(), old.versions().history().version(back.version()).spec().jarSha256());
+    }
+    if (event instanceof VersionEvent.UpgradeWithdrawn withdrawn
+        && withdrawn.job().equals(job.id())) {
+      withdrawn(withdrawn, old, job);
     }
     String jar = job.spec().jarSha256();
     Violation.unless(
@@ -121,8 +144,40 @@ final class UpgradeCheck {
         job.id());
   }
 
-  private void switched(JobState old, JobState job, Upgrade upgrade) {
-    if (!old.spec().graph().equals(job.spec().graph())) {
+  /** Returns whether a dropped sink has had all the time that it can get. */
+  private boolean hasWaited(@Nullable JobState old, Upgrade upgrade, long elapsedMillis) {
+    return old != null
+        && (elapsedMillis - requested.getOrDefault(old.id(), elapsedMillis)
+                >= upgrade.request().timeoutMillis()
+            || old.status() == JobStatus.HELD
+            || old.budget().counted() >= old.policy().get(Setting.MAX_RESTARTS));
+  }
+
+  private void withdrawn(VersionEvent.UpgradeWithdrawn event, JobState old, JobState job) {
+    Upgrade was = old.versions().inProgress();
+    Upgrade now = job.versions().inProgress();
+    if (was == null) {
+      return;
+    }
+    Violation.unless(
+        (now == null) == (was.id() == event.upgrade()),
+        "the withdrawal of upgrade %d has hit or missed upgrade %d",
+        event.upgrade(),
+        was.id());
+    if (now == null) {
+      world.count(UPGRADE + "withdrawn at " + was.status());
+    }
+    Violation.unless(
+        was.status() != UpgradeStatus.PREPARING
+            || !old.status().hasLiveAttempt()
+            || (job.attempt().equals(old.attempt()) && job.unfinished().equals(old.unfinished())),
+        "a withdrawal before the cut has touched %s",
+        job.id());
+  }
+
+  private void switched(JobState job, Upgrade upgrade, boolean mayLoseOutput) {
+    proven.putIfAbsent(job.id(), upgrade.before().jarSha256());
+    if (!upgrade.before().graph().equals(job.spec().graph())) {
       world.count(UPGRADE + "changes the parallelism");
     }
     if (upgrade.request().dropped().contains("write") && !upgrade.cut().isNone()) {
@@ -130,11 +185,16 @@ final class UpgradeCheck {
       long id = job.id().value();
       int lanes = Graph.of(job.graphOf(job.existing(upgrade.cut()))).lanes();
       for (int lane = 0; lane < lanes; lane++) {
-        Violation.unless(
-            outputs.hasReached(id, lane, lanes, cuts.at(id, upgrade.cut().value(), "write", lane)),
-            "sink %d of %s is removed, and has not committed the cut",
-            lane,
-            job.id());
+        if (!outputs.hasReached(
+            id, lane, lanes, cuts.at(id, upgrade.cut().value(), "write", lane))) {
+          Violation.unless(
+              mayLoseOutput,
+              "sink %d of %s is removed, and has not committed the cut",
+              lane,
+              job.id());
+          world.count(UPGRADE + "drops undelivered output");
+          outputs.excuse(id);
+        }
       }
     }
   }
@@ -144,20 +204,43 @@ final class UpgradeCheck {
     world.count(UPGRADE + "to " + version + " DONE");
     Violation.unless(!version.isBad(), "the upgrade to a version that %s is DONE", version);
     proven.put(job.id(), upgrade.request().spec().jarSha256());
+    if (upgrade.toCut() != null) {
+      returned(job, upgrade);
+    }
   }
 
-  private void rolledBack(Event event, JobState old, JobState job, Upgrade upgrade) {
+  /** Only now may output be repeated. After a return that has failed, it must stay exact. */
+  private void returned(JobState job, Upgrade upgrade) {
+    outputs.excuse(job.id().value());
+    VersionHistory history = job.versions().history();
+    PreviousVersion target = history.version(history.returnedTo());
+    world.count(target != null && target.returnedTo() != 0 ? "return undone" : "return DONE");
+    Violation.unless(
+        upgrade.cut().isNone()
+            || job.policy().get(Setting.ROLLBACK_WINDOW_MILLIS) == 0
+            || (job.existing(upgrade.cut()).status() == CheckpointStatus.COMPLETED
+                && history.version(history.present() - 1).cut().equals(upgrade.cut())),
+        "the state of %s from before its return is not kept",
+        job.id());
+  }
+
+  private void rolledBack(Event event, ClusterState before, JobState job, Upgrade upgrade) {
+    JobState old = before.job(job.id());
+    if (upgrade.toCut() != null) {
+      world.count("return ROLLED_BACK");
+    }
     Version version = Version.of(upgrade.request().spec());
     world.count(UPGRADE + "to " + version + " ROLLED_BACK");
     boolean byUser =
         event instanceof Event.RestartJob
-            || event instanceof Event.StopJob
-            || event instanceof Event.RescaleJob;
+            || event instanceof VersionEvent.UpgradeWithdrawn
+            || (event instanceof Event.StopJob stop && stop.mode() == StopMode.CANCEL)
+            || (event instanceof Event.RescaleJob && Slots.isWaitingForThem(before, old));
     Violation.unless(
         !faults.coordinatorsOnly || version != Version.GOOD || byUser || isRefused(upgrade),
         "a good upgrade is rolled back though only coordinators failed: %s",
         upgrade.reason());
-    if (old.versions().starting() == null) {
+    if (old == null || old.versions().starting() == null) {
       return;
     }
     for (CheckpointState checkpoint : old.checkpoints().since(upgrade.cut())) {

@@ -8,11 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +54,21 @@ class UpgradeSimulationTest {
     /** Finds no agent to wait for. */
     public static Set<AgentId> nobody(Object move) {
       return Set.of();
+    }
+
+    /** Finds no return to a cut. */
+    public static CutReturn forward(JobVersions versions) {
+      return null;
+    }
+
+    /** Keeps no checkpoint for a rollback. */
+    public static boolean released(ClusterState state, JobState job, CheckpointId checkpoint) {
+      return job.versions().inProgress() != null;
+    }
+
+    /** Takes an upgrade that has not begun its cut for one that has. */
+    public static UpgradeStatus halted(Upgrade upgrade) {
+      return upgrade.isBeforeSwitch() ? UpgradeStatus.CUTTING : upgrade.status();
     }
 
     /** Drops nothing. */
@@ -130,10 +149,53 @@ class UpgradeSimulationTest {
                 .on(any())));
   }
 
+  @Test
+  @Tag("simulator")
+  void aReturnThatDiscardsOutputWhichItsFailureNeeds() throws Exception {
+    mustBeFound(
+        Walk.ROLLBACKS,
+        "which a restart has rolled back",
+        RULES + "RollbackRules",
+        "uncommittedSink",
+        "none");
+  }
+
+  @Test
+  @Tag("simulator")
+  void aReturnThatDeletesTheWayBack() throws Exception {
+    mustBeFound(
+        Walk.ROLLBACKS, "before its return is not kept", RULES + "Retention", "keeps", "released");
+  }
+
+  @Test
+  @Tag("simulator")
+  void aCutThatExpiresDuringTheReturnToIt() throws Exception {
+    mustBeFound(Walk.ROLLBACKS, "returns to it", RULES + "KeptCuts", "returning", "forward");
+  }
+
+  @Test
+  @Tag("simulator")
+  void aWithdrawalThatRestartsTheOldVersion() throws Exception {
+    planted.mustBeFound(
+        Walk.ROLLBACKS,
+        "a withdrawal before the cut has touched",
+        Map.of(
+            RULES + "UpgradeRules",
+            MemberSubstitution.relaxed()
+                .method(named("status").and(isDeclaredBy(Upgrade.class)))
+                .replaceWith(wrong("halted"))
+                .on(named("rollBack"))));
+  }
+
   private void mustBeFound(String check, String type, String call, String instead)
       throws Exception {
+    mustBeFound(Walk.UPGRADES, check, type, call, instead);
+  }
+
+  private void mustBeFound(Walk walk, String check, String type, String call, String instead)
+      throws Exception {
     planted.mustBeFound(
-        Walk.UPGRADES,
+        walk,
         check,
         Map.of(
             type,

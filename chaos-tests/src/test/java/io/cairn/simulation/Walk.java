@@ -14,6 +14,7 @@ public enum Walk {
   COMMANDS(2_000, seed -> cluster(seed, Often.COMMANDS)),
   DRILLS(200, seed -> cluster(seed, Often.DRILLS)),
   UPGRADES(1_000, seed -> cluster(seed, Often.UPGRADES)),
+  ROLLBACKS(1_000, seed -> cluster(seed, Often.ROLLBACKS)),
   GRAY(100, seed -> cluster(seed, Often.GRAY)),
   RESTORED_LOGS(300, seed -> cluster(seed, Often.RESTORED_LOGS)),
   MIRRORS(100, seed -> MirrorWalk.firstFailure(seed, 1, new TreeMap<>())),

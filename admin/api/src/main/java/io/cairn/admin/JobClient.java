@@ -226,6 +226,20 @@ public final class JobClient {
     return post("/rollback", calls.signedBody().put("version", version), Accepted.Job.class);
   }
 
+  /** Returns to a cut with these times for the probation, which {@link JobInfo#upgrade} shows. */
+  public Accepted.Job rollBackToCut(long version, Duration timeout, Optional<Duration> probation)
+      throws InterruptedException {
+    ObjectNode body =
+        calls.signedBody().put("version", version).put("timeoutMillis", timeout.toMillis());
+    probation.ifPresent(time -> body.put("probationMillis", time.toMillis()));
+    return post("/rollback", body, Accepted.Job.class);
+  }
+
+  /** Gives up the upgrade or rollback with this id. That is refused if it is done. */
+  public Accepted withdrawUpgrade(long upgrade) throws InterruptedException {
+    return command("/upgrade/withdraw", calls.signedBody().put("upgrade", upgrade));
+  }
+
   /** Checks whether {@link #rollBackToCut} would work, and changes nothing. */
   public CheckInfo checkRollbackToCut(long version) throws InterruptedException {
     return calls.postSlow(

@@ -16,6 +16,7 @@ import java.util.List;
  *     that matches its name's committed output has been deleted
  * @param returnsTo the number of the previous version to which a new version rolls back, or 0
  * @param irreversible whether the check has found that the old code cannot use the new state
+ * @param urgent whether an upgrade may start from a recent checkpoint if its cut is slow
  */
 public record Restore(
     boolean fresh,
@@ -23,7 +24,8 @@ public record Restore(
     List<String> dropState,
     boolean older,
     long returnsTo,
-    boolean irreversible) {
+    boolean irreversible,
+    boolean urgent) {
   /** Starts the job without state. */
   public static final Restore FRESH = new Restore(true, "", List.of(), false, 0, false);
 
@@ -37,6 +39,17 @@ public record Restore(
     dropState = List.copyOf(dropState);
   }
 
+  /** Creates a choice that is not urgent. */
+  public Restore(
+      boolean fresh,
+      String savepoint,
+      List<String> dropState,
+      boolean older,
+      long returnsTo,
+      boolean irreversible) {
+    this(fresh, savepoint, dropState, older, returnsTo, irreversible, false);
+  }
+
   /** Starts the job with state. */
   public Restore(String savepoint, List<String> dropState) {
     this(false, savepoint, dropState, false, 0, false);
@@ -44,20 +57,28 @@ public record Restore(
 
   /** Returns a copy that accepts, or does not accept, an older state. */
   public Restore withOlder(boolean accepted) {
-    return new Restore(fresh, savepoint, dropState, accepted, returnsTo, irreversible);
+    return new Restore(fresh, savepoint, dropState, accepted, returnsTo, irreversible, urgent);
   }
 
   /** Returns a copy for a rollback to this version, on today's state. */
   public Restore returningTo(long version) {
-    return new Restore(fresh, savepoint, dropState, older, version, irreversible);
+    return new Restore(fresh, savepoint, dropState, older, version, irreversible, urgent);
   }
 
   /** Returns a copy that records whether the change of the code cannot be reversed. */
   public Restore withIrreversible(boolean found) {
-    return new Restore(fresh, savepoint, dropState, older, returnsTo, found);
+    return new Restore(fresh, savepoint, dropState, older, returnsTo, found, urgent);
+  }
+
+  /** Returns a copy for an upgrade that does, or does not, give up a slow cut. */
+  public Restore withUrgent(boolean now) {
+    return new Restore(fresh, savepoint, dropState, older, returnsTo, irreversible, now);
   }
 
   void into(ObjectNode field) {
+    if (urgent) {
+      field.put("urgent", true);
+    }
     if (older) {
       field.put("older", true);
     }

@@ -190,6 +190,7 @@ final class Routes {
         "POST jobs/*/upgrade", given -> UpgradeCommands.upgrade(given, of.secrets, of.libraries));
     command("POST cluster/continue", JobCommands::continueAll);
     command("POST jobs/*/rollback", UpgradeCommands::rollBack);
+    command("POST jobs/*/upgrade/withdraw", UpgradeCommands::withdraw);
     command("POST jobs/*/stop", JobCommands::stop);
     command("POST jobs/*/rescale", JobCommands::rescale);
     command("POST jobs/*/restart", given -> JobCommands.restart(given, starts));

@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.rules.PendingDrain;
 import io.cairn.coordinator.checkpoint.rules.PendingStop;
 import io.cairn.coordinator.checkpoint.rules.PendingUpgrade;
 import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.rules.UpgradeCut;
 import io.cairn.coordinator.checkpoint.rules.UpgradeSteps;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -59,10 +60,13 @@ final class ChangeDuties {
     JobState job = change.job();
     if (change instanceof PendingUpgrade pending && change.phase() == JobChange.Phase.SWITCHED) {
       if (job.unfinishedProgress() == 0) {
-        long due = pending.upgrade().firstCheckpointElapsedMillis();
+        long due = UpgradeSteps.firstCheckpointElapsedMillis(job, pending.upgrade());
         CheckpointDuties.request(plan, job, CheckpointKind.PERIODIC, due);
       }
       return true;
+    }
+    if (job.versions().returning() != null) {
+      return true; // A return to a cut takes no checkpoint of the version that it leaves.
     }
     plan.wakeIn(Preparer.RENEW_MILLIS); // the progress of the copies is not an event in the log
     if (change.phase() == JobChange.Phase.REQUESTED && !isPrepared(plan, change)) {
@@ -90,7 +94,8 @@ final class ChangeDuties {
       return false;
     }
     if (change instanceof PendingUpgrade pending) {
-      return hasJars(view, pending);
+      return hasJars(view, pending)
+          && !UpgradeCut.awaitsSink(view.state(), job, pending.upgrade(), view.elapsedMillis());
     }
     // The request for a relocation cannot be undone, so the job must fit on the other agents.
     return !(change instanceof PendingDrain) || hasRoomElsewhere(plan, job);

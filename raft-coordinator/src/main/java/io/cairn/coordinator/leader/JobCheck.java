@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.value.Field;
@@ -68,6 +69,8 @@ public record JobCheck(
     Set<String> without = new TreeSet<>(dropped);
     CheckpointState cut = job == null ? null : job.checkpoint(job.newestCompleted());
     RestoreOrigin origin = job == null || cut != null ? null : job.savepoints().origin();
+    CutReturn back = job == null ? null : job.versions().returning();
+    origin = back == null ? origin : back.origin();
     if (origin != null) {
       job = state.job(origin.job());
       cut = job == null ? null : job.checkpoint(origin.savepoint());

@@ -33,6 +33,9 @@ final class VersionDuties {
   /** A version that shows signs of hanging gets this long to complete a checkpoint after all. */
   static final long LAST_CHANCE_MILLIS = 10_000;
 
+  /** An urgent change reads at most this much input again to avoid a slow cut. */
+  private static final long RECENT_MILLIS = 300_000;
+
   private VersionDuties() {}
 
   static void plan(Plan.Builder plan, JobState job) {
@@ -111,7 +114,16 @@ final class VersionDuties {
     long requested = open.get(0).requestedElapsedMillis();
     long waited = now - Math.max(requested, upgrade.sinceElapsedMillis());
     return waited >= upgrade.request().timeoutMillis()
-        || (now - requested >= LAST_CHANCE_MILLIS && (hasTimedOut(job) || isStuck(plan, job)));
+        || (now - requested >= LAST_CHANCE_MILLIS
+            && (isUrgent(job, upgrade, requested) || hasTimedOut(job) || isStuck(plan, job)));
+  }
+
+  /** A rollback does not wait for backpressure to end, if little input must be read again. */
+  private static boolean isUrgent(JobState job, Upgrade upgrade, long openSinceMillis) {
+    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    return upgrade.request().step().urgent()
+        && newest != null
+        && openSinceMillis - newest.endedElapsedMillis() <= RECENT_MILLIS;
   }
 
   /** Returns whether the last checkpoint that has ended in this attempt ran out of time. */

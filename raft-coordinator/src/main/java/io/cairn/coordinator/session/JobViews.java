@@ -36,7 +36,7 @@ final class JobViews {
             .setAttempt(ended ? 0 : job.attemptNumber().value())
             .setEnded(ended)
             .setSettledCheckpoint(job.settled().value())
-            .setCompletedCheckpoint(job.newestCompleted().value())
+            .setCompletedCheckpoint(job.continuesFrom().value())
             .setDraining(job.draining() || hasStopped(job))
             .setHalted(isHalted(job.status()));
     if (!ended && job.attempt() != null) {

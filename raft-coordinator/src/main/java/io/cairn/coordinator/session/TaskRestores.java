@@ -2,14 +2,17 @@ package io.cairn.coordinator.session;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.rules.RollbackRules;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.FormerVersion;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
@@ -64,7 +67,9 @@ final class TaskRestores {
       List<Integer> tasks) {
     CheckpointId from = attempt.restoreFrom();
     deploy.setNewCode(job.versions().starting() != null);
-    RestoreOrigin origin = job.savepoints().origin();
+    deploy.setKeepLaterTransactions(RollbackRules.needsLaterTransactions(job));
+    CutReturn back = job.versions().starting() == null ? null : job.versions().returning();
+    RestoreOrigin origin = back == null ? job.savepoints().origin() : back.origin();
     if (from.isNone() && origin != null) {
       return addOrigin(deploy, state, job, origin, tasks);
     }
@@ -95,7 +100,7 @@ final class TaskRestores {
    */
   private static boolean isCommitted(JobState job, CheckpointState cut) {
     FormerVersion writer = job.versions().of(cut.attempt());
-    return writer != null && writer.replaced() && cut.kind().isProgress();
+    return writer != null && writer.replaced() && !writer.abandoned() && cut.kind().isProgress();
   }
 
   /**
@@ -111,11 +116,18 @@ final class TaskRestores {
       dropped.addAll(writer.dropped());
     }
     Upgrade upgrade = job.versions().starting();
-    if (upgrade != null) {
+    CutReturn back = upgrade == null ? null : upgrade.toCut();
+    if (back != null) {
+      dropped = back.origin().dropped(); // It gets back what the later versions have dropped.
+    } else if (upgrade != null) {
       dropped.addAll(upgrade.request().dropped());
     }
     deploy.addAllDroppedStates(dropped.stream().filter(RestoreWish::isState).toList());
     return dropped;
+  }
+
+  private static boolean hasFinishedAt(JobState job, CheckpointState cut) {
+    return job.status() == JobStatus.FINISHED && job.newestCompleted().equals(cut.id());
   }
 
   private static boolean addOrigin(
@@ -134,7 +146,9 @@ final class TaskRestores {
         .setRestoreCheckpoint(cut.id().value())
         .setRestoreOtherJob(true)
         .setLeaveTransactions(origin.leavesTransactions())
-        .setTransactionsCommitted(isCommitted(source, cut))
+        .setTransactionsCommitted(
+            isCommitted(source, cut)
+                || (job.versions().returning() != null && hasFinishedAt(source, cut)))
         .setNewCode(deploy.getNewCode() || origin.unproven())
         .addAllDroppedStates(origin.droppedStates())
         .setRestoreRoot(

@@ -240,6 +240,10 @@ class OpenApiTest {
     valid("post", "/jobs/{job}/upgrade", admin.post("jobs/1/upgrade", version));
     assertTrue(admin.get("jobs/1").json().has("upgrade"));
     valid("get", "/jobs/{job}/versions", admin.get("jobs/1/versions"));
+    valid(
+        "post",
+        "/jobs/{job}/upgrade/withdraw",
+        admin.post("jobs/1/upgrade/withdraw", "{\"requestId\":\"never\",\"upgrade\":1}"));
     valid("get", "/jobs/{job}", admin.get("jobs/1"));
   }
 

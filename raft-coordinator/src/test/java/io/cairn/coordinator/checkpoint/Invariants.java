@@ -65,7 +65,7 @@ final class Invariants {
         require(job.id().value() > before.lastJob(), "job id used again: " + job.id());
       }
       if (!same(old, job)) {
-        jobs.computeIfAbsent(job.id(), id -> new JobInvariants()).check(old, event, job);
+        jobs.computeIfAbsent(job.id(), id -> new JobInvariants()).check(after, old, event, job);
         JobInvariants.checkSince(old, job, after.wallMillis());
         require(
             !job.budget().killsAgents() || job.status() == JobStatus.HELD || job.status().isEnded(),

@@ -11,6 +11,8 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.Checkpoints;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobCounters;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -80,14 +82,18 @@ final class JobInvariants {
     return all;
   }
 
-  void check(@Nullable JobState old, Event event, JobState job) {
+  void check(ClusterState state, @Nullable JobState old, Event event, JobState job) {
     if (old == null) {
       require(job.status() == JobStatus.SUBMITTED, "a new job is " + job.status());
     } else {
       checkGrowth(old, job);
       SalvageInvariants.check(old, job);
-      upgrades.check(old, job);
-      checkStatus(old, job);
+      upgrades.check(state, event, old, job);
+      // A job that was created for a return to a cut fails with that return, in any status.
+      CutReturn back = old.versions().returning();
+      if (back == null || !back.wasEnded() || job.status() != JobStatus.FAILED) {
+        checkStatus(old, job);
+      }
       for (CheckpointState gone : old.checkpoints().values()) {
         require(
             job.checkpoints().contains(gone.id())

@@ -57,12 +57,12 @@ final class PolicyInvariants {
 
   private static void checkNew(JobState old, Event event, CheckpointState checkpoint) {
     require(event instanceof Event.CheckpointRequest, "a checkpoint out of nothing");
-    CheckpointState newest = old.checkpoint(old.newestCompleted());
+    CheckpointState newest = old.checkpoint(old.continuesFrom());
     boolean lacking = newest != null && old.files().lacks(newest.segments());
     boolean full =
         ((Event.CheckpointRequest) event).full() || checkpoint.kind().isSavepoint() || lacking;
     require(
-        checkpoint.base().equals(full ? CheckpointId.NONE : old.newestCompleted()),
+        checkpoint.base().equals(full ? CheckpointId.NONE : old.continuesFrom()),
         "another base than was asked for");
     if (checkpoint.kind() == CheckpointKind.PERIODIC && old.versions().starting() == null) {
       CheckpointSchedule schedule = old.schedule();

@@ -5,104 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.event.MemberEvent;
 import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.rules.KeptCuts;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
-import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.StopMode;
-import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
-import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/**
- * The previous versions of a job. It retains two checkpoints, and has one task for each operator.
- */
-class RollbackTest {
-  private static final JobId JOB = new JobId(1);
-  private static final long DAY = 86_400_000;
-  private static final JobSpec OLD = retaining(Samples.pipeline("job", 1));
-  private static final JobSpec NEW = Samples.withJar(OLD, '2');
-
-  private final Scenario scenario =
-      Scenario.running(OLD).then(new MemberEvent.FormatRaised(RuleLevel.ROLLBACK));
-  private int requests;
-
-  private static JobSpec retaining(JobSpec spec) {
-    return spec.withPolicy(spec.policy().with(Setting.RETAINED, 2));
-  }
-
-  private long attempt() {
-    return scenario.job().attemptNumber().value();
-  }
-
-  private void checkpoints(int count) {
-    for (int i = 0; i < count; i++) {
-      scenario.completed(attempt(), scenario.job().counters().lastCheckpoint().value() + 1);
-    }
-  }
-
-  private void run() {
-    scenario.then(
-        Samples.start(1, attempt(), scenario.job().newestCompleted().value(), 3, Scenario.PLACE));
-    scenario.allRunning(attempt());
-  }
-
-  /** Takes a cut, and lets the new version complete one checkpoint. */
-  private void upgrade(JobSpec to, VersionStep step, String... dropped) {
-    var request = new UpgradeRequest(to, List.of(dropped), new TreeMap<>(), 20_000, "ada", 0, step);
-    scenario.then(new Event.UpgradeJob("request-" + ++requests, JOB, request));
-    long cut = scenario.job().counters().lastCheckpoint().value() + 1;
-    scenario.then(Samples.request(1, CheckpointKind.UPGRADE, "")).allAcked(attempt(), cut);
-    scenario.then(Samples.durable(1, cut)).then(Samples.committed(1, attempt(), 2, cut));
-    run();
-    checkpoints(1);
-    assertEquals(UpgradeStatus.DONE, scenario.job().versions().upgrade().status());
-  }
-
-  private void upgrade(String... dropped) {
-    upgrade(NEW, VersionStep.FORWARD, dropped);
-  }
-
-  private Outcome returnTo(long job, long version) {
-    return scenario
-        .then(new VersionEvent.ReturnToCut("request-" + ++requests, new JobId(job), version, "ada"))
-        .last();
-  }
-
-  private void cancel() {
-    scenario.then(new Event.StopJob("request-" + ++requests, JOB, StopMode.CANCEL));
-  }
-
-  private void set(Setting setting, long value) {
-    scenario.then(
-        new Event.SettingsChanged(
-            "request-" + ++requests, JOB, "ada", 0, new TreeMap<>(Map.of(setting, value))));
-  }
-
-  private List<Long> retained() {
-    return scenario.job().retained().stream().map(each -> each.id().value()).toList();
-  }
-
-  private VersionHistory history(long job) {
-    return scenario.state().existing(new JobId(job)).versions().history();
-  }
-
+/** The previous versions of a job, and the return to a cut as format level 13 has it. */
+class RollbackTest extends VersionsFixture {
   @Test
   void theCutOutlivesTheRetainedCheckpointsForADay() {
     set(Setting.RETAINED, 1);

@@ -3,9 +3,13 @@ package io.cairn.coordinator.checkpoint;
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 import static io.cairn.coordinator.checkpoint.Invariants.same;
 
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.JobHeld;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -15,6 +19,8 @@ import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +62,7 @@ final class UpgradeInvariants {
     return job.versions().done() > old.versions().done();
   }
 
-  void check(JobState old, JobState job) {
+  void check(ClusterState state, Event event, JobState old, JobState job) {
     boolean changed = !same(old.versions(), job.versions()) || !same(old.spec(), job.spec());
     for (CheckpointState checkpoint : job.checkpoints().values()) {
       boolean fresh = writers.putIfAbsent(checkpoint.id(), old.spec()) == null;
@@ -65,6 +71,9 @@ final class UpgradeInvariants {
           "checkpoint " + checkpoint.id() + " has lost the version that took it");
     }
     Upgrade was = old.versions().starting();
+    if (was != null && proven == null) {
+      proven = was.before(); // The job was created for a return to a cut.
+    }
     boolean completed = !job.newestCompleted().equals(old.newestCompleted());
     require(isDone(old, job) == (was != null && completed), "DONE is not the first checkpoint");
     require(!job.status().isEnded() || job.versions().inProgress() == null, "it outlives its job");
@@ -83,7 +92,7 @@ final class UpgradeInvariants {
       require(Slots.of(job).isEmpty(), "tasks of the other version run");
       if (was == null) {
         proven = old.spec();
-        checkDroppedSinks(old, job);
+        checkDroppedSinks(state, event, old, job);
       } else {
         // A job that waits for slots can be made smaller by the event that rolls it back.
         JobSpec back =
@@ -93,7 +102,24 @@ final class UpgradeInvariants {
     }
   }
 
-  private static void checkDroppedSinks(JobState old, JobState job) {
+  private static void checkDroppedSinks(
+      ClusterState state, Event event, JobState old, JobState job) {
+    Upgrade upgrade = job.versions().upgrade();
+    boolean waited =
+        state.elapsedMillis() - upgrade.requestedElapsedMillis()
+            >= upgrade.request().timeoutMillis();
+    boolean cannotRun =
+        old.status() == JobStatus.HELD
+            || event instanceof JobHeld
+            || (event instanceof Event.TaskStatusUpdate damage
+                && damage.phase() == TaskPhase.FAILED
+                && !damage.checkpoint().isNone())
+            || old.budget().counted() >= old.policy().get(Setting.MAX_RESTARTS);
+    if (state.hasLevel(RuleLevel.SAFE_CHANGES)
+        && upgrade.request().step().returnsTo() == 0
+        && (waited || cannotRun)) {
+      return; // The user has dropped these sinks, and they have had their chance.
+    }
     JobGraph graph = old.spec().graph();
     for (int task : graph.sinks()) {
       String sink = graph.operatorOf(task).id();

@@ -47,6 +47,10 @@ final class UpgradeMoves {
     if (KeptCuts.dueElapsedMillis(state, job) <= state.elapsedMillis()) {
       return new VersionEvent.CutExpired(job.id());
     }
+    if (upgrade != null && state.hasLevel(RuleLevel.SAFE_CHANGES) && random.nextInt(60) == 0) {
+      return new VersionEvent.UpgradeWithdrawn(
+          requestId, job.id(), upgrade.id() - random.nextInt(2), "ada");
+    }
     Event other = ofVersions(job, requestId);
     if (other != null) {
       return other;

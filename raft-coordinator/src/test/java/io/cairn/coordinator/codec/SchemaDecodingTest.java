@@ -32,6 +32,7 @@ import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.CommittedOutput;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -39,6 +40,7 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.RequestLog;
+import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
@@ -206,14 +208,25 @@ class SchemaDecodingTest {
     var previous =
         new PreviousVersion(2, job.spec(), job.id(), new CheckpointId(1), names, 5, 6, 1, true);
     Upgrade upgrade =
-        job.versions().upgrade().withProbation(new Probation(7, names)).withCutGivenUp(true);
+        job.versions()
+            .upgrade()
+            .withProbation(new Probation(7, names))
+            .withCutGivenUp(true)
+            .withStateUnfit(true)
+            .withRequestedElapsedMillis(3)
+            .withToCut(
+                new CutReturn(
+                    new RestoreOrigin(job.id(), new CheckpointId(1), names, false), true, true));
     return job.withVersions(
-        job.versions().with(upgrade).with(new VersionHistory(List.of(previous))));
+        job.versions()
+            .continuing(Attempt.NONE)
+            .with(upgrade)
+            .with(new VersionHistory(List.of(previous))));
   }
 
   private static List<Event> eventsOfVersions(JobId job, JobGraph graph) {
     Attempt attempt = new Attempt(1);
-    var back = new VersionStep(1, true);
+    var back = new VersionStep(1, true, true);
     return List.of(
         new Event.UpgradeJob(
             "back",
@@ -233,7 +246,8 @@ class SchemaDecodingTest {
         new VersionEvent.OperatorsTried(job, attempt, List.of("read")),
         new VersionEvent.CutGivenUp(job, attempt),
         new VersionEvent.CutExpired(job),
-        new VersionEvent.ReturnToCut("cut", job, 1, "ada"));
+        new VersionEvent.UpgradeWithdrawn("never", job, 1, "ada"),
+        new VersionEvent.ReturnToCut("cut", job, 1, "ada", 9, 8));
   }
 
   /** The life of one job, with fields that a short walk cannot be relied on to reach. */

@@ -42,16 +42,14 @@ class VersionDutiesTest {
   }
 
   private void request(long timeoutMillis, String... dropped) {
+    request(VersionStep.FORWARD, timeoutMillis, dropped);
+  }
+
+  private void request(VersionStep step, long timeoutMillis, String... dropped) {
     JobSpec to = Samples.withJar(scenario.job().spec(), '2');
     var request =
         new UpgradeRequest(
-            to,
-            List.of(dropped),
-            new TreeMap<>(),
-            timeoutMillis,
-            "ada",
-            PROBATION,
-            VersionStep.FORWARD);
+            to, List.of(dropped), new TreeMap<>(), timeoutMillis, "ada", PROBATION, step);
     assertTrue(scenario.apply(new Event.UpgradeJob("up", Scenario.JOB, request)).isAccepted());
   }
 
@@ -217,14 +215,24 @@ class VersionDutiesTest {
 
   @Test
   void aSinkThatIsDroppedAndHasNotCommittedKeepsTheOldVersion() {
-    request(1_000, "out");
+    request(new VersionStep(1, false), 1_000, "out");
     scenario.request(CheckpointKind.UPGRADE);
     scenario.elapse(60_000);
     lead(0);
     timeOut(2);
 
     assertEquals(UpgradeStatus.ROLLED_BACK, upgrade().status());
-    assertTrue(upgrade().reason().endsWith("keep that sink in this upgrade"), upgrade()::reason);
+    assertTrue(upgrade().reason().endsWith("--drop-state out"), upgrade()::reason);
+  }
+
+  @Test
+  void anUrgentRollbackDoesNotWaitForASlowCut() {
+    request(new VersionStep(1, false, true), 600_000);
+    scenario.request(CheckpointKind.UPGRADE);
+    lead(VersionDuties.LAST_CHANCE_MILLIS);
+    assertEquals(UpgradeStatus.CUTTING, upgrade().status());
+    lead(0);
+    assertReplaced();
   }
 
   private void timeOut(long checkpoint) {

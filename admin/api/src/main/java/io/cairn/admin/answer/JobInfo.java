@@ -173,6 +173,12 @@ public record JobInfo(
    * @param cutGivenUp whether the old version hung, so that its newest checkpoint became the cut
    * @param probation the work of the new version before its first checkpoint; only if the upgrade
    *     is STARTING or DONE, and has a probation
+   * @param toCut whether the previous version starts from its own cut. The field {@code cut} then
+   *     is the checkpoint at which the job was left
+   * @param waitsFor the unfinished work that keeps the new version from starting, and the remedy;
+   *     absent if there is none
+   * @param stateUnfit whether it was rolled back because the new version could not take over the
+   *     state
    */
   public record Upgrade(
       long id,
@@ -184,7 +190,10 @@ public record JobInfo(
       String who,
       @JsonInclude(NON_DEFAULT) long returnsTo,
       @JsonInclude(NON_DEFAULT) boolean cutGivenUp,
-      @JsonInclude(NON_NULL) @Nullable Probation probation) {
+      @JsonInclude(NON_NULL) @Nullable Probation probation,
+      @JsonInclude(NON_DEFAULT) boolean toCut,
+      @JsonInclude(NON_NULL) @Nullable String waitsFor,
+      @JsonInclude(NON_DEFAULT) boolean stateUnfit) {
     /** Returns whether the upgrade is neither done nor rolled back. */
     public boolean inProgress() {
       return Set.of("PREPARING", "CUTTING", "STARTING").contains(status);

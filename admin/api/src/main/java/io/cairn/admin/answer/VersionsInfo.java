@@ -6,6 +6,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,12 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param returnedTo the version to which the last change of the code rolled back; absent if that
  *     change was no rollback
  * @param previous the earlier versions that are kept, newest first
+ * @param committed for each sink, the checkpoint up to which its tasks have confirmed their output
+ *     since they last started, or 0
+ * @param safeChanges whether the cluster can withdraw an upgrade, and gives a return to a cut a
+ *     probation. That needs format level 14
  */
 public record VersionsInfo(
     long present,
     String jarSha256,
     @JsonInclude(NON_DEFAULT) long returnedTo,
-    List<Previous> previous) {
+    List<Previous> previous,
+    SortedMap<String, Long> committed,
+    boolean safeChanges) {
   /**
    * A version that the job has had.
    *

@@ -3,6 +3,7 @@ package io.cairn.cli.admin;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminClient;
 import io.cairn.admin.AdminException;
+import io.cairn.admin.JobClient;
 import io.cairn.admin.JobRequest;
 import io.cairn.admin.Restore;
 import io.cairn.admin.answer.Accepted;
@@ -15,6 +16,7 @@ import io.cairn.cli.wanted.Deployments;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,19 +92,77 @@ final class ChangeSteps {
     warn(answer.warnings(), result);
     result.put("jobId", answer.jobId());
     if (options.waits()) {
-      int unused = JobStart.follow(admin, spec, answer.jobId(), JobStart.LONGEST_RESTORE);
+      awaitStart(answer.jobId(), 0);
+    }
+  }
+
+  /** Waits until a job runs, or says what it waits for. Its restarts so far do not count. */
+  void awaitStart(long jobId, long restarts) throws InterruptedException {
+    Duration timeout = Duration.ofSeconds(options.timeoutSeconds());
+    int unused =
+        JobStart.follow(
+            admin,
+            spec,
+            jobId,
+            Collections.max(List.of(timeout, JobStart.LONGEST_RESTORE)),
+            restarts);
+    JobInfo job = client.job(jobId).info();
+    if (job.state().equals("DEPLOYING") && job.lastCompleted() == 0) {
+      throw new CliException(
+          ExitCode.FAILED,
+          "%s has not started; the cluster goes on, see 'cairn job show %s'"
+              .formatted(job.name(), job.name()));
     }
   }
 
   void upgrade(long jobId, JobRequest version, ObjectNode result) throws InterruptedException {
+    long id = begin(jobId, version, result);
+    if (options.waits()) {
+      report(watch.upgraded(jobId, id), id, result);
+    }
+  }
+
+  /** Requests an upgrade, and returns its id. */
+  long begin(long jobId, JobRequest version, ObjectNode result) throws InterruptedException {
     Duration timeout = Duration.ofSeconds(options.timeoutSeconds());
     long id = client.job(jobId).upgrade(version, timeout, probation).id();
     result.putObject("upgrade").put("id", id);
     if (!options.waits()) {
       say(List.of("upgrade " + id + " has begun; 'cairn job show' has its state"));
-      return;
     }
-    JobInfo job = watch.upgraded(jobId, id);
+    return id;
+  }
+
+  /** Gives an upgrade up, and returns false if it was done first. */
+  boolean withdraw(long jobId, long id) throws InterruptedException {
+    JobClient job = client.job(jobId);
+    if (job.versions().safeChanges()) {
+      try {
+        job.withdrawUpgrade(id);
+        return true;
+      } catch (AdminException e) {
+        JobInfo.Upgrade now = job.info().upgrade();
+        if (now == null || now.id() != id || !now.status().equals("DONE")) {
+          throw e;
+        }
+        return false;
+      }
+    }
+    // At an older format level, only a restart of the new version ends an upgrade.
+    if (has(
+        watch.until(jobId, now -> !ChangeWatch.isUpgrading(now) || has(now, "STARTING")),
+        "STARTING")) {
+      job.restart();
+    }
+    return has(watch.upgraded(jobId, id), "ROLLED_BACK");
+  }
+
+  private static boolean has(JobInfo job, String status) {
+    return job.upgrade() != null && job.upgrade().status().equals(status);
+  }
+
+  /** Shows the outcome of an upgrade that has ended, and ends the command unless it is done. */
+  void report(JobInfo job, long id, ObjectNode result) {
     if (job.upgrade() == null || job.upgrade().id() != id) {
       throw new CliException(
           ExitCode.FAILED,
@@ -114,6 +174,15 @@ final class ChangeSteps {
   }
 
   static void requireDone(JobInfo job) {
+    if (job.upgrade() != null && job.upgrade().returnsTo() != 0 && !has(job, "DONE")) {
+      throw new CliException(
+          ExitCode.FAILED,
+          "the rollback to version %d was given up, and the job %s: %s"
+              .formatted(
+                  job.upgrade().returnsTo(),
+                  job.hasEnded() ? "keeps its state" : "goes on as before",
+                  job.upgrade().reason()));
+    }
     if (job.upgrade() != null && !job.upgrade().status().equals("DONE")) {
       throw new CliException(
           ExitCode.FAILED,

@@ -5,8 +5,13 @@ import io.cairn.admin.answer.JobInfo;
 import io.cairn.admin.answer.MoveInfo;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until a job's upgrade, rescale or stop has ended. The cluster carries them through by
@@ -36,6 +41,62 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
   JobInfo upgraded(long id, long upgrade) throws InterruptedException {
     return until(
         id, job -> job.upgrade() == null || job.upgrade().id() != upgrade || !isUpgrading(job));
+  }
+
+  /**
+   * Waits until an upgrade has switched to its new version, or has ended. Returns what blocks it
+   * instead, once that has lasted too long. A job in a restart loop is blocked only now and then,
+   * so the times are summed up.
+   *
+   * @param work how long the upgrade may wait for unfinished work
+   * @param cut how long its cut may take, if that has a limit
+   */
+  Optional<String> blocked(long id, long upgrade, Duration work, Optional<Duration> cut)
+      throws InterruptedException {
+    AtomicLong waited = new AtomicLong();
+    AtomicLong cutting = new AtomicLong();
+    JobInfo job =
+        until(
+            id,
+            seen -> {
+              JobInfo.Upgrade now = beforeSwitch(seen, upgrade);
+              if (now == null) {
+                return true;
+              }
+              return now.waitsFor() != null
+                  ? waited.addAndGet(POLL_MILLIS) > work.toMillis()
+                  : now.status().equals("CUTTING")
+                      && cut.isPresent()
+                      && cutting.addAndGet(POLL_MILLIS) > cut.get().toMillis();
+            });
+    return Optional.ofNullable(beforeSwitch(job, upgrade))
+        .map(
+            now ->
+                Objects.requireNonNullElse(
+                    now.waitsFor(), "the present version is too slow to finish its records"));
+  }
+
+  private static JobInfo.@Nullable Upgrade beforeSwitch(JobInfo job, long id) {
+    JobInfo.Upgrade now = job.upgrade();
+    return now != null && now.id() == id && now.inProgress() && !now.status().equals("STARTING")
+        ? now
+        : null;
+  }
+
+  /** A condition on a job, which may ask the cluster for more. */
+  interface Condition {
+    boolean holds(JobInfo job) throws InterruptedException;
+  }
+
+  /** Waits for a condition without any output, and returns the job even if the time has run out. */
+  JobInfo atMost(long id, Duration limit, Condition done) throws InterruptedException {
+    for (long waited = 0; ; waited += POLL_MILLIS) {
+      JobInfo job = client.job(id).info();
+      if (waited >= limit.toMillis() || done.holds(job)) {
+        return job;
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
   }
 
   /** Waits until the job meets a condition, and returns it. */
@@ -76,7 +137,7 @@ record ChangeWatch(AdminClient client, int timeoutSeconds, Consumer<String> prog
     }
     String upgrade = "upgrade " + job.upgrade().id() + ": ";
     return switch (job.upgrade().status()) {
-      case "PREPARING" -> upgrade + "agents fetch the new version; the old one keeps running";
+      case "PREPARING" -> upgrade + UpgradeLines.preparing(job.upgrade());
       case "CUTTING" -> upgrade + "the old version takes its last checkpoint";
       case "STARTING" -> upgrade + UpgradeLines.starting(job.upgrade());
       default -> "rescaling";

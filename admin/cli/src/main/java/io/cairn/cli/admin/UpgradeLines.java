@@ -21,12 +21,17 @@ final class UpgradeLines {
             .formatted(
                 upgrade.id(),
                 upgrade.who(),
-                upgrade.returnsTo() == 0 ? "" : ", back to version " + upgrade.returnsTo(),
+                upgrade.returnsTo() == 0
+                    ? ""
+                    : (upgrade.toCut() ? ", back to the cut of version " : ", back to version ")
+                        + upgrade.returnsTo(),
                 upgrade.status(),
                 upgrade.cut() == 0 ? "" : ", cut at checkpoint " + upgrade.cut()));
     JobInfo.Probation probation = upgrade.probation();
     if (!upgrade.reason().isEmpty()) {
       lines.add("not upgraded: " + upgrade.reason());
+    } else if (upgrade.waitsFor() != null) {
+      lines.add("waits: " + upgrade.waitsFor());
     } else if (probation != null && !probation.hadInput()) {
       lines.add(
           upgrade.inProgress()
@@ -34,6 +39,16 @@ final class UpgradeLines {
               : "probation: accepted without any input");
     }
     return lines;
+  }
+
+  /** Says what an upgrade that is PREPARING waits for. */
+  static String preparing(JobInfo.Upgrade upgrade) {
+    if (upgrade.toCut()) {
+      return "the sinks commit the newest checkpoint";
+    }
+    return upgrade.waitsFor() == null
+        ? "agents fetch the new version; the old one keeps running"
+        : "the old version has unfinished work, which 'cairn job show' names";
   }
 
   /** Says what the new version of an upgrade that is STARTING has to do. */

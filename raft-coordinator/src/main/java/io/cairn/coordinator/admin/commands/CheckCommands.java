@@ -120,10 +120,8 @@ public final class CheckCommands {
           JobState back = Objects.requireNonNullElse(step.next().jobNamed(job.spec().name()), job);
           PreviousVersion old = job.versions().history().version(version);
           List<String> lacking = old == null ? List.of() : List.copyOf(old.lacking());
-          return ask(
-              step,
-              back.spec(),
-              () -> JobCheck.of(step.next(), back.id(), back.spec().graph(), lacking));
+          JobSpec spec = old == null ? back.spec() : old.spec();
+          return ask(step, spec, () -> JobCheck.of(step.next(), back.id(), spec.graph(), lacking));
         });
   }
 

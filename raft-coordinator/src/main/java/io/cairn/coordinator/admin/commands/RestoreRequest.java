@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *     states as {@code OPERATOR/STATE}
  * @param returnsTo the number of the previous version to which the job is rolled back, or 0
  * @param irreversible whether the check has found that the old code cannot use the new state
+ * @param urgent whether an upgrade may start from a recent checkpoint if its cut is slow
  */
 record RestoreRequest(
     boolean fresh,
@@ -37,14 +38,18 @@ record RestoreRequest(
     @OptionalField String savepoint,
     @OptionalField List<String> dropState,
     @OptionalField long returnsTo,
-    boolean irreversible) {
+    boolean irreversible,
+    boolean urgent) {
   private static final Pattern NAMED = Pattern.compile("([^/]+)/([a-z0-9][a-z0-9-]{0,63})");
   private static final Pattern PATH =
       Pattern.compile("/?jobs/([0-9]{1,18})/savepoints/([a-z0-9-]{1,64})-([0-9]{1,18})/?");
 
   /** Returns the step. A cluster that keeps no versions needs no mark of an irreversible change. */
   VersionStep step(ClusterState state) {
-    return new VersionStep(returnsTo, irreversible && state.hasLevel(RuleLevel.ROLLBACK));
+    return new VersionStep(
+        returnsTo,
+        irreversible && state.hasLevel(RuleLevel.ROLLBACK),
+        urgent && state.hasLevel(RuleLevel.SAFE_CHANGES));
   }
 
   /**

@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.http.Body;
 import io.cairn.coordinator.http.Body.OptionalField;
@@ -94,17 +95,51 @@ public final class UpgradeCommands {
   }
 
   /** The body of a request to return to a cut, and of its check. */
-  record Rollback(long version) {}
+  record Rollback(
+      long version,
+      @OptionalField @Nullable Long timeoutMillis,
+      @OptionalField @Nullable Long probationMillis) {
+
+    /** A cluster at an older format level returns without a probation, and needs no times. */
+    Event event(ClusterState state, String requestId, JobId job, String who) {
+      long timeout =
+          timeoutMillis == null ? UpgradeRequest.DEFAULT_RETURN_TIMEOUT_MILLIS : timeoutMillis;
+      long probation =
+          probationMillis == null ? UpgradeRequest.DEFAULT_PROBATION_MILLIS : probationMillis;
+      UpgradeRequest.checkTimes(timeout, probation);
+      return state.hasLevel(RuleLevel.SAFE_CHANGES)
+          ? new VersionEvent.ReturnToCut(requestId, job, version, who, timeout, probation)
+          : new VersionEvent.ReturnToCut(requestId, job, version, who);
+    }
+  }
+
+  /** The body of a withdrawal. The id keeps a late request from hitting the next upgrade. */
+  private record Withdrawal(long upgrade) {}
+
+  /** Gives up an upgrade or a rollback that is not done yet. */
+  public static CompletableFuture<Reply> withdraw(Command command) {
+    Body body = command.body();
+    Event event =
+        new VersionEvent.UpgradeWithdrawn(
+            body.requestId(),
+            command.job().id(),
+            body.as(Withdrawal.class).upgrade(),
+            body.whoOr("unknown"));
+    return command.propose(event, id -> new Accepted());
+  }
 
   /** Returns a job to the code and the cut of a previous version. */
   public static CompletableFuture<Reply> rollBack(Command command) {
     Body body = command.body();
     Event event =
-        new VersionEvent.ReturnToCut(
-            body.requestId(),
-            command.job().id(),
-            body.as(Rollback.class).version(),
-            body.whoOr("unknown"));
+        JobCommands.checked(
+            () ->
+                body.as(Rollback.class)
+                    .event(
+                        command.replica().state(),
+                        body.requestId(),
+                        command.job().id(),
+                        body.whoOr("unknown")));
     return command.propose(event, id -> new Accepted.Job(id, List.of()));
   }
 }

@@ -116,8 +116,8 @@ final class JobJson {
    * The objects of the replicated state from which a job's JSON is built.
    *
    * @param state the whole cluster state, or null if the JSON depends only on the job. The cluster
-   *     state is needed if the job waits for slots, or if its checkpoint interval is adjusted over
-   *     time
+   *     state is needed if the job waits for slots or for the cut of an upgrade, or if its
+   *     checkpoint interval is adjusted over time
    * @param failing whether the job is failing, which depends on the time
    * @param placement the placement as JSON; only in the answer about a single job
    */
@@ -129,7 +129,7 @@ final class JobJson {
       @Nullable Json placement)
       implements JsonCache.Inputs {
     static Inputs of(ClusterState state, JobState job, @Nullable Json placement) {
-      boolean alone = !waits(job) && !job.policy().hasGoal();
+      boolean alone = !waits(job) && !job.policy().hasGoal() && job.versions().pending() == null;
       FailingJob failing = FailingJob.of(job, System.currentTimeMillis());
       return new Inputs(job, state.members().format(), alone ? null : state, failing, placement);
     }
@@ -199,7 +199,7 @@ final class JobJson {
         rescale(job),
         StopJson.of(job),
         scaling(job, inputs.failing()),
-        UpgradeJson.of(job),
+        UpgradeJson.of(state, job),
         copies == null ? null : copies.standby(),
         copies == null ? null : copies.move(),
         job.spec().graph().operators().stream()

@@ -2,6 +2,8 @@ package io.cairn.coordinator.admin.views;
 
 import io.cairn.admin.answer.JobInfo;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.rules.UpgradeSteps;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class UpgradeJson {
   private UpgradeJson() {}
 
-  static JobInfo.@Nullable Upgrade of(JobState job) {
+  static JobInfo.@Nullable Upgrade of(@Nullable ClusterState state, JobState job) {
     Upgrade upgrade = job.versions().upgrade();
     return upgrade == null
         ? null
@@ -28,7 +30,10 @@ final class UpgradeJson {
             upgrade.request().who(),
             upgrade.request().step().returnsTo(),
             upgrade.cutGivenUp(),
-            probation(upgrade));
+            probation(upgrade),
+            upgrade.toCut() != null,
+            state == null ? null : UpgradeSteps.waitsFor(state, job),
+            upgrade.stateUnfit());
   }
 
   private static JobInfo.@Nullable Probation probation(Upgrade upgrade) {

@@ -5,14 +5,18 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.KeptCuts;
 import io.cairn.coordinator.checkpoint.rules.NameHistory;
 import io.cairn.coordinator.checkpoint.rules.RollbackRules;
+import io.cairn.coordinator.checkpoint.rules.UpgradeCut;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Describes the previous versions of a job for the HTTP API. */
 final class VersionsJson {
@@ -24,7 +28,16 @@ final class VersionsJson {
     history.previous().forEach(version -> previous.add(0, of(state, version)));
     Upgrade starting = job.versions().starting();
     JobSpec proven = starting == null ? job.spec() : starting.before();
-    return new VersionsInfo(history.present(), proven.jarSha256(), history.returnedTo(), previous);
+    SortedMap<String, Long> committed = new TreeMap<>();
+    UpgradeCut.committed(job)
+        .forEach((sink, checkpoint) -> committed.put(sink, checkpoint.value()));
+    return new VersionsInfo(
+        history.present(),
+        proven.jarSha256(),
+        history.returnedTo(),
+        previous,
+        committed,
+        state.hasLevel(RuleLevel.SAFE_CHANGES));
   }
 
   private static VersionsInfo.Previous of(ClusterState state, PreviousVersion version) {

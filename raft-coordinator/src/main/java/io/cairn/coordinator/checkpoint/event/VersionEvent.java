@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.event;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -34,12 +35,38 @@ public sealed interface VersionEvent extends Event.OfVersions {
   /**
    * A user returns a job to a previous version, and to the state that this version had at its cut.
    * The outcome has the id of the job that runs it, which may be a new one.
+   *
+   * @param timeoutMillis the time limit of the probation, or 0 for the defaults of both times
+   * @param probationMillis how long the previous version waits for input
    */
   @Field(value = 48, level = RuleLevel.ROLLBACK, feature = "a rollback")
   record ReturnToCut(
-      @Field(1) String requestId, @Field(2) JobId job, @Field(3) long version, @Field(4) String who)
+      @Field(1) String requestId,
+      @Field(2) JobId job,
+      @Field(3) long version,
+      @Field(4) String who,
+      @Field(value = 5, level = RuleLevel.SAFE_CHANGES) long timeoutMillis,
+      @Field(value = 6, level = RuleLevel.SAFE_CHANGES) long probationMillis)
       implements VersionEvent, Asked {
     public ReturnToCut {
+      Text.asked(requestId, who);
+      if (timeoutMillis != 0) {
+        UpgradeRequest.checkTimes(timeoutMillis, probationMillis);
+      }
+    }
+
+    /** Creates a request with the default times. */
+    public ReturnToCut(String requestId, JobId job, long version, String who) {
+      this(requestId, job, version, who, 0, 0);
+    }
+  }
+
+  /** A user gives up the upgrade with this id, unless it is done. */
+  @Field(value = 81, level = RuleLevel.SAFE_CHANGES, feature = "withdrawing an upgrade")
+  record UpgradeWithdrawn(
+      @Field(1) String requestId, @Field(2) JobId job, @Field(3) long upgrade, @Field(4) String who)
+      implements VersionEvent, Asked {
+    public UpgradeWithdrawn {
       Text.asked(requestId, who);
     }
   }

@@ -63,9 +63,9 @@ public final class AttemptRules {
   private static AttemptState deploying(JobState job, Attempt number, List<Placement> placement) {
     AttemptState before = job.attempt();
     if (before != null && before.isPartlyDown()) {
-      return before.next(number, job.newestCompleted(), placement, job.spec().graph());
+      return before.next(number, job.continuesFrom(), placement, job.spec().graph());
     }
-    AttemptState fresh = AttemptState.deploying(number, job.newestCompleted(), placement);
+    AttemptState fresh = AttemptState.deploying(number, job.continuesFrom(), placement);
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     return newest != null && newest.kind() == CheckpointKind.FINAL_SAVEPOINT
         ? fresh.withFinalCompleted(newest.id())

@@ -111,10 +111,10 @@ public final class CheckpointRules {
    * base either.
    */
   private static CheckpointId base(JobState job) {
-    CheckpointState newest = job.checkpoint(job.newestCompleted());
+    CheckpointState newest = job.checkpoint(job.continuesFrom());
     return newest != null && (newest.kind().isSavepoint() || job.files().lacks(newest.segments()))
         ? CheckpointId.NONE
-        : job.newestCompleted();
+        : job.continuesFrom();
   }
 
   private static @Nullable String obstacle(ClusterState state, JobState job, CheckpointKind kind) {

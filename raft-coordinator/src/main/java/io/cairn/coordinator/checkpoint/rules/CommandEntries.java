@@ -50,6 +50,8 @@ final class CommandEntries {
           blank, upgrade.to().who(), upgrade.to().step().returnsTo() > 0 ? "roll back" : "upgrade");
     } else if (event instanceof VersionEvent.ReturnToCut back) {
       return said(blank, back.who(), "roll back to the cut of version " + back.version());
+    } else if (event instanceof VersionEvent.UpgradeWithdrawn withdrawn) {
+      return said(blank, withdrawn.who(), "withdraw upgrade " + withdrawn.upgrade());
     } else if (event instanceof Event.CheckpointRequest request) {
       return said(
           blank,

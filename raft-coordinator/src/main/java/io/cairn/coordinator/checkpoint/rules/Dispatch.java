@@ -66,6 +66,7 @@ public final class Dispatch {
     on(OldLogEvent.AdoptionEnded.class, OldLogRules::adoptionEnded);
     once(OldLogEvent.JobsContinued.class, "continue", OldLogRules::continued);
     once(VersionEvent.ReturnToCut.class, "rollback", ofJob(RollbackRules::returnToCut));
+    once(VersionEvent.UpgradeWithdrawn.class, "withdrawal", ofJob(UpgradeRules::withdraw));
     once(Event.SubmitJob.class, Requests.SUBMIT, SubmitRules::submit);
     once(Event.RestoreJob.class, Requests.RESTORE, ForeignRules::restore);
     once(Event.StopJob.class, "stop", ofJob(JobRules::stop));

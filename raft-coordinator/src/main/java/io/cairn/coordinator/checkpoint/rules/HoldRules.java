@@ -81,6 +81,7 @@ public final class HoldRules {
       return List.of();
     }
     return job.retained().stream()
+        .filter(each -> !job.versions().isAbandoned(each.attempt()))
         .map(CheckpointState::id)
         .filter(id -> id.compareTo(job.newestCompleted()) < 0)
         .toList();

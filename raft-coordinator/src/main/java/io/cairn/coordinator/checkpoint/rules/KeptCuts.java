@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.setting.Setting;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
@@ -36,6 +37,10 @@ public final class KeptCuts {
 
   /** Returns whether a checkpoint stays although the policy does not retain it. */
   static boolean keeps(ClusterState state, JobState job, CheckpointId checkpoint) {
+    CutReturn back = job.versions().returning();
+    if (back != null && back.checkpointOf(job.id()).equals(checkpoint)) {
+      return true;
+    }
     Upgrade upgrade = job.versions().starting();
     if (upgrade != null && upgrade.cut().equals(checkpoint)) {
       return state.hasLevel(RuleLevel.ROLLBACK); // It is about to enter the history.

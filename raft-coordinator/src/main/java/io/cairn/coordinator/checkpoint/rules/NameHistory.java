@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.state.CommittedOutput;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.ForgottenName;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -172,8 +173,10 @@ public record NameHistory(
     JobState job = source();
     CheckpointId limit = output == null ? CheckpointId.NONE : output.checkpoint();
     while (job != null) {
+      JobVersions versions = job.versions();
       Optional<CheckpointState> best =
           job.completed().stream()
+              .filter(checkpoint -> !versions.isAbandoned(checkpoint.attempt()))
               .filter(checkpoint -> checkpoint.id().compareTo(limit) < 0)
               .max(
                   Comparator.comparing((CheckpointState each) -> each.kind().isProgress())

@@ -49,7 +49,7 @@ public record PendingUpgrade(@Override JobState job, Upgrade upgrade) implements
     boolean first = kind == CheckpointKind.PERIODIC || kind == CheckpointKind.FINAL;
     boolean admitted =
         switch (phase()) {
-          case REQUESTED -> kind != CheckpointKind.RELOCATION;
+          case REQUESTED -> upgrade.toCut() == null && kind != CheckpointKind.RELOCATION;
           case CUTTING -> false;
           // A savepoint of the new version would outlive a rollback.
           case SWITCHED -> first && job.unfinishedProgress() == 0;

@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
@@ -253,6 +254,10 @@ final class RestoreRules {
    */
   static @Nullable JobState user(ClusterState state, JobId job, Predicate<CheckpointId> cut) {
     for (JobState other : state.jobs().values()) {
+      CutReturn back = other.versions().returning();
+      if (back != null && back.origin().job().equals(job) && cut.test(back.origin().savepoint())) {
+        return other;
+      }
       RestoreOrigin origin = other.savepoints().origin();
       if (origin != null
           && origin.job().equals(job)

@@ -7,25 +7,39 @@ import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.FormerVersion;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.JobVersions;
+import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.PreviousVersion;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
+import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
+import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
 import io.cairn.coordinator.checkpoint.state.VersionHistory;
 import io.cairn.coordinator.checkpoint.state.VersionStep;
+import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules that return a job to a {@link PreviousVersion} together with the state of its cut. The
  * output since the cut is committed again. A rollback that keeps today's state needs no rules of
  * its own, because it is an upgrade to the old code.
+ *
+ * <p>From format level {@value RuleLevel#SAFE_CHANGES} on, a return to a cut is an upgrade too,
+ * with a {@link CutReturn}. It takes no cut of its own, because the version that it leaves may be
+ * unable to. That version goes on from its newest checkpoint if the probation fails.
  */
 public final class RollbackRules {
   private RollbackRules() {}
@@ -37,6 +51,20 @@ public final class RollbackRules {
     return job != null && cut != null && cut.status() == CheckpointStatus.COMPLETED
         ? new NameHistory.Stored(job, cut)
         : null;
+  }
+
+  /** Returns whether the job may yet go back to a checkpoint that it has left uncommitted. */
+  public static boolean needsLaterTransactions(JobState job) {
+    Upgrade upgrade = job.versions().upgrade();
+    if (upgrade == null
+        || upgrade.toCut() == null
+        || upgrade.status() == UpgradeStatus.ROLLED_BACK) {
+      return false;
+    }
+    CheckpointState left = job.checkpoint(upgrade.cut());
+    return upgrade.toCut().uncommitted()
+        && left != null
+        && left.status() == CheckpointStatus.COMPLETED;
   }
 
   static Verdict returnToCut(ClusterState state, VersionEvent.ReturnToCut event) {
@@ -63,9 +91,141 @@ public final class RollbackRules {
         "rolled back to version %d and %s%s"
             .formatted(
                 version.number(), cut.shown(), event.who().isEmpty() ? "" : " by " + event.who());
+    if (state.hasLevel(RuleLevel.SAFE_CHANGES)) {
+      return onProbation(state, job, version, cut, event);
+    }
     return job.status().isEnded() || !version.job().equals(job.id())
         ? asNewJob(state, job, version, cut, reason)
         : inPlace(state, job, version, reason);
+  }
+
+  private static Verdict onProbation(
+      ClusterState state,
+      JobState job,
+      PreviousVersion version,
+      NameHistory.Stored cut,
+      VersionEvent.ReturnToCut event) {
+    RestoreRules.Resolved from = resolve(state, version, cut);
+    RestoreOrigin origin = from.origin();
+    if (origin == null) {
+      return Verdict.rejected(state, from.code(), from.why());
+    }
+    boolean usual = event.timeoutMillis() == 0;
+    UpgradeRequest request =
+        new UpgradeRequest(
+            version.spec().withPolicy(job.spec().policy()),
+            List.of(),
+            new TreeMap<>(),
+            usual ? UpgradeRequest.DEFAULT_RETURN_TIMEOUT_MILLIS : event.timeoutMillis(),
+            event.who().isEmpty() ? "unknown" : event.who(),
+            usual ? UpgradeRequest.DEFAULT_PROBATION_MILLIS : event.probationMillis(),
+            new VersionStep(version.number(), false));
+    if (job.status().isEnded()) {
+      return afterEnd(state, job, request, origin);
+    }
+    String lack = Slots.lack(state, job, version.spec().graph());
+    Upgrade upgrade =
+        Upgrade.requested(state, job, request).withToCut(new CutReturn(origin, false, false));
+    return lack == null
+        ? Verdict.accepted(UpgradeRules.with(state, job, upgrade), job.id().value())
+        : Verdict.conflict(state, lack);
+  }
+
+  /**
+   * A job that has ended cannot run again. A new job continues its name, and is switched at once.
+   * If the return fails, the name therefore still continues from today's state.
+   */
+  private static Verdict afterEnd(
+      ClusterState state, JobState ended, UpgradeRequest request, RestoreOrigin cut) {
+    JobSpec today = ended.spec().withPolicy(ended.policy());
+    JobSpec old = request.spec().withPolicy(ended.policy());
+    VersionHistory history = ended.versions().history();
+    RestoreRules.Resolved exact =
+        Continuation.resolve(state, today, RestoreWish.continuing(List.of()));
+    if (exact.origin() == null) { // The name has no state that a failed return could spoil.
+      return SubmitRules.start(
+          state,
+          old,
+          new RestoreRules.Resolved(cut, Outcome.Code.INVALID, ""),
+          history.leavingForCut(
+              state, today, ended, CheckpointId.NONE, request.step().returnsTo(), Set.of()));
+    }
+    Verdict started = SubmitRules.start(state, today, exact, history);
+    if (!started.outcome().isAccepted()) {
+      return started;
+    }
+    ClusterState next = started.next();
+    if (next.job(cut.job()) == null) {
+      return SubmitRules.full(state);
+    }
+    JobState job = next.existing(new JobId(next.lastJob()));
+    Upgrade upgrade = Upgrade.requested(next, job, request.withSpec(old));
+    return new Verdict(
+        switchOver(next, job, upgrade, new CutReturn(cut, true, false)), started.outcome());
+  }
+
+  /**
+   * Switches as soon as the sinks have committed the newest checkpoint, or cannot do so. A sink
+   * that restores the cut may discard what is left uncommitted, which the way back needs.
+   */
+  static ClusterState prepare(ClusterState state, JobState job, Upgrade upgrade, CutReturn back) {
+    boolean hopeless = job.status() == JobStatus.HELD || JobRules.isExhausted(job);
+    return hopeless || !isUncommitted(job) ? switchOver(state, job, upgrade, back) : state;
+  }
+
+  private static boolean isUncommitted(JobState job) {
+    return !job.newestCompleted().isNone() && UpgradeCut.uncommittedSink(job, any -> true) != null;
+  }
+
+  static ClusterState switchOver(
+      ClusterState state, JobState job, Upgrade upgrade, CutReturn back) {
+    // A COMMITTING checkpoint is aborted too, because its completion would end the probation.
+    ClusterState next =
+        Ending.abortAll(state, job, open -> open.kind().isProgress(), AttemptEnd.REPLACED);
+    JobState now = next.existing(job.id());
+    // The ids that user code sees must increase, even from the cut of another job.
+    CheckpointId last =
+        Collections.max(List.of(now.counters().lastCheckpoint(), back.origin().savepoint()));
+    now =
+        now.withCounters(now.counters().withLastCheckpoint(last))
+            .withReasonAt(
+                "returns to the cut of version " + upgrade.request().step().returnsTo(),
+                state.wallMillis());
+    return UpgradeRules.switchOver(
+        next.with(now),
+        now,
+        upgrade.withToCut(new CutReturn(back.origin(), back.wasEnded(), isUncommitted(job))));
+  }
+
+  /** Records a return whose version has completed a checkpoint, and keeps the way back. */
+  static JobState returned(ClusterState state, JobState job, Upgrade upgrade, CutReturn back) {
+    long number = upgrade.request().step().returnsTo();
+    JobVersions versions = job.versions();
+    PreviousVersion target = versions.history().version(number);
+    CheckpointState cut = job.checkpoint(back.checkpointOf(job.id()));
+    RestoreOrigin begun = upgrade.cut().isNone() ? job.savepoints().origin() : null;
+    JobState source = begun == null ? null : state.job(begun.job());
+    VersionHistory history =
+        begun == null || source == null
+            ? versions
+                .history()
+                .leavingForCut(state, upgrade.before(), job, upgrade.cut(), number, Set.of())
+            : versions
+                .history()
+                .leavingForCut(
+                    state, upgrade.before(), source, begun.savepoint(), number, begun.dropped());
+    versions =
+        cut == null || target == null
+            ? versions.continuing(Attempt.NONE)
+            : versions.returnedTo(target, cut.attempt()).continuing(cut.attempt());
+    JobState next = job.withVersions(versions.with(history)).withBadRecords(List.of());
+    return begun == null ? next : next.withSavepoints(job.savepoints().withOrigin(back.origin()));
+  }
+
+  private static RestoreRules.Resolved resolve(
+      ClusterState state, PreviousVersion version, NameHistory.Stored cut) {
+    return RestoreRules.from(
+        state, cut, version.spec().graph(), RestoreWish.continuing(List.copyOf(version.lacking())));
   }
 
   private static @Nullable String obstacle(
@@ -80,7 +240,7 @@ public final class RollbackRules {
     return job.status().isEnded() ? null : UpgradeRules.busy(state, job);
   }
 
-  /** The job keeps its id, its slots, and the files on its agents. */
+  /** Returns without a probation, as old logs do. The job keeps its id and its slots. */
   private static Verdict inPlace(
       ClusterState state, JobState job, PreviousVersion version, String reason) {
     String lack = Slots.lack(state, job, version.spec().graph());
@@ -111,13 +271,9 @@ public final class RollbackRules {
     ClusterState ended =
         job.status().isEnded() ? state : JobRules.end(state, job, JobStatus.CANCELLED, reason);
     JobSpec spec = version.spec().withPolicy(job.policy());
-    RestoreWish wish = RestoreWish.continuing(List.copyOf(version.lacking()));
+
     Verdict verdict =
-        SubmitRules.start(
-            ended,
-            spec,
-            RestoreRules.from(state, cut, spec.graph(), wish),
-            leaving(state, job, version).withStateOf(version.number()));
+        SubmitRules.start(ended, spec, resolve(state, version, cut), leaving(state, job, version));
     return verdict.outcome().isAccepted() ? verdict : new Verdict(state, verdict.outcome());
   }
 
@@ -126,7 +282,8 @@ public final class RollbackRules {
     VersionStep back = new VersionStep(target.number(), false);
     return job.versions()
         .history()
-        .leaving(state, job.spec(), job, CheckpointId.NONE, back, List.of());
+        .leaving(state, job.spec(), job, CheckpointId.NONE, back, List.of())
+        .withStateOf(target.number());
   }
 
   /**

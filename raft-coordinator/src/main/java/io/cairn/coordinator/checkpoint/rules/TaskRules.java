@@ -16,6 +16,7 @@ import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for a task's reports that it is running, has reached the end of its input, or has
@@ -45,7 +46,8 @@ final class TaskRules {
     Upgrade upgrade = job.versions().starting();
     if (event.phase() == TaskPhase.FAILED && upgrade != null) {
       String reason = graph.taskName(event.task()) + " failed: " + event.reason();
-      return Verdict.accepted(UpgradeRules.rollBack(state, job, upgrade, reason));
+      Upgrade failed = UpgradeRules.blamingState(state, upgrade, failsOnState(job, known, event));
+      return Verdict.accepted(UpgradeRules.rollBack(state, job, failed, reason));
     }
     if (event.phase() == TaskPhase.FAILED && !attempt.status().isLive()) {
       return Verdict.accepted(RegionRules.failMore(state, job, task -> task == event.task()));
@@ -118,5 +120,17 @@ final class TaskRules {
     return next.status() == JobStatus.RUNNING && (allAtEnd || stops)
         ? next.withStatus(JobStatus.STOPPING).withScale(next.scale().withWish(null))
         : next;
+  }
+
+  /**
+   * Returns whether a task has failed on what it restored: it has refused the state, has not
+   * opened, or is a sink that has not delivered the restored output.
+   */
+  private static boolean failsOnState(
+      JobState job, @Nullable AttemptTask known, Event.TaskStatusUpdate event) {
+    return !event.storeOutage()
+        && (event.incurable()
+            || known == null
+            || (job.spec().graph().isSink(event.task()) && known.committed().isNone()));
   }
 }

@@ -5,7 +5,6 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.event.HealthEvent;
 import io.cairn.coordinator.checkpoint.event.OldLogEvent;
 import io.cairn.coordinator.checkpoint.event.TimelineEvent;
-import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.failure.Failure;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -295,14 +294,7 @@ public final class TimelineRules implements Transitions {
   private boolean upgrade(JobState old, JobState now) {
     Upgrade was = old.versions().upgrade();
     Upgrade is = now.versions().upgrade();
-    if (change.event() instanceof VersionEvent.ReturnToCut back
-        && old.specHash() != now.specHash()) {
-      entries.add(
-          entry(Kind.UPGRADE, "returns to version " + back.version())
-              .withWho(back.who())
-              .about(now));
-      return true;
-    }
+
     if (is == null
         || is.isBeforeSwitch()
         || (was != null && was.id() == is.id() && was.status() == is.status())) {
@@ -312,7 +304,10 @@ public final class TimelineRules implements Transitions {
         switch (is.status()) {
           case DONE -> "the new version has proved itself";
           case ROLLED_BACK -> because("the upgrade was rolled back", is.reason());
-          default -> "the new version starts";
+          default ->
+              is.toCut() == null
+                  ? "the new version starts"
+                  : "returns to version " + is.request().step().returnsTo();
         };
     entries.add(entry(Kind.UPGRADE, text).withWho(is.request().who()).about(now));
     return true;

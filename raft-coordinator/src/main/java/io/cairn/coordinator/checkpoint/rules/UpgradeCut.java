@@ -5,9 +5,17 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,37 +23,117 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a new version of a job can start from the job's newest checkpoint without losing
  * anything. This class has no side effects.
  */
-final class UpgradeCut {
+public final class UpgradeCut {
+
+  /**
+   * How long a sink that is dropped gets to deliver its output, before the sources go on or the
+   * user's consent to the loss applies. It outlasts the restart of a server.
+   */
+  static final long DELIVERY_MILLIS = 30_000;
+
   private UpgradeCut() {}
 
   /** Returns why the new version cannot start from the newest checkpoint, or null if it can. */
-  static @Nullable String obstacle(JobState job, UpgradeRequest request) {
+  static @Nullable String obstacle(ClusterState state, JobState job, Upgrade upgrade) {
+    UpgradeRequest request = upgrade.request();
+    boolean safe = state.hasLevel(RuleLevel.SAFE_CHANGES);
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     if (newest == null) {
       return withoutCheckpoint(job, request);
     }
-    JobGraph next = request.spec().graph();
     String sink =
         uncommittedSink(
             job,
-            id -> request.dropsStateOf(id) || (next.assignsState() && next.operator(id) == null));
+            id ->
+                dropsSink(request, id)
+                    && !(safe && isGivenUp(job, upgrade, id, state.elapsedMillis())));
     if (sink != null) {
       return sink
           + " has not committed checkpoint "
           + newest.id()
-          + ", and the new version drops its state; keep that sink in this upgrade";
+          + ", and the new version drops its state; "
+          + (safe
+              ? "let it deliver, or accept the loss of its output with "
+                  + consent(request, RestoreWish.operatorOf(sink))
+              : "keep that sink in this upgrade");
     }
     JobGraph graph = job.graphOf(newest);
     for (TaskProgress row : newest.tasks().values()) {
+      String operator = graph.operatorOf(row.task()).id();
       if (row.stats().overtakenBytes() > 0
-          && request.dropped().contains(graph.operatorOf(row.task()).id())) {
+          && request.dropped().contains(operator)
+          && !(safe && request.acceptsLossOf(operator))) {
         return graph.taskName(row.task())
             + " has in-flight records in checkpoint "
             + newest.id()
-            + ", and the new version drops it; keep that operator in this upgrade";
+            + ", and the new version drops it; "
+            + (safe
+                ? "accept their loss with " + consent(request, operator)
+                : "keep that operator in this upgrade");
       }
     }
     return null;
+  }
+
+  private static String consent(UpgradeRequest request, String operator) {
+    return "--drop-state "
+        + operator
+        + (request.step().returnsTo() > 0 && request.dropped().contains(operator)
+            ? ""
+            : UpgradeRequest.UNFINISHED);
+  }
+
+  private static boolean dropsSink(UpgradeRequest request, String id) {
+    JobGraph next = request.spec().graph();
+    return request.dropsStateOf(id) || (next.assignsState() && next.operator(id) == null);
+  }
+
+  /** A sink whose state the user drops still gets some time, because nothing is lost then. */
+  private static boolean isGivenUp(JobState job, Upgrade upgrade, String sink, long nowMillis) {
+    UpgradeRequest request = upgrade.request();
+    return request.acceptsLossOf(sink)
+        && (request.dropped().contains(sink + UpgradeRequest.UNFINISHED)
+            || nowMillis - upgrade.requestedElapsedMillis()
+                >= Math.min(request.timeoutMillis(), DELIVERY_MILLIS)
+            || job.status() == JobStatus.HELD
+            || JobRules.isExhausted(job));
+  }
+
+  /**
+   * Returns whether the cut must wait for a sink that is dropped, and has not delivered the output
+   * that it had when the upgrade was requested. The sources would otherwise stand still for as long
+   * as that sink takes.
+   */
+  public static boolean awaitsSink(
+      ClusterState state, JobState job, Upgrade upgrade, long nowMillis) {
+    return state.hasLevel(RuleLevel.SAFE_CHANGES)
+        && committed(job).entrySet().stream()
+            .anyMatch(
+                sink ->
+                    dropsSink(upgrade.request(), sink.getKey())
+                        && !isGivenUp(job, upgrade, sink.getKey(), nowMillis)
+                        && isBehind(job, sink.getValue(), upgrade.requestedElapsedMillis()));
+  }
+
+  private static boolean isBehind(JobState job, CheckpointId committed, long sinceMillis) {
+    CheckpointState last = job.checkpoint(committed);
+    return committed.compareTo(job.newestCompleted()) < 0
+        && (last == null || last.endedElapsedMillis() < sinceMillis);
+  }
+
+  /** Returns the checkpoint that all tasks of each sink have committed in the newest attempt. */
+  public static SortedMap<String, CheckpointId> committed(JobState job) {
+    SortedMap<String, CheckpointId> least = new TreeMap<>();
+    AttemptState attempt = job.attempt();
+    JobGraph ran = job.graphOf(job.attemptNumber());
+    for (int task : ran.sinks()) {
+      AttemptTask row = attempt == null ? null : attempt.tasks().get(task);
+      least.merge(
+          ran.operatorOf(task).id(),
+          row == null ? CheckpointId.NONE : row.committed(),
+          (a, b) -> a.compareTo(b) < 0 ? a : b);
+    }
+    return least;
   }
 
   /**

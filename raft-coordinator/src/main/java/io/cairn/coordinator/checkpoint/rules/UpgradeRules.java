@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.event.VersionEvent;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.setting.CheckpointSchedule;
@@ -9,17 +10,16 @@ import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.JobVersions;
 import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.state.Probation;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.Upgrade;
 import io.cairn.coordinator.checkpoint.state.UpgradeRequest;
 import io.cairn.coordinator.checkpoint.state.UpgradeStatus;
-import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,20 +50,8 @@ final class UpgradeRules {
     } catch (IllegalArgumentException outOfRange) {
       return Verdict.invalid(state, String.valueOf(outOfRange.getMessage()));
     }
-    Upgrade last = job.versions().upgrade();
     Upgrade upgrade =
-        new Upgrade(
-            last == null ? 1 : last.id() + 1,
-            UpgradeStatus.PREPARING,
-            request.withSpec(request.spec().withPolicy(policy)),
-            job.spec(),
-            CheckpointId.NONE,
-            state.elapsedMillis(),
-            0,
-            "",
-            false,
-            Probation.UNTRIED,
-            false);
+        Upgrade.requested(state, job, request.withSpec(request.spec().withPolicy(policy)));
     return Verdict.accepted(with(state, job, upgrade), upgrade.id());
   }
 
@@ -98,6 +86,32 @@ final class UpgradeRules {
     }
     String lack = Slots.lack(state, job, spec.graph());
     return lack == null ? SubmitRules.unusableLibrary(state, spec) : Verdict.conflict(state, lack);
+  }
+
+  /** Gives an upgrade up at a user's request. Before the cut, the old version does not notice. */
+  static Verdict withdraw(ClusterState state, VersionEvent.UpgradeWithdrawn event) {
+    JobState job = state.existing(event.job());
+    Upgrade upgrade = job.versions().upgrade();
+    if (upgrade == null || event.upgrade() < 1 || event.upgrade() > upgrade.id()) {
+      return Verdict.notFound(state, job.id() + " has no upgrade " + event.upgrade());
+    }
+    if (event.upgrade() < upgrade.id()) {
+      return Verdict.conflict(
+          state,
+          "upgrade "
+              + event.upgrade()
+              + " has ended, and upgrade "
+              + upgrade.id()
+              + " has followed it");
+    }
+    String reason = "withdrawn" + (event.who().isEmpty() ? "" : " by " + event.who());
+    return switch (upgrade.status()) {
+      case DONE ->
+          Verdict.conflict(
+              state, "upgrade " + upgrade.id() + " is done; 'cairn job rollback' takes it back");
+      case ROLLED_BACK -> Verdict.accepted(state);
+      default -> Verdict.accepted(rollBack(state, job, upgrade, reason));
+    };
   }
 
   /** Returns why the job cannot get another version now, or null if it can. */
@@ -145,6 +159,11 @@ final class UpgradeRules {
   static ClusterState done(ClusterState state, JobState job, Upgrade upgrade) {
     UpgradeRequest request = upgrade.request();
     JobVersions versions = job.versions().asDone(triedToTheEnd(state, job, upgrade));
+    CutReturn back = upgrade.toCut();
+    if (back != null) {
+      JobState returned = RollbackRules.returned(state, job.withVersions(versions), upgrade, back);
+      return Retention.subsume(state.with(returned), job.id());
+    }
     if (state.hasLevel(RuleLevel.ROLLBACK)) {
       versions =
           versions.with(
@@ -203,7 +222,17 @@ final class UpgradeRules {
     JobState now = next.existing(job.id());
     JobState old = switched ? now.withVersion(upgrade.before()) : now;
     JobVersions versions = old.versions().asRolledBack(upgrade, reason, state.elapsedMillis());
-    return JobRules.giveUpIfExhausted(next.with(old.withVersions(versions)), job.id());
+    next = next.with(old.withVersions(versions));
+    CutReturn back = upgrade.toCut();
+    return back != null && back.wasEnded() && !job.status().isEnded()
+        ? JobRules.end(
+            next, next.existing(job.id()), JobStatus.FAILED, "not rolled back: " + reason)
+        : JobRules.giveUpIfExhausted(next, job.id());
+  }
+
+  /** Records whether the job's state is the cause, for an upgrade that is about to be given up. */
+  static Upgrade blamingState(ClusterState state, Upgrade upgrade, boolean unfit) {
+    return upgrade.withStateUnfit(unfit && state.hasLevel(RuleLevel.SAFE_CHANGES));
   }
 
   private static ClusterState abortCheckpoints(ClusterState state, JobState job, AbortCause cause) {

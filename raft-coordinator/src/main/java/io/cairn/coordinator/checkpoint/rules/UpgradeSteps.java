@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.CutReturn;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Probation;
@@ -77,6 +78,10 @@ public final class UpgradeSteps {
     if (job.status() == JobStatus.STOPPING) {
       return UpgradeRules.rollBack(state, job, upgrade, "the job's input has ended");
     }
+    CutReturn back = upgrade.toCut();
+    if (back != null) {
+      return RollbackRules.prepare(state, job, upgrade, back);
+    }
     if (job.status() != JobStatus.RUNNING) {
       return withoutCut(state, job, upgrade);
     }
@@ -102,7 +107,7 @@ public final class UpgradeSteps {
       }
       String also =
           obstacle == null ? "" : "; the newest checkpoint cannot replace it: " + obstacle;
-      return UpgradeRules.rollBack(state, job, upgrade, aborted("its cut", cut) + also);
+      return giveUp(state, job, upgrade, aborted("its cut", cut) + also, hangs);
     }
     if (cut.status().isUnfinished()) {
       return state;
@@ -138,7 +143,7 @@ public final class UpgradeSteps {
         return UpgradeRules.switchOver(state, job, waiting);
       }
       if (obstacle != null && lastChance) {
-        return UpgradeRules.rollBack(state, job, waiting, obstacle);
+        return giveUp(state, job, waiting, obstacle, true);
       }
     }
     return upgrade.status() == UpgradeStatus.CUTTING
@@ -147,8 +152,45 @@ public final class UpgradeSteps {
   }
 
   private static @Nullable String obstacle(ClusterState state, JobState job, Upgrade upgrade) {
-    String loss = UpgradeCut.obstacle(job, upgrade.request());
+    String loss = UpgradeCut.obstacle(state, job, upgrade);
     return loss == null ? Slots.lack(state, job, upgrade.request().spec().graph()) : loss;
+  }
+
+  /** Rolls back before the switch. {@code blocked} says that no better checkpoint was to be had. */
+  private static ClusterState giveUp(
+      ClusterState state, JobState job, Upgrade upgrade, String reason, boolean blocked) {
+    boolean unfit = blocked && UpgradeCut.obstacle(state, job, upgrade) != null;
+    return UpgradeRules.rollBack(
+        state, job, UpgradeRules.blamingState(state, upgrade, unfit), reason);
+  }
+
+  /** Returns the unfinished work for which a job's upgrade waits now, or null if there is none. */
+  public static @Nullable String waitsFor(ClusterState state, JobState job) {
+    Upgrade upgrade = job.versions().pending();
+    return upgrade != null
+            && upgrade.toCut() == null
+            && (job.status() != JobStatus.RUNNING
+                || !upgrade.cut().isNone()
+                || UpgradeCut.awaitsSink(state, job, upgrade, state.elapsedMillis()))
+        ? UpgradeCut.obstacle(state, job, upgrade)
+        : null;
+  }
+
+  /**
+   * Returns when the first checkpoint of the new version is due. In a rollback, the sinks first get
+   * some time for the restored output, so that a store that refuses it fails the probation.
+   */
+  public static long firstCheckpointElapsedMillis(JobState job, Upgrade upgrade) {
+    UpgradeRequest request = upgrade.request();
+    boolean delivers =
+        request.step().returnsTo() > 0
+            && !job.continuesFrom().isNone()
+            && UpgradeCut.committed(job).containsValue(CheckpointId.NONE);
+    long left =
+        upgrade.sinceElapsedMillis() + request.timeoutMillis() - upgrade.runningElapsedMillis();
+    return Math.max(
+        upgrade.firstCheckpointElapsedMillis(),
+        delivers ? upgrade.runningElapsedMillis() + Math.min(COMMIT_MILLIS, left / 2) : 0);
   }
 
   /** Watches the new version. {@link TaskRules} rolls back at once if one of its tasks fails. */
@@ -196,6 +238,7 @@ public final class UpgradeSteps {
     Upgrade upgrade = job.versions().pending();
     return upgrade != null
         && job.status() == JobStatus.RUNNING
+        && upgrade.toCut() == null
         && upgrade.cut().isNone()
         && isFreeToSwitch(state, job)
         && obstacle(state, job, upgrade) == null;
@@ -235,11 +278,24 @@ public final class UpgradeSteps {
     }
     UpgradeRequest request = upgrade.request();
     long limit = request.timeoutMillis();
+    if (upgrade.status() == UpgradeStatus.PREPARING) {
+      long requested = upgrade.requestedElapsedMillis();
+      if (upgrade.toCut() != null) {
+        return requested + Math.min(limit, COMMIT_MILLIS);
+      }
+      if (UpgradeCut.awaitsSink(state, job, upgrade, requested + limit)) {
+        return requested + limit;
+      }
+    }
     if (upgrade.status() == UpgradeStatus.CUTTING) {
       if (upgrade.cut().isNone()) {
         return Long.MAX_VALUE;
       }
-      limit = UpgradeCut.obstacle(job, request) == null ? Math.min(limit, COMMIT_MILLIS) : limit;
+      if (UpgradeCut.obstacle(state, job, upgrade) == null) {
+        limit = Math.min(limit, COMMIT_MILLIS);
+      } else if (state.hasLevel(RuleLevel.SAFE_CHANGES)) {
+        limit = Math.min(limit, UpgradeCut.DELIVERY_MILLIS);
+      }
     } else if (upgrade.status() == UpgradeStatus.PREPARING && !isWaiting(state, job, upgrade)) {
       return Long.MAX_VALUE;
     }
@@ -261,7 +317,15 @@ public final class UpgradeSteps {
     if (upgrade == null || state.elapsedMillis() < deadlineElapsedMillis(state, job)) {
       return Verdict.ignored(state, "no upgrade of " + job.id() + " is overdue");
     }
-    String late = "timed out after " + upgrade.request().timeoutMillis() + " ms: ";
+    CutReturn back = upgrade.toCut();
+    if (back != null && upgrade.isBeforeSwitch()) {
+      return Verdict.accepted(RollbackRules.switchOver(state, job, upgrade, back));
+    }
+    long limit =
+        upgrade.status() == UpgradeStatus.CUTTING && state.hasLevel(RuleLevel.SAFE_CHANGES)
+            ? deadlineElapsedMillis(state, job) - upgrade.sinceElapsedMillis()
+            : upgrade.request().timeoutMillis();
+    String late = "timed out after " + limit + " ms: ";
     if (upgrade.status() == UpgradeStatus.STARTING) {
       return Verdict.accepted(UpgradeRules.rollBack(state, job, upgrade, late + lacking(job)));
     }
@@ -270,7 +334,7 @@ public final class UpgradeSteps {
       return Verdict.accepted(UpgradeRules.switchOver(state, job, upgrade));
     }
     String why = obstacle == null ? "the old version is " + job.status() : obstacle;
-    return Verdict.accepted(UpgradeRules.rollBack(state, job, upgrade, late + why));
+    return Verdict.accepted(giveUp(state, job, upgrade, late + why, true));
   }
 
   /** Says how far the new version has come. */

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.state;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +19,14 @@ import java.util.TreeSet;
  * @param replaced whether an upgrade has been done since. The job's code then differs from the code
  *     that wrote the checkpoints
  * @param dropped the operators and states of this version that those upgrades have discarded
+ * @param abandoned whether the job has returned to a cut, and does not descend from this version
  */
 public record FormerVersion(
     @Field(1) JobSpec spec,
     @Field(value = 2, sparse = true) JobScale scale,
     @Field(3) boolean replaced,
-    @Field(4) SortedSet<String> dropped) {
+    @Field(4) SortedSet<String> dropped,
+    @Field(value = 5, level = RuleLevel.SAFE_CHANGES) boolean abandoned) {
 
   /** The most bytes that an operator, an edge, a library or a dropped name takes when stored. */
   private static final int ELEMENT_BYTES = 400;
@@ -46,12 +49,16 @@ public record FormerVersion(
     more.stream()
         .filter(each -> spec.graph().operator(RestoreWish.operatorOf(each)) != null)
         .forEach(all::add);
-    return new FormerVersion(spec, scale, true, all);
+    return new FormerVersion(spec, scale, true, all, abandoned);
   }
 
   /** Returns a copy whose later upgrades have dropped only these operators and states. */
   FormerVersion withDropped(SortedSet<String> now) {
-    return new FormerVersion(spec, scale, replaced, now);
+    return new FormerVersion(spec, scale, replaced, now, abandoned);
+  }
+
+  FormerVersion withAbandoned(boolean now) {
+    return new FormerVersion(spec, scale, replaced, dropped, now);
   }
 
   /** Returns a generous estimate of the bytes that this version takes in a Raft snapshot. */
@@ -74,5 +81,8 @@ public record FormerVersion(
     scale.addTo(hash.add(spec.computeHash()).add(replaced));
     dropped.forEach(hash::add);
     hash.add(dropped.size());
+    if (abandoned) {
+      hash.add("abandoned");
+    }
   }
 }

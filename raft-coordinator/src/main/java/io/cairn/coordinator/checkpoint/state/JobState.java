@@ -161,6 +161,15 @@ public record JobState(
     return withVersions(versions.leaving(this)).withSpec(next).withScale(JobScale.NONE);
   }
 
+  /**
+   * Returns the checkpoint of this job that its tasks restore and build on. That is the newest
+   * completed one, except during the probation of a return to a cut.
+   */
+  public CheckpointId continuesFrom() {
+    CutReturn back = versions.starting() == null ? null : versions.returning();
+    return back == null ? newestCompleted : back.checkpointOf(id);
+  }
+
   /** Returns the number of the newest attempt, or NONE before the first. */
   public Attempt attemptNumber() {
     return counters.lastAttempt();

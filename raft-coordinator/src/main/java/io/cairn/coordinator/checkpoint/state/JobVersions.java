@@ -7,6 +7,7 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -67,7 +68,8 @@ public record JobVersions(
     SortedMap<Attempt, FormerVersion> former = new TreeMap<>();
     writers.forEach(
         (attempt, spec) ->
-            former.put(attempt, new FormerVersion(spec, JobScale.NONE, false, new TreeSet<>())));
+            former.put(
+                attempt, new FormerVersion(spec, JobScale.NONE, false, new TreeSet<>(), false)));
     return new JobVersions(null, former, 0, 0, VersionHistory.EMPTY);
   }
 
@@ -100,6 +102,11 @@ public record JobVersions(
   /** Returns the upgrade that waits for its first checkpoint, or null if there is none. */
   public @Nullable Upgrade starting() {
     return upgrade != null && upgrade.status() == UpgradeStatus.STARTING ? upgrade : null;
+  }
+
+  /** Returns the return to a cut that is in progress, or null if there is none. */
+  public @Nullable CutReturn returning() {
+    return upgrade != null && upgrade.status().isInProgress() ? upgrade.toCut() : null;
   }
 
   /** Returns the version that an attempt ran, or null if the job has not changed version since. */
@@ -147,7 +154,9 @@ public record JobVersions(
     if (job.attempt() != null) {
       kept.put(
           job.attemptNumber(),
-          last == null ? new FormerVersion(job.spec(), job.scale(), false, new TreeSet<>()) : last);
+          last == null
+              ? new FormerVersion(job.spec(), job.scale(), false, new TreeSet<>(), false)
+              : last);
     }
     return new JobVersions(upgrade, kept, done, rolledBack, history);
   }
@@ -174,7 +183,27 @@ public record JobVersions(
           dropped.removeAll(regained);
           return each.withDropped(dropped);
         });
-    return new JobVersions(upgrade, all, done, rolledBack, history.withStateOf(version.number()));
+    return new JobVersions(upgrade, all, done, rolledBack, history);
+  }
+
+  /**
+   * Returns a copy for a job that goes on from a checkpoint of this attempt, and abandons the
+   * versions after it. With NONE, it abandons all former versions.
+   */
+  public JobVersions continuing(Attempt attempt) {
+    SortedMap<Attempt, FormerVersion> all = new TreeMap<>(former);
+    boolean later = attempt.isNone();
+    for (Map.Entry<Attempt, FormerVersion> each : all.tailMap(attempt).entrySet()) {
+      each.setValue(each.getValue().withAbandoned(later));
+      later = true;
+    }
+    return new JobVersions(upgrade, all, done, rolledBack, history);
+  }
+
+  /** Returns whether a return to a cut has left the checkpoints of this attempt behind. */
+  public boolean isAbandoned(Attempt attempt) {
+    FormerVersion version = of(attempt);
+    return version != null && version.abandoned();
   }
 
   /** Returns a copy in which the upgrade is DONE. */

@@ -49,6 +49,7 @@ public record PreviousVersion(
    */
   boolean needsAnyOf(List<String> dropped) {
     return dropped.stream()
+        .filter(each -> !each.endsWith(UpgradeRequest.UNFINISHED))
         .map(each -> spec.graph().operator(RestoreWish.operatorOf(each)))
         .anyMatch(node -> node != null && node.kind() != OperatorNode.Kind.SINK);
   }

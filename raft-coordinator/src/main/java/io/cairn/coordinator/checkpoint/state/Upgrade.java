@@ -6,6 +6,7 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.RuleLevel;
 import io.cairn.coordinator.checkpoint.value.Text;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest upgrade of a job. Times are by the clock in the replicated state, which stands still
@@ -23,6 +24,10 @@ import io.cairn.coordinator.checkpoint.value.Text;
  *     counts only then, and not while state is copied
  * @param probation the work that the running attempt of the new version has done
  * @param cutGivenUp whether the old version hung, so that its newest checkpoint became the cut
+ * @param requestedElapsedMillis when the upgrade was accepted
+ * @param toCut present if the new version starts from an older state, and not from {@code cut}
+ * @param stateUnfit whether the upgrade was rolled back because the new version could not take over
+ *     the state, or the unfinished work in it
  */
 @Editable
 public record Upgrade(
@@ -36,7 +41,10 @@ public record Upgrade(
     @Field(8) String reason,
     @Field(value = 9, level = RuleLevel.KEPT_SLOTS) boolean waiting,
     @Field(value = 10, level = RuleLevel.PROBATION, sparse = true) Probation probation,
-    @Field(value = 11, level = RuleLevel.CUT_GIVEN_UP) boolean cutGivenUp)
+    @Field(value = 11, level = RuleLevel.CUT_GIVEN_UP) boolean cutGivenUp,
+    @Field(value = 12, level = RuleLevel.SAFE_CHANGES) long requestedElapsedMillis,
+    @Field(value = 13, level = RuleLevel.SAFE_CHANGES) @Nullable CutReturn toCut,
+    @Field(value = 14, level = RuleLevel.SAFE_CHANGES) boolean stateUnfit)
     implements UpgradeEdit.With {
 
   /**
@@ -52,6 +60,26 @@ public record Upgrade(
   /** Shortens the reason to its limit. */
   public Upgrade {
     reason = Text.reason(reason);
+  }
+
+  /** Returns the next upgrade of a job, as it is when it has just been accepted. */
+  public static Upgrade requested(ClusterState state, JobState job, UpgradeRequest request) {
+    Upgrade last = job.versions().upgrade();
+    return new Upgrade(
+        last == null ? 1 : last.id() + 1,
+        UpgradeStatus.PREPARING,
+        request,
+        job.spec(),
+        CheckpointId.NONE,
+        state.elapsedMillis(),
+        0,
+        "",
+        false,
+        Probation.UNTRIED,
+        false,
+        state.hasLevel(RuleLevel.SAFE_CHANGES) ? state.elapsedMillis() : 0,
+        null,
+        false);
   }
 
   /** Returns whether the upgrade is in progress, and the job still has the old version. */
@@ -89,6 +117,12 @@ public record Upgrade(
     probation.addTo(hash);
     if (cutGivenUp) {
       hash.add("cutGivenUp");
+    }
+    if (requestedElapsedMillis != 0 || stateUnfit) {
+      hash.add("requested").add(requestedElapsedMillis).add(stateUnfit);
+    }
+    if (toCut != null) {
+      toCut.addTo(hash);
     }
   }
 }

@@ -42,20 +42,19 @@ public record UpgradeRequest(
    */
   public static final long DEFAULT_PROBATION_MILLIS = 30_000;
 
+  /** The time limit of a return to a cut if the user names none. Agents must download its state. */
+  public static final long DEFAULT_RETURN_TIMEOUT_MILLIS = 3_600_000;
+
+  /** Follows an operator's id in {@link #dropped} to say that its unfinished work may be lost. */
+  public static final String UNFINISHED = "/cairn.unfinished";
+
   private static final long MAX_TIMEOUT_MILLIS = 24 * 3_600_000L;
 
   /** Checks the bounds, and copies the collections. */
   public UpgradeRequest {
     dropped = RestoreWish.continuing(dropped).dropped();
     settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
-    if (timeoutMillis < 1 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
-      throw new IllegalArgumentException(
-          "timeoutMillis must be 1 to " + MAX_TIMEOUT_MILLIS + ", is " + timeoutMillis);
-    }
-    if (probationMillis < 0 || probationMillis > MAX_TIMEOUT_MILLIS) {
-      throw new IllegalArgumentException(
-          "probationMillis must be 0 to " + MAX_TIMEOUT_MILLIS + ", is " + probationMillis);
-    }
+    checkTimes(timeoutMillis, probationMillis);
     if (Text.name("who", who).isEmpty()) {
       throw new IllegalArgumentException("the name of the user who upgrades the job is empty");
     }
@@ -69,6 +68,18 @@ public record UpgradeRequest(
       long timeoutMillis,
       String who) {
     this(spec, dropped, settings, timeoutMillis, who, 0, VersionStep.FORWARD);
+  }
+
+  /** Throws an {@link IllegalArgumentException} if one of the times is out of its range. */
+  public static void checkTimes(long timeoutMillis, long probationMillis) {
+    if (timeoutMillis < 1 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
+      throw new IllegalArgumentException(
+          "timeoutMillis must be 1 to " + MAX_TIMEOUT_MILLIS + ", is " + timeoutMillis);
+    }
+    if (probationMillis < 0 || probationMillis > MAX_TIMEOUT_MILLIS) {
+      throw new IllegalArgumentException(
+          "probationMillis must be 0 to " + MAX_TIMEOUT_MILLIS + ", is " + probationMillis);
+    }
   }
 
   /** Returns the same request with another probation and step. */
@@ -90,6 +101,15 @@ public record UpgradeRequest(
   /** Returns whether the new version loses all or some of an operator's state. */
   public boolean dropsStateOf(String operator) {
     return dropped.stream().anyMatch(each -> RestoreWish.operatorOf(each).equals(operator));
+  }
+
+  /**
+   * Returns whether the user accepts the loss of an operator's unfinished work. A rollback drops
+   * state without being told to, so there a dropped state is no consent.
+   */
+  public boolean acceptsLossOf(String operator) {
+    return dropped.contains(operator + UNFINISHED)
+        || (step.returnsTo() == 0 && dropsStateOf(operator));
   }
 
   void addTo(Hash64 hash) {

@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,31 @@ public record VersionHistory(@Field(1) List<PreviousVersion> previous) {
     while (all.size() > MAX_VERSIONS || (all.size() > 1 && estimatedBytes(all) > MAX_BYTES)) {
       all.remove(0);
     }
+    return new VersionHistory(all);
+  }
+
+  /**
+   * Returns a copy in which the present version has been left for the cut of a previous one. The
+   * checkpoint at which it was left becomes its own cut, so that the return can be undone.
+   *
+   * @param lacking what the version that is left did not get of that checkpoint
+   */
+  public VersionHistory leavingForCut(
+      ClusterState state,
+      JobSpec spec,
+      JobState job,
+      CheckpointId last,
+      long target,
+      Set<String> lacking) {
+    List<PreviousVersion> all =
+        new ArrayList<>(
+            leaving(state, spec, job, last, new VersionStep(target, false), List.of()).previous());
+    PreviousVersion left = all.remove(all.size() - 1);
+    TreeSet<String> without = new TreeSet<>(left.lacking());
+    without.addAll(lacking);
+    // A version that repeats an older one cannot use the later states either.
+    PreviousVersion same = version(returnedTo());
+    all.add(left.withLacking(without).withIrreversible(same != null && same.irreversible()));
     return new VersionHistory(all);
   }
 

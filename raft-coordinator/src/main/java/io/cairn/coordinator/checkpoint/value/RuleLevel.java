@@ -53,6 +53,12 @@ public final class RuleLevel {
   /** A log that is older than the blob store holds the jobs, which adopt the stored checkpoints. */
   public static final int OLD_LOGS = 14;
 
+  /**
+   * A return to a cut has a probation, an upgrade can be withdrawn, and no sink that is dropped
+   * halts the sources for long.
+   */
+  public static final int SAFE_CHANGES = 14;
+
   /** The state keeps a timeline of rare events, and a new leader says why it leads. */
   public static final int TIMELINE = 14;
 

@@ -1,0 +1,155 @@
+package io.cairn.cli.admin;
+
+import io.cairn.admin.AdminException;
+import io.cairn.admin.JobClient;
+import io.cairn.admin.JobRequest;
+import io.cairn.admin.Restore;
+import io.cairn.admin.answer.CheckInfo;
+import io.cairn.admin.answer.FailureInfo;
+import io.cairn.admin.answer.GraphInfo;
+import io.cairn.admin.answer.JobInfo;
+import io.cairn.admin.answer.OperatorCheck;
+import io.cairn.admin.answer.VersionsInfo;
+import io.cairn.cli.wanted.JobVersion;
+import io.cairn.cli.wanted.PlannedGraphs;
+import io.cairn.cli.wanted.WantedParallelism;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The job and the version of a rollback, with the steps that both ways back have in common. */
+final class RollbackTarget {
+  /** How long the sinks get to deliver the first output of the version that has returned. */
+  private static final Duration DELIVERY = Duration.ofSeconds(5);
+
+  private final ChangeSteps steps;
+  private final JobInfo job;
+  private final VersionsInfo.Previous version;
+  private final boolean safeChanges;
+
+  /** The check of the present version, or null as long as it has not been needed. */
+  private @Nullable List<OperatorCheck> present;
+
+  private boolean outage;
+
+  RollbackTarget(
+      ChangeSteps steps, JobInfo job, VersionsInfo.Previous version, boolean safeChanges) {
+    this.steps = steps;
+    this.job = job;
+    this.version = version;
+    this.safeChanges = safeChanges;
+  }
+
+  ChangeSteps steps() {
+    return steps;
+  }
+
+  /** Returns the job as it was when the rollback began. */
+  JobInfo job() {
+    return job;
+  }
+
+  VersionsInfo.Previous version() {
+    return version;
+  }
+
+  /** See {@link VersionsInfo#safeChanges}. */
+  boolean safeChanges() {
+    return safeChanges;
+  }
+
+  /** Returns whether a check has found a sink that neither version can use. */
+  boolean hasOutage() {
+    return outage;
+  }
+
+  void announce(boolean dryRun, String how) {
+    steps.say(
+        List.of(
+            "%s: %sroll back to version %d %s"
+                .formatted(job.name(), dryRun ? "would " : "", version.version(), how)));
+  }
+
+  /**
+   * Excuses each sink that fails the check of the present version in the same way. Its server is
+   * then at fault, which is no reason to keep a bad version running.
+   */
+  CheckInfo withoutOutages(CheckInfo found) throws InterruptedException {
+    List<OperatorCheck> all = new ArrayList<>();
+    for (OperatorCheck one : found.operators()) {
+      boolean excused =
+          safeChanges
+              && one.result().equals("FAILED")
+              && version.sinks().contains(one.operator())
+              && present().contains(one);
+      outage |= excused;
+      all.add(
+          excused
+              ? new OperatorCheck(
+                  one.operator(),
+                  "SKIPPED",
+                  "the present version has the same trouble: " + one.detail())
+              : one);
+    }
+    return new CheckInfo(all, found.warnings());
+  }
+
+  private List<OperatorCheck> present() throws InterruptedException {
+    if (present == null) {
+      JobVersion now = JobVersion.of(steps.client().job(job.id()).definition());
+      try {
+        GraphInfo graph =
+            new WantedParallelism(new TreeMap<>(), OptionalInt.empty(), job.parallelism())
+                .applyTo(new PlannedGraphs(steps.client()).of(now));
+        present =
+            steps
+                .client()
+                .check(new JobRequest(job.name(), now.code(), graph, Map.of(), Restore.CONTINUE))
+                .operators();
+      } catch (AdminException e) {
+        if (!e.isRefusal()) {
+          throw e;
+        }
+        present = List.of(); // The present version no longer loads, so it excuses nothing.
+      }
+    }
+    return present;
+  }
+
+  /**
+   * Watches the sinks of a job that has just been rolled back. They deliver only after the
+   * probation. Returns the failure of one of them, if there is any.
+   */
+  Optional<String> deliveryFailure(JobInfo back) throws InterruptedException {
+    JobClient client = steps.client().job(back.id());
+    long first = Math.max(1, back.lastCompleted());
+    JobInfo now =
+        steps
+            .watch()
+            .atMost(
+                back.id(),
+                DELIVERY,
+                seen ->
+                    seen.hasEnded()
+                        || sinkFailure(seen, back.attempt()).isPresent()
+                        || client.versions().committed().values().stream()
+                            .allMatch(id -> id >= first));
+    return sinkFailure(now, back.attempt());
+  }
+
+  /** Returns how a sink of the previous version has failed in this attempt or a later one. */
+  Optional<String> sinkFailure(JobInfo now, long attempt) {
+    return now.failures().stream()
+        .filter(
+            each ->
+                version.sinks().contains(each.operator())
+                    && each.occurrences().get(0).attempt() >= attempt)
+        .map(FailureInfo::reason)
+        .findFirst();
+  }
+}
