@@ -66,16 +66,21 @@ final class ChangeSteps {
 
   /** Shows the result of a check, and ends the command if an operator has failed. */
   void requirePassed(CheckInfo answer, ObjectNode result) {
+    requirePassed(answer, answer.failed(), result);
+  }
+
+  /** Shows the result of a check, of whose failures only the given ones count. */
+  void requirePassed(CheckInfo answer, List<String> failed, ObjectNode result) {
     if (options.dryRun()) { // Otherwise the submission itself gets these warnings.
       warn(answer.warnings(), result);
     }
     answer.operators().stream().map(admin::json).forEach(result.putArray("checks")::add);
     say(CheckLines.of(answer));
-    if (!answer.failed().isEmpty()) {
+    if (!failed.isEmpty()) {
       throw new CliException(
           ExitCode.FAILED,
           "the check of %s failed, so nothing was changed; correct that, or give --no-check"
-              .formatted(String.join(", ", answer.failed())));
+              .formatted(String.join(", ", failed)));
     }
   }
 

@@ -74,11 +74,12 @@ final class RollbackOnState {
       lacking.addAll(job.parallelism().keySet());
       lacking.removeAll(WantedParallelism.of(change.graph()).keySet());
     }
-    CheckInfo found = options.checks() ? to.withoutOutages(check(change)) : tryToCheck(change);
+    CheckInfo found = options.checks() ? check(change) : tryToCheck(change);
     if (options.checks() && onlyTheCutFits(found, change)) {
+      String failed = to.failures(found).get(0);
       OperatorCheck first =
           found.operators().stream()
-              .filter(one -> one.result().equals("FAILED"))
+              .filter(one -> one.operator().equals(failed))
               .findFirst()
               .orElseThrow();
       cut.run(
@@ -88,7 +89,7 @@ final class RollbackOnState {
     }
     announce(change);
     if (options.checks()) {
-      steps.requirePassed(found, result);
+      to.requirePassed(found, result);
     }
     boolean needsCut = !found.operatorsWith("NEEDS_CUT").isEmpty();
     JobRequest request =
@@ -167,10 +168,9 @@ final class RollbackOnState {
    */
   private boolean onlyTheCutFits(CheckInfo found, JobChange change) throws InterruptedException {
     return mayOfferCut()
-        && !found.failed().isEmpty()
-        && cut.check(job.id()).failed().isEmpty()
-        && (!found.operatorsWith("UNFINISHED").isEmpty()
-            || !to.withoutOutages(check(change)).failed().isEmpty());
+        && !to.failures(found).isEmpty()
+        && to.failures(cut.check(job.id())).isEmpty()
+        && (!found.operatorsWith("UNFINISHED").isEmpty() || !to.failures(check(change)).isEmpty());
   }
 
   private boolean mayOfferCut() {

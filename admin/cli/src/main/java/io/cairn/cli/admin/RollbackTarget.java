@@ -1,5 +1,6 @@
 package io.cairn.cli.admin;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.admin.AdminException;
 import io.cairn.admin.JobClient;
 import io.cairn.admin.JobRequest;
@@ -76,27 +77,35 @@ final class RollbackTarget {
   }
 
   /**
-   * Excuses each sink that fails the check of the present version in the same way. Its server is
-   * then at fault, which is no reason to keep a bad version running.
+   * Returns the operators that have failed a check, except for each sink that fails the check of
+   * the present version in the same way. Its server is then at fault, which is no reason to keep a
+   * bad version running.
    */
-  CheckInfo withoutOutages(CheckInfo found) throws InterruptedException {
-    List<OperatorCheck> all = new ArrayList<>();
+  List<String> failures(CheckInfo found) throws InterruptedException {
+    List<String> failed = new ArrayList<>(found.failed());
     for (OperatorCheck one : found.operators()) {
-      boolean excused =
-          safeChanges
-              && one.result().equals("FAILED")
-              && version.sinks().contains(one.operator())
-              && present().contains(one);
-      outage |= excused;
-      all.add(
-          excused
-              ? new OperatorCheck(
-                  one.operator(),
-                  "SKIPPED",
-                  "the present version has the same trouble: " + one.detail())
-              : one);
+      if (safeChanges
+          && failed.contains(one.operator())
+          && version.sinks().contains(one.operator())
+          && present().contains(one)) {
+        failed.remove(one.operator());
+        outage = true;
+      }
     }
-    return new CheckInfo(all, found.warnings());
+    return failed;
+  }
+
+  /** Shows a check, and ends the command if it has {@link #failures}. */
+  void requirePassed(CheckInfo found, ObjectNode result) throws InterruptedException {
+    List<String> failed = failures(found);
+    steps.requirePassed(found, failed, result);
+    steps.warn(
+        found.failed().stream()
+            .map(
+                sink ->
+                    sink + " has the same trouble in the present version, so the rollback goes on")
+            .toList(),
+        result);
   }
 
   private List<OperatorCheck> present() throws InterruptedException {

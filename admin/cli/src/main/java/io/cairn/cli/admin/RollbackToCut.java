@@ -50,7 +50,7 @@ final class RollbackToCut {
   /** Checks the previous version against its cut, at most once. */
   CheckInfo check(long jobId) throws InterruptedException {
     if (checked == null) {
-      checked = to.withoutOutages(steps.client().job(jobId).checkRollbackToCut(target.version()));
+      checked = steps.client().job(jobId).checkRollbackToCut(target.version());
     }
     return checked;
   }
@@ -78,7 +78,7 @@ final class RollbackToCut {
       steps.say(List.of("  it needs the cut, because " + why));
     }
     if (options.checks()) {
-      steps.requirePassed(check(jobId), result);
+      to.requirePassed(check(jobId), result);
     }
     JobClient job = steps.client().job(jobId);
     steps.warn(cost(job.versions(), Look.ofThisProcess(false).since(cut.takenAt())), result);
